@@ -4,6 +4,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
@@ -44,6 +45,16 @@ public interface ExchangeEvents
      */
     void onInstrumentStatusChanged(
         Instrument instrument, InstrumentStatus oldStatus, long auctionPriceTicks, long auctionLots);
+
+    /**
+     * An instrument gets new trading rules. The cancels of the orders that do not fit them follow, in the old ticks and
+     * lots.
+     *
+     * @param lastPrice mantissa of the last trade price, fitted to the rules; NULL_VALUE before the first trade.
+     */
+    default void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    {
+    }
 
     /**
      * Fee rates changed. Rates are in parts per million.

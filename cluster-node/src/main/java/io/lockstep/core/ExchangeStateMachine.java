@@ -17,6 +17,7 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
@@ -57,6 +58,7 @@ public final class ExchangeStateMachine
     private final TrailingStopHandler trailingStops;
     private final BulkCancelHandler bulkCancels;
     private final InstrumentStatusHandler instruments;
+    private final InstrumentUpdateHandler instrumentUpdates;
     private final MoneyCommandHandler money;
     private final AdminCommandHandler administration;
     private final ApiKeyHandler apiKeys;
@@ -73,6 +75,7 @@ public final class ExchangeStateMachine
         orderLists = new OrderListHandler(state, engine, orders, events, outcome);
         trailingStops = new TrailingStopHandler(state, engine, orders, events, outcome);
         bulkCancels = new BulkCancelHandler(state, engine, events, outcome);
+        instrumentUpdates = new InstrumentUpdateHandler(state, engine, events, outcome);
         instruments = new InstrumentStatusHandler(state, engine, bulkCancels, events, outcome);
         final ApprovalGate gate = new ApprovalGate(state, requester, events);
         apiKeys = new ApiKeyHandler(state, gate, events, outcome);
@@ -381,6 +384,18 @@ public final class ExchangeStateMachine
     public CommandOutcome haltTrading()
     {
         return begin() ? instruments.haltTrading() : outcome;
+    }
+
+    /** Undoes {@link #haltTrading} for each instrument whose status was not set since. A duplicate if there is none. */
+    public CommandOutcome resumeTrading()
+    {
+        return begin() ? instruments.resumeTrading() : outcome;
+    }
+
+    /** Changes an instrument's trading rules. The command is a duplicate if it has these rules already. */
+    public CommandOutcome updateInstrument(final InstrumentUpdate update)
+    {
+        return begin() ? instrumentUpdates.update(update) : outcome;
     }
 
     /**

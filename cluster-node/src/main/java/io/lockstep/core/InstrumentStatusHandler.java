@@ -14,6 +14,9 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class InstrumentStatusHandler
 {
+    /** From this feature level on, a halt remembers each status for a resume, and a delisting can be undone. */
+    private static final int RESUMES = 7;
+
     private static final RequestId NO_REQUEST_ID = new RequestId();
 
     private final ExchangeState state;
@@ -38,16 +41,19 @@ final class InstrumentStatusHandler
         this.outcome = outcome;
     }
 
+    /** Setting HALT after a halt of all trading is no duplicate: it keeps the instrument out of the resume. */
     CommandOutcome setStatus(final int instrumentId, final InstrumentStatus status)
     {
         final Instrument instrument = state.referenceData.instrument(instrumentId);
-        if (null != status && null != instrument && instrument.status() == status)
+        if (null != status && null != instrument && instrument.status() == status &&
+            null == instrument.statusBeforeHalt())
         {
             return outcome.duplicate();
         }
         final RejectCode code = null == status ? RejectCode.INVALID_ENUM_VALUE :
             null == instrument ? RejectCode.UNKNOWN_INSTRUMENT :
-            InstrumentStatus.DELISTED == instrument.status() ? RejectCode.INVALID_COMBINATION :
+            InstrumentStatus.DELISTED == instrument.status() && state.featureLevel < RESUMES ?
+            RejectCode.INVALID_COMBINATION :
             state.isClosed() && findAuction(instrument, status) ? RejectCode.EXCHANGE_CLOSED : RejectCode.NONE;
         if (RejectCode.NONE != code)
         {
@@ -79,11 +85,29 @@ final class InstrumentStatusHandler
             if (null != instrument && (InstrumentStatus.TRADING == instrument.status() ||
                 InstrumentStatus.POST_ONLY == instrument.status()))
             {
+                final InstrumentStatus before = instrument.status();
                 change(instrument, InstrumentStatus.HALT);
+                instrument.statusBeforeHalt(state.featureLevel >= RESUMES ? before : null);
                 isChange = true;
             }
         }
         return isChange ? outcome : outcome.duplicate();
+    }
+
+    /** The outcome counts instruments in place of orders. */
+    CommandOutcome resumeTrading()
+    {
+        int resumed = 0;
+        for (int instrumentId = 1; instrumentId < state.referenceData.instrumentIdLimit(); instrumentId++)
+        {
+            final Instrument instrument = state.referenceData.instrument(instrumentId);
+            if (null != instrument && null != instrument.statusBeforeHalt())
+            {
+                change(instrument, instrument.statusBeforeHalt());
+                resumed++;
+            }
+        }
+        return 0 == resumed ? outcome.duplicate() : outcome.withAffectedOrders(resumed);
     }
 
     private void change(final Instrument instrument, final InstrumentStatus status)
@@ -91,6 +115,7 @@ final class InstrumentStatusHandler
         final InstrumentStatus oldStatus = instrument.status();
         findAuction(instrument, status);
         instrument.status(status);
+        instrument.statusBeforeHalt(null);
         events.onInstrumentStatusChanged(instrument, oldStatus, auction.priceTicks(), auction.lots());
         auction.uncross(instrument);
         if (InstrumentStatus.DELISTED == status)

@@ -60,6 +60,10 @@ final class StateHasher implements StateVisitor
             .mix(d.maxNotional()).mix(d.referencePrice()).mix(d.maxOpenOrders()).mix(d.makerFeePpm())
             .mix(d.takerFeePpm()).mix(d.priceBandBps()).mix(d.status().code()).mix(instrument.status().code())
             .mix(instrument.lastTradePriceTicks()).mix(instrument.makerFeePpm()).mix(instrument.takerFeePpm());
+        if (null != instrument.statusBeforeHalt())
+        {
+            mix(36).mix(instrument.statusBeforeHalt().code());
+        }
     }
 
     @Override
@@ -102,6 +106,10 @@ final class StateHasher implements StateVisitor
             .mix(order.quoteQuantity()).mix(order.cumLots()).mix(order.cumQuoteAmount()).mix(order.createTimeNs())
             .mix(order.fingerprint()).mix(order.clientOrderId()).mix(order.requestTimeNs())
             .mix(order.stopPriceTicks());
+        if (order.hasEarlierSteps())
+        {
+            mix(37).mix(order.steps().tickSize()).mix(order.steps().lotSize());
+        }
     }
 
     @Override

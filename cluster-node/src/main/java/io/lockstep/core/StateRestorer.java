@@ -7,6 +7,8 @@ import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.ReferenceData;
+import io.lockstep.core.instrument.Steps;
+import io.lockstep.core.order.ClosedOrders;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
@@ -47,6 +49,7 @@ public final class StateRestorer
     private OrderOptions options;
     private long decrementedLots;
     private int amendmentCount;
+    private Steps earlierSteps;
     private final Order order;
     private final LongArrayList openOrderIds = new LongArrayList();
     private final long[] expectedNetDeposits = new long[ExchangeLimits.MAX_ASSETS + 1];
@@ -110,6 +113,14 @@ public final class StateRestorer
             instrument.onTrade(lastTradePriceTicks);
         }
         state.open(instrument);
+    }
+
+    /** Restores the status that a resume returns a halted instrument to. */
+    public void haltedInstrument(final int instrumentId, final InstrumentStatus statusBeforeHalt)
+    {
+        final Instrument instrument = referenceData.instrument(instrumentId);
+        Invariants.require(null != instrument && null != statusBeforeHalt, "a restored halt has an instrument");
+        instrument.statusBeforeHalt(statusBeforeHalt);
     }
 
     /**
@@ -245,6 +256,12 @@ public final class StateRestorer
             null != draft.selfTradePrevention, "restored order has known enum codes");
     }
 
+    /** Sets the units of the next closed order, which are not the current ones of its instrument. */
+    public void closedOrderSteps(final Steps steps)
+    {
+        earlierSteps = steps;
+    }
+
     /** Restores the drafted order as a closed order, with its final status. */
     public void closedOrder(
         final long cumLots, final long cumQuoteAmount, final OrderStatus status, final CloseReason reason)
@@ -254,6 +271,12 @@ public final class StateRestorer
         state.orders.create(draft, order).restore(leavesLots, cumLots, cumQuoteAmount, leavesLots, false);
         state.orders.end(order, status, reason);
         state.orders.discard(order);
+        if (null != earlierSteps)
+        {
+            final ClosedOrders closed = state.orders.closed();
+            closed.windowOrder(closed.windowCount() - 1).restoreSteps(earlierSteps);
+            earlierSteps = null;
+        }
     }
 
     public void transfer(

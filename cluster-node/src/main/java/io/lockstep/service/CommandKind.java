@@ -34,6 +34,7 @@ import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.sbe.client.PutApiKeyDecoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.ResumeTradingDecoder;
 import io.lockstep.sbe.client.RevokeApiKeyDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
@@ -45,6 +46,7 @@ import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashRequestDecoder;
 import io.lockstep.sbe.client.TransferDecoder;
 import io.lockstep.sbe.client.UpdateAccountDecoder;
+import io.lockstep.sbe.client.UpdateInstrumentDecoder;
 import io.lockstep.sbe.client.WithdrawDecoder;
 
 /**
@@ -111,6 +113,10 @@ enum CommandKind
     SET_INSTRUMENT_STATUS(SetInstrumentStatusDecoder.TEMPLATE_ID, SetInstrumentStatusDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.ADMIN),
     HALT_TRADING(CommandKind.LEVEL_4, HaltTradingDecoder.TEMPLATE_ID, HaltTradingDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.ADMIN),
+    RESUME_TRADING(CommandKind.LEVEL_7, ResumeTradingDecoder.TEMPLATE_ID, ResumeTradingDecoder.BLOCK_LENGTH,
+        CommandKind.NO_ACCOUNT, Role.ADMIN),
+    UPDATE_INSTRUMENT(CommandKind.LEVEL_7, UpdateInstrumentDecoder.TEMPLATE_ID, UpdateInstrumentDecoder.BLOCK_LENGTH,
         CommandKind.NO_ACCOUNT, Role.ADMIN),
     SET_FEES(SetFeesDecoder.TEMPLATE_ID, SetFeesDecoder.BLOCK_LENGTH, CommandKind.NO_ACCOUNT, Role.ADMIN),
     SET_ORDER_RATES(CommandKind.LEVEL_1, SetOrderRatesDecoder.TEMPLATE_ID, SetOrderRatesDecoder.BLOCK_LENGTH,

@@ -36,6 +36,7 @@ import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.RevokeApiKeyEncoder;
 import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
@@ -47,6 +48,7 @@ import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
+import io.lockstep.sbe.client.UpdateInstrumentEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.ApiKeyAction;
@@ -142,7 +144,11 @@ final class CommandScript
                 new CloseExchangeEncoder().wrapAndApplyHeader(buffer, 0, header).reason(ClosureReason.OPERATOR)),
             new Step("opening", () -> new OpenExchangeEncoder().wrapAndApplyHeader(buffer, 0, header)),
             new Step("halt", () -> new HaltTradingEncoder().wrapAndApplyHeader(buffer, 0, header)),
-            new Step("resume", () -> new SetInstrumentStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
+            new Step("update", () -> new UpdateInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .instrumentId(INSTRUMENT).tickSize(NULL).minPrice(NULL).maxPrice(3 * PRICE).lotSize(NULL)
+                .minQuantity(NULL).maxQuantity(NULL).maxNotional(NULL).maxOpenOrders(100).priceBandBps(5_000)),
+            new Step("resume", () -> new ResumeTradingEncoder().wrapAndApplyHeader(buffer, 0, header)),
+            new Step("status", () -> new SetInstrumentStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(INSTRUMENT).instrumentStatus(InstrumentStatus.TRADING)),
             new Step("API key", () -> new PutApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(MAKER).action(ApiKeyAction.IMPORT).name("scratch").sealedBytes(1)),

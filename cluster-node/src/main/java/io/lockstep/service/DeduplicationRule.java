@@ -124,6 +124,7 @@ record DeduplicationRule(Scope scope, int requestTimeOffset, int requestIdOffset
                 CompleteWithdrawalDecoder.requestTimeNsEncodingOffset(),
                 CompleteWithdrawalDecoder.transferIdEncodingOffset());
             case CREATE_ACCOUNT, UPDATE_ACCOUNT, CREATE_ASSET, CREATE_INSTRUMENT, SET_INSTRUMENT_STATUS, HALT_TRADING,
+                RESUME_TRADING, UPDATE_INSTRUMENT,
                 SET_FEES, SET_ORDER_RATES, SET_ORDER_LIMITS ->
                 new DeduplicationRule(Scope.ADMINISTRATION, ABSENT, ABSENT);
             case PUT_API_KEY, REVOKE_API_KEY, CHANGE_LISTEN_KEY ->

@@ -44,6 +44,7 @@ import io.lockstep.sbe.event.FeesChangedEncoder;
 import io.lockstep.sbe.event.GenesisRecordedEncoder;
 import io.lockstep.sbe.event.InstrumentCreatedEncoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedEncoder;
+import io.lockstep.sbe.event.InstrumentUpdatedEncoder;
 import io.lockstep.sbe.event.ListenKeyChangedEncoder;
 import io.lockstep.sbe.event.OrderAcceptedEncoder;
 import io.lockstep.sbe.event.OrderClosedEncoder;
@@ -84,6 +85,7 @@ final class EventEncoder implements ExchangeEvents
     private final GenesisRecordedEncoder genesisRecorded = new GenesisRecordedEncoder();
     private final AssetCreatedEncoder assetCreated = new AssetCreatedEncoder();
     private final InstrumentCreatedEncoder instrumentCreated = new InstrumentCreatedEncoder();
+    private final InstrumentUpdatedEncoder instrumentUpdated = new InstrumentUpdatedEncoder();
     private final AccountCreatedEncoder accountCreated = new AccountCreatedEncoder();
     private final AccountChangedEncoder accountChanged = new AccountChangedEncoder();
     private final InstrumentStatusChangedEncoder instrumentStatusChanged = new InstrumentStatusChangedEncoder();
@@ -179,6 +181,26 @@ final class EventEncoder implements ExchangeEvents
             .instrumentStatus(InstrumentStatus.get((short)instrument.status().code()))
             .reserved((short)0);
         AsciiFields.put(events.buffer(), body + InstrumentCreatedEncoder.symbolEncodingOffset(), definition.symbol());
+    }
+
+    @Override
+    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    {
+        final int body = openInBuffer(InstrumentUpdatedEncoder.TEMPLATE_ID, InstrumentUpdatedEncoder.BLOCK_LENGTH);
+        instrumentUpdated.wrap(events.buffer(), body)
+            .instrumentId(definition.instrumentId())
+            .lastPrice(lastPrice)
+            .referencePrice(definition.referencePrice())
+            .maxOpenOrders(definition.maxOpenOrders())
+            .priceBandBps(definition.priceBandBps())
+            .tickSize(definition.tickSize())
+            .minPrice(definition.minPrice())
+            .maxPrice(definition.maxPrice())
+            .lotSize(definition.lotSize())
+            .minQuantity(definition.minQuantity())
+            .maxQuantity(definition.maxQuantity())
+            .minNotional(definition.minNotional())
+            .maxNotional(definition.maxNotional());
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
@@ -54,6 +55,13 @@ final class EventFanOut implements ExchangeEvents
     {
         first.onInstrumentCreated(instrument);
         second.onInstrumentCreated(instrument);
+    }
+
+    @Override
+    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    {
+        first.onInstrumentUpdated(definition, lastPrice);
+        second.onInstrumentUpdated(definition, lastPrice);
     }
 
     @Override

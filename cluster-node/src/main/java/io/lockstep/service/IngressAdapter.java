@@ -14,6 +14,7 @@ import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
@@ -42,6 +43,7 @@ import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.ResumeTradingDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
@@ -49,6 +51,7 @@ import io.lockstep.sbe.client.SetOrderLimitsDecoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashRequestDecoder;
+import io.lockstep.sbe.client.UpdateInstrumentDecoder;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
@@ -73,6 +76,7 @@ final class IngressAdapter
     private final SetFeatureLevelDecoder setFeatureLevel = new SetFeatureLevelDecoder();
     private final CreateAssetDecoder createAsset = new CreateAssetDecoder();
     private final CreateInstrumentDecoder createInstrument = new CreateInstrumentDecoder();
+    private final UpdateInstrumentDecoder updateInstrument = new UpdateInstrumentDecoder();
     private final SetInstrumentStatusDecoder setInstrumentStatus = new SetInstrumentStatusDecoder();
     private final SettlementAckDecoder settlementAck = new SettlementAckDecoder();
     private final OrderReference query = new OrderReference();
@@ -323,16 +327,10 @@ final class IngressAdapter
                 onCreateAsset(buffer, body);
                 break;
 
-            case CreateInstrumentDecoder.TEMPLATE_ID:
-                onCreateInstrument(buffer, body);
-                break;
-
-            case SetInstrumentStatusDecoder.TEMPLATE_ID:
-                onSetInstrumentStatus(buffer, body);
-                break;
-
-            case HaltTradingDecoder.TEMPLATE_ID:
-                answer(core.haltTrading());
+            case CreateInstrumentDecoder.TEMPLATE_ID, UpdateInstrumentDecoder.TEMPLATE_ID,
+                SetInstrumentStatusDecoder.TEMPLATE_ID, HaltTradingDecoder.TEMPLATE_ID,
+                ResumeTradingDecoder.TEMPLATE_ID:
+                dispatchInstrument(buffer, body);
                 break;
 
             case SetFeesDecoder.TEMPLATE_ID:
@@ -551,6 +549,28 @@ final class IngressAdapter
             createAsset.assetId(),
             createAsset.scale(),
             AsciiFields.getCode(buffer, body + CreateAssetDecoder.codeEncodingOffset()))));
+    }
+
+    private void dispatchInstrument(final DirectBuffer buffer, final int body)
+    {
+        switch (decoder.templateId())
+        {
+            case CreateInstrumentDecoder.TEMPLATE_ID -> onCreateInstrument(buffer, body);
+            case UpdateInstrumentDecoder.TEMPLATE_ID -> onUpdateInstrument(buffer, body);
+            case SetInstrumentStatusDecoder.TEMPLATE_ID -> onSetInstrumentStatus(buffer, body);
+            case HaltTradingDecoder.TEMPLATE_ID -> answer(core.haltTrading());
+            default -> answer(core.resumeTrading());
+        }
+    }
+
+    private void onUpdateInstrument(final DirectBuffer buffer, final int body)
+    {
+        final UpdateInstrumentDecoder update =
+            updateInstrument.wrap(buffer, body, decoder.blockLength(), decoder.version());
+        answer(core.updateInstrument(new InstrumentUpdate(
+            update.instrumentId(), update.tickSize(), update.minPrice(), update.maxPrice(), update.lotSize(),
+            update.minQuantity(), update.maxQuantity(), update.minNotional(), update.maxNotional(),
+            update.maxOpenOrders(), update.priceBandBps())));
     }
 
     private void onCreateInstrument(final DirectBuffer buffer, final int body)

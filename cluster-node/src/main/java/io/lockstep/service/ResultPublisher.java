@@ -2,7 +2,7 @@ package io.lockstep.service;
 
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Quantities;
@@ -25,7 +25,6 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.service.codec.AsciiFields;
-import io.lockstep.service.codec.WireValues;
 import io.lockstep.service.verdict.Verdict;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -205,7 +204,7 @@ final class ResultPublisher
         {
             return;
         }
-        final Instrument instrument = core.referenceData().instrument(order.instrumentId());
+        final Steps steps = order.steps();
         report.wrapAndApplyHeader(buffer, 0, messageHeader)
             .correlationId(command.correlationId)
             .eventSeq(eventPublisher.eventSeq())
@@ -215,17 +214,17 @@ final class ResultPublisher
             .tradeId(ExecutionReportEncoder.tradeIdNullValue())
             .clusterTimeNs(core.nowNs())
             .createTimeNs(order.createTimeNs())
-            .price(WireValues.price(instrument, order.priceTicks()))
-            .quantity(WireValues.quantity(instrument, order.quantityLots()))
+            .price(steps.price(order.priceTicks()))
+            .quantity(steps.quantity(order.quantityLots()))
             .quoteQuantity(order.quoteQuantity())
             .lastPrice(ExecutionReportEncoder.lastPriceNullValue())
             .lastQuantity(ExecutionReportEncoder.lastQuantityNullValue())
             .lastQuoteAmount(ExecutionReportEncoder.lastQuoteAmountNullValue())
-            .cumQuantity(instrument.quantity(order.cumLots()))
+            .cumQuantity(steps.quantity(order.cumLots()))
             .cumQuoteAmount(order.cumQuoteAmount())
-            .leavesQuantity(instrument.quantity(order.leavesLots()))
+            .leavesQuantity(steps.quantity(order.leavesLots()))
             .feeAmount(ExecutionReportEncoder.feeAmountNullValue())
-            .instrumentId(instrument.instrumentId())
+            .instrumentId(order.instrumentId())
             .feeAssetId(ExecutionReportEncoder.feeAssetIdNullValue())
             .side(Side.get((short)order.side().code()))
             .orderType(OrderType.get((short)order.orderType().code()))

@@ -15,6 +15,7 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.reference.CommandTarget;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ContingencyType;
@@ -53,6 +54,7 @@ import io.lockstep.sbe.client.OptionsOfOrderEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
@@ -60,6 +62,7 @@ import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
+import io.lockstep.sbe.client.UpdateInstrumentEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
@@ -446,6 +449,25 @@ final class CommandWire implements CommandTarget<Integer>
             .correlationId(++correlationId).instrumentId(instrumentId);
         code(SetInstrumentStatusEncoder.instrumentStatusEncodingOffset(), code(status));
         return BODY + SetInstrumentStatusEncoder.BLOCK_LENGTH;
+    }
+
+    @Override
+    public Integer updateInstrument(final InstrumentUpdate update)
+    {
+        new UpdateInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(++correlationId).instrumentId(update.instrumentId())
+            .tickSize(update.tickSize()).minPrice(update.minPrice()).maxPrice(update.maxPrice())
+            .lotSize(update.lotSize()).minQuantity(update.minQuantity()).maxQuantity(update.maxQuantity())
+            .minNotional(update.minNotional()).maxNotional(update.maxNotional())
+            .maxOpenOrders(update.maxOpenOrders()).priceBandBps(update.priceBandBps());
+        return BODY + UpdateInstrumentEncoder.BLOCK_LENGTH;
+    }
+
+    @Override
+    public Integer resumeTrading()
+    {
+        new ResumeTradingEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(++correlationId);
+        return BODY + ResumeTradingEncoder.BLOCK_LENGTH;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lockstep.service;
 
 import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.OrderLimits;
@@ -106,6 +107,8 @@ class MalformedMessageTest
         put(messages, wire, wire.takeStateHash());
         put(messages, wire, wire.setOrderRates(100, 10, 1_000));
         put(messages, wire, wire.haltTrading());
+        put(messages, wire, wire.resumeTrading());
+        put(messages, wire, wire.updateInstrument(new InstrumentUpdate(1, 1, 1, 100, 1, 1, 100, 0, 10_000, 10, 0)));
         put(messages, wire, wire.setOrderLimits(0, new OrderLimits(100, 10, 10, 10, 0)));
         final OrderReference cancel = new OrderReference();
         cancel.cancelId = new RequestId().set("cancel");

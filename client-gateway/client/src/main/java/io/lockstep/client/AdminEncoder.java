@@ -10,6 +10,7 @@ import io.lockstep.sbe.client.DecideApprovalEncoder;
 import io.lockstep.sbe.client.GenesisAtLevelEncoder;
 import io.lockstep.sbe.client.HaltTradingEncoder;
 import io.lockstep.sbe.client.OpenExchangeEncoder;
+import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
@@ -19,6 +20,7 @@ import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
+import io.lockstep.sbe.client.UpdateInstrumentEncoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClosureReason;
@@ -42,6 +44,8 @@ final class AdminEncoder
     private final CreateAssetEncoder createAsset = new CreateAssetEncoder();
     private final CreateInstrumentEncoder createInstrument = new CreateInstrumentEncoder();
     private final SetInstrumentStatusEncoder setInstrumentStatus = new SetInstrumentStatusEncoder();
+    private final UpdateInstrumentEncoder updateInstrument = new UpdateInstrumentEncoder();
+    private final ResumeTradingEncoder resumeTrading = new ResumeTradingEncoder();
     private final HaltTradingEncoder haltTrading = new HaltTradingEncoder();
     private final SetFeesEncoder setFees = new SetFeesEncoder();
     private final SetOrderRatesEncoder setOrderRates = new SetOrderRatesEncoder();
@@ -178,6 +182,33 @@ final class AdminEncoder
         haltTrading.wrapAndApplyHeader(target.buffer(), target.offset(), header)
             .correlationId(target.correlationId());
         return MessageHeaderEncoder.ENCODED_LENGTH + haltTrading.encodedLength();
+    }
+
+    int resumeTrading()
+    {
+        resumeTrading.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+            .correlationId(target.correlationId());
+        return MessageHeaderEncoder.ENCODED_LENGTH + resumeTrading.encodedLength();
+    }
+
+    int updateInstrument(final InstrumentUpdateRequest request)
+    {
+        Arguments.id("instrumentId", request.instrumentId);
+
+        updateInstrument.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+            .correlationId(target.correlationId())
+            .instrumentId(request.instrumentId)
+            .maxOpenOrders(request.maxOpenOrders)
+            .priceBandBps(request.priceBandBps)
+            .tickSize(request.tickSize)
+            .minPrice(request.minPrice)
+            .maxPrice(request.maxPrice)
+            .lotSize(request.lotSize)
+            .minQuantity(request.minQuantity)
+            .maxQuantity(request.maxQuantity)
+            .minNotional(request.minNotional)
+            .maxNotional(request.maxNotional);
+        return MessageHeaderEncoder.ENCODED_LENGTH + updateInstrument.encodedLength();
     }
 
     int setFees(final FeesRequest request)

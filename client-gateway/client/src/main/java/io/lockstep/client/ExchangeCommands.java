@@ -28,6 +28,7 @@ import io.lockstep.sbe.client.OpenExchangeEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
@@ -37,6 +38,7 @@ import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
+import io.lockstep.sbe.client.UpdateInstrumentEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -54,8 +56,8 @@ import java.util.function.ToLongFunction;
  * A resend must not undo a later command. The exchange deduplicates orders and money movements by their ids. Commands
  * that overwrite state have no such id, so only one of them is in flight at a time. While {@link #massCancel} or {@link
  * #updateAccount} awaits its response, the account's orders are back pressured. While {@link #setInstrumentStatus},
- * {@link #setFees}, {@link #setOrderRates} or {@link #setOrderLimits} awaits its response, further calls of these four
- * methods and of {@link #haltTrading} are back pressured.
+ * {@link #updateInstrument}, {@link #resumeTrading}, {@link #setFees}, {@link #setOrderRates} or {@link
+ * #setOrderLimits} awaits its response, further calls of these methods and of {@link #haltTrading} are back pressured.
  */
 public abstract class ExchangeCommands extends ApiKeyCommands
 {
@@ -685,7 +687,7 @@ public abstract class ExchangeCommands extends ApiKeyCommands
     /**
      * Changes an instrument's status. The response is one result with the number of cancelled orders.
      *
-     * @param status the new status; DELISTED is final.
+     * @param status the new status; DELISTED is final below feature level 7.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
@@ -705,6 +707,30 @@ public abstract class ExchangeCommands extends ApiKeyCommands
     {
         return tracker.sendExclusive(
             HaltTradingEncoder.TEMPLATE_ID, admin.haltTrading(), Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Returns each instrument that {@link #haltTrading} stopped to its earlier status, unless its status was set since.
+     * The response is one result, whose affected orders count the instruments. Needs feature level 7.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long resumeTrading()
+    {
+        return tracker.sendExclusive(
+            ResumeTradingEncoder.TEMPLATE_ID, admin.resumeTrading(), Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Changes an instrument's trading rules. Open orders that are off the new tick, lot or price limits are cancelled,
+     * and the response is one result with their number. Needs feature level 7.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long updateInstrument(final InstrumentUpdateRequest request)
+    {
+        return tracker.sendExclusive(
+            UpdateInstrumentEncoder.TEMPLATE_ID, admin.updateInstrument(request), Conversation.ADMINISTRATION);
     }
 
     /**

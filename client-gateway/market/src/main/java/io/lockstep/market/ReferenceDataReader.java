@@ -4,6 +4,7 @@ import io.lockstep.client.EventTail;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import org.agrona.DirectBuffer;
 
 import java.util.HashMap;
@@ -78,6 +79,13 @@ final class ReferenceDataReader
                 instrument.instrumentId(), instrument.baseAssetId(), instrument.quoteAssetId(), instrument.priceScale(),
                 instrument.quantityScale(), instrument.tickSize(), instrument.lotSize(), instrument.maxPrice(),
                 instrument.maxQuantity(), instrument.minNotional()));
+        }
+        else if (InstrumentUpdatedDecoder.TEMPLATE_ID == view.templateId())
+        {
+            final InstrumentUpdatedDecoder rules = view.instrumentUpdated();
+            instruments.replaceAll((symbol, old) -> old.instrumentId() != rules.instrumentId() ? old : new Instrument(
+                old.instrumentId(), old.baseAssetId(), old.quoteAssetId(), old.priceScale(), old.quantityScale(),
+                rules.tickSize(), rules.lotSize(), rules.maxPrice(), rules.maxQuantity(), rules.minNotional()));
         }
     }
 

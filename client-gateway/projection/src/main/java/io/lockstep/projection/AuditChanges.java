@@ -14,6 +14,7 @@ import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 
@@ -53,6 +54,7 @@ public final class AuditChanges
                 .with("scale", view.asset().scale());
             case InstrumentCreatedDecoder.TEMPLATE_ID -> new Change("InstrumentCreated")
                 .with("symbol", view.instrument().symbol());
+            case InstrumentUpdatedDecoder.TEMPLATE_ID -> rules(view.instrumentUpdated(), names);
             case InstrumentStatusChangedDecoder.TEMPLATE_ID -> status(view.instrumentStatus(), names);
             case AccountCreatedDecoder.TEMPLATE_ID -> account(
                 "AccountCreated", view.account().accountId(), view.account().feeGroupId(),
@@ -83,6 +85,24 @@ public final class AuditChanges
         };
 
         return null == change ? null : change.fields;
+    }
+
+    private static Change rules(final InstrumentUpdatedDecoder event, final ReferenceData names)
+    {
+        final Instrument market = names.instrument(event.instrumentId());
+
+        return new Change("InstrumentUpdated")
+            .with("symbol", market.symbol())
+            .with("tickSize", decimal(event.tickSize(), market.priceScale()))
+            .with("minPrice", decimal(event.minPrice(), market.priceScale()))
+            .with("maxPrice", decimal(event.maxPrice(), market.priceScale()))
+            .with("lotSize", decimal(event.lotSize(), market.quantityScale()))
+            .with("minQuantity", decimal(event.minQuantity(), market.quantityScale()))
+            .with("maxQuantity", decimal(event.maxQuantity(), market.quantityScale()))
+            .with("minNotional", decimal(event.minNotional(), market.quote().scale()))
+            .with("maxNotional", decimal(event.maxNotional(), market.quote().scale()))
+            .with("maxOpenOrders", event.maxOpenOrders())
+            .with("priceBandBps", event.priceBandBps());
     }
 
     private static Change status(final InstrumentStatusChangedDecoder event, final ReferenceData names)

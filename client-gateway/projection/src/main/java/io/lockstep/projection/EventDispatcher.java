@@ -18,6 +18,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
@@ -69,6 +70,7 @@ public final class EventDispatcher
             case StateHashTakenDecoder.TEMPLATE_ID -> listener.onStateHashTaken(view.stateHash());
             case OrderReplacedDecoder.TEMPLATE_ID -> listener.onOrderReplaced(view.replaced());
             case AccountChangedDecoder.TEMPLATE_ID -> listener.onAccountChanged(view.accountChanged());
+            case InstrumentUpdatedDecoder.TEMPLATE_ID -> listener.onInstrumentUpdated(view.instrumentUpdated());
             case InstrumentStatusChangedDecoder.TEMPLATE_ID ->
                 listener.onInstrumentStatusChanged(view.instrumentStatus());
             case FeesChangedDecoder.TEMPLATE_ID -> listener.onFeesChanged(view.fees());

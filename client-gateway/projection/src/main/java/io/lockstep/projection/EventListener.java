@@ -16,6 +16,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
@@ -72,6 +73,8 @@ public interface EventListener
     void onAccountChanged(AccountChangedDecoder event);
 
     void onInstrumentStatusChanged(InstrumentStatusChangedDecoder event);
+
+    void onInstrumentUpdated(InstrumentUpdatedDecoder event);
 
     void onFeesChanged(FeesChangedDecoder event);
 

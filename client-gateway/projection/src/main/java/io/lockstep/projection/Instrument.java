@@ -1,6 +1,7 @@
 package io.lockstep.projection;
 
 import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 
 /**
  * A tradable pair and its trading rules. Prices and quantities are mantissas at its scales; notionals are minor units
@@ -54,6 +55,14 @@ public record Instrument(
     Instrument with(final int newMakerFeePpm, final int newTakerFeePpm)
     {
         return with(status, newMakerFeePpm, newTakerFeePpm, compactSymbol);
+    }
+
+    Instrument with(final InstrumentUpdatedDecoder rules)
+    {
+        return new Instrument(instrumentId, symbol, base, quote, priceScale, quantityScale, rules.tickSize(),
+            rules.minPrice(), rules.maxPrice(), rules.lotSize(), rules.minQuantity(), rules.maxQuantity(),
+            rules.minNotional(), rules.maxNotional(), rules.maxOpenOrders(), makerFeePpm, takerFeePpm,
+            rules.priceBandBps(), status, compactSymbol);
     }
 
     Instrument named(final String newCompactSymbol)

@@ -22,6 +22,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
@@ -418,6 +419,11 @@ public final class OrderProjection implements EventListener
 
     @Override
     public void onAccountChanged(final AccountChangedDecoder event)
+    {
+    }
+
+    @Override
+    public void onInstrumentUpdated(final InstrumentUpdatedDecoder event)
     {
     }
 

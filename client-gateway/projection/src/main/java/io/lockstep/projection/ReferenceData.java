@@ -5,6 +5,7 @@ import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 
 import java.util.ArrayList;
@@ -72,6 +73,11 @@ public final class ReferenceData
             event.lotSize(), event.minQuantity(), event.maxQuantity(), event.minNotional(), event.maxNotional(),
             event.maxOpenOrders(), event.makerFeePpm(), event.takerFeePpm(), event.priceBandBps(),
             event.instrumentStatus(), null));
+    }
+
+    public ReferenceData with(final InstrumentUpdatedDecoder event)
+    {
+        return with(instrument(event.instrumentId()).with(event));
     }
 
     public ReferenceData with(final InstrumentStatusChangedDecoder event)

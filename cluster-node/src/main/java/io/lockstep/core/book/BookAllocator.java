@@ -1,6 +1,7 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.ReferenceData;
+import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Invariants;
@@ -171,6 +172,18 @@ public final class BookAllocator
             order.rename(clientOrderId);
         }
         order.addToCounters(decrementedLots, amendments);
+    }
+
+    /** Converts an open order that is in no price level to other units. Its values must be multiples of them. */
+    public void convert(final Order order, final Steps from, final Steps to)
+    {
+        order.priceTicks(to.ticks(from.price(order.priceTicks())));
+        order.leavesLots(to.lots(from.quantity(order.leavesLots())));
+        memory.putLong(offset(order.ref()) + Order.CUM_LOTS, to.lots(from.quantity(order.cumLots())));
+        if (Order.NONE != order.extension())
+        {
+            OrderExtensionCodec.convert(memory, offset(order.extension()), from, to);
+        }
     }
 
     /** Frees the records of a closed order. Nothing may refer to the order any more. */

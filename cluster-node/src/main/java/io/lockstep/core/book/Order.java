@@ -2,6 +2,7 @@ package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.ReferenceData;
+import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.memory.OffHeapRecord;
 import io.lockstep.core.types.CloseReason;
@@ -45,13 +46,14 @@ public final class Order extends OffHeapRecord
     private static final int ORDER_ID = 16;
     private static final int PRICE_TICKS = 24;
     private static final int LEAVES_LOTS = 32;
+    /** A closed order reuses this field for the index of its steps. */
     private static final int HELD_AMOUNT = 40;
     private static final int REQUEST_TIME_NS = 48;
     /** A closed order reuses this field for its status and close reason. */
     private static final int PAY_HANDLE = 56;
     private static final int LEVEL = 60;
 
-    private static final int CUM_LOTS = 64;
+    static final int CUM_LOTS = 64;
     private static final int CUM_QUOTE_AMOUNT = 72;
     private static final int FINGERPRINT = 80;
     private static final int ID_WORD_0 = 88;
@@ -258,6 +260,18 @@ public final class Order extends OffHeapRecord
     public Instrument instrument()
     {
         return referenceData.knownInstrument(instrumentId());
+    }
+
+    /** Returns the units of the order's ticks and lots. A closed order keeps those that it closed with. */
+    public Steps steps()
+    {
+        return isClosed() ? instrument().steps((int)getLong(HELD_AMOUNT)) : instrument().steps();
+    }
+
+    /** Sets the units of a closed order that is restored from a snapshot. */
+    public void restoreSteps(final Steps steps)
+    {
+        putLong(HELD_AMOUNT, instrument().indexOf(steps));
     }
 
     /** Returns a reused object, valid until the next call on this order. */
@@ -694,13 +708,14 @@ public final class Order extends OffHeapRecord
     }
 
     /**
-     * Records the final status: FILLED, CANCELED or EXPIRED. This overwrites {@link #payHandle}, which only an open
-     * order needs.
+     * Records the final status: FILLED, CANCELED or EXPIRED. This overwrites {@link #payHandle} and
+     * {@link #heldAmount}, which only an open order needs.
      */
     public void onClosed(final OrderStatus status, final CloseReason reason)
     {
         set(CLOSED, true);
         putInt(PAY_HANDLE, status.code() | reason.code() << 8);
+        putLong(HELD_AMOUNT, instrument().stepsIndex());
     }
 
     public boolean isClosed()

@@ -1,5 +1,6 @@
 package io.lockstep.core.book;
 
+import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.RequestId;
@@ -77,6 +78,19 @@ final class OrderExtensionCodec
         memory.putInt(offset + STRATEGY_TYPE, 0);
         memory.putInt(offset + AMENDMENT_COUNT, 0);
         memory.putLong(offset + REACHED_TICKS, 0);
+    }
+
+    static void convert(final OffHeapMemory memory, final long offset, final Steps from, final Steps to)
+    {
+        memory.putLong(offset + STOP_TICKS, to.ticks(from.price(memory.getLong(offset + STOP_TICKS))));
+        convertLots(memory, offset + DISPLAY_LOTS, from, to);
+        convertLots(memory, offset + HIDDEN_LOTS, from, to);
+        convertLots(memory, offset + DECREMENTED_LOTS, from, to);
+    }
+
+    private static void convertLots(final OffHeapMemory memory, final long offset, final Steps from, final Steps to)
+    {
+        memory.putLong(offset, to.lots(from.quantity(memory.getLong(offset))));
     }
 
     static void putOptions(final OffHeapMemory memory, final long offset, final OrderOptions options)

@@ -153,6 +153,23 @@ public final class StopOrderBook implements PriceListener
         return trailing(order.side()).bestTicks(order);
     }
 
+    /**
+     * Whether a last trade price would reach a stop of this book.
+     *
+     * @param fromTicks the best price for an order that has started trailing, and the stop price for any other.
+     */
+    public boolean isReached(final Order order, final long fromTicks, final long lastTicks)
+    {
+        if (!isFollowing(order))
+        {
+            return order.isRising() ? lastTicks >= fromTicks : lastTicks <= fromTicks;
+        }
+
+        final boolean isSell = Side.SELL == order.side();
+        final long triggerTicks = TrailingStops.triggerTicks(isSell, fromTicks, order.trailingBps());
+        return isSell ? lastTicks <= triggerTicks : lastTicks >= triggerTicks;
+    }
+
     private BookSide side(final Order order)
     {
         return order.isRising() ? rising : falling;

@@ -4,6 +4,8 @@ import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.Side;
 
+import java.util.Arrays;
+
 /**
  * A tradable pair and its rules.
  * <p>
@@ -12,21 +14,25 @@ import io.lockstep.core.types.Side;
  */
 public final class Instrument
 {
-    private final InstrumentDefinition definition;
     private final int instrumentId;
     private final int baseAssetId;
     private final int quoteAssetId;
-    private final long tickSize;
-    private final long lotSize;
-    private final long quotePerTickLot;
-    private final long basePerLot;
-    private final long minPriceTicks;
-    private final long maxPriceTicks;
-    private final long minQuantityLots;
-    private final long maxQuantityLots;
+    /** The current steps, and earlier ones that closed orders may be counted in. */
+    private Steps[] knownSteps = {};
+    private InstrumentDefinition definition;
+    private int stepsIndex;
+    private long tickSize;
+    private long lotSize;
+    private long quotePerTickLot;
+    private long basePerLot;
+    private long minPriceTicks;
+    private long maxPriceTicks;
+    private long minQuantityLots;
+    private long maxQuantityLots;
     private int revenueBaseHandle;
     private int revenueQuoteHandle;
     private InstrumentStatus status;
+    private InstrumentStatus statusBeforeHalt;
     private int makerFeePpm;
     private int takerFeePpm;
     private long anchorPriceTicks;
@@ -39,36 +45,77 @@ public final class Instrument
 
     Instrument(final InstrumentDefinition definition, final long quotePerTickLot, final long basePerLot)
     {
-        this.definition = definition;
         this.instrumentId = definition.instrumentId();
         this.baseAssetId = definition.baseAssetId();
         this.quoteAssetId = definition.quoteAssetId();
-        this.tickSize = definition.tickSize();
-        this.lotSize = definition.lotSize();
-        this.quotePerTickLot = quotePerTickLot;
-        this.basePerLot = basePerLot;
-        this.minPriceTicks = definition.minPrice() / definition.tickSize();
-        this.maxPriceTicks = definition.maxPrice() / definition.tickSize();
-        this.minQuantityLots = definition.minQuantity() / definition.lotSize();
-        this.maxQuantityLots = definition.maxQuantity() / definition.lotSize();
         this.status = definition.status();
         this.makerFeePpm = definition.makerFeePpm();
         this.takerFeePpm = definition.takerFeePpm();
-        if (Quantities.NULL_VALUE == definition.referencePrice())
+        define(definition, quotePerTickLot, basePerLot);
+    }
+
+    /** Sets the trading rules. The last trade price is fitted to them, and the price band is centred on it. */
+    void define(final InstrumentDefinition definition, final long quotePerTickLot, final long basePerLot)
+    {
+        final long anchorPrice = hasTraded ? definition.fit(price(anchorPriceTicks)) : definition.referencePrice();
+        this.definition = definition;
+        this.quotePerTickLot = quotePerTickLot;
+        this.basePerLot = basePerLot;
+        stepsIndex = indexOf(definition.steps());
+        tickSize = definition.tickSize();
+        lotSize = definition.lotSize();
+        minPriceTicks = definition.minPrice() / tickSize;
+        maxPriceTicks = definition.maxPrice() / tickSize;
+        minQuantityLots = definition.minQuantity() / lotSize;
+        maxQuantityLots = definition.maxQuantity() / lotSize;
+        if (Quantities.NULL_VALUE == anchorPrice)
         {
             lowestBandTicks = minPriceTicks;
             highestBandTicks = maxPriceTicks;
         }
         else
         {
-            anchorBand(definition.referencePrice() / definition.tickSize());
+            anchorBand(anchorPrice / tickSize);
         }
     }
 
-    /** Returns the definition at creation. The status and fees may have changed since. */
+    /** Returns the current trading rules. The status and fees in it are those at creation. */
     public InstrumentDefinition definition()
     {
         return definition;
+    }
+
+    public Steps steps()
+    {
+        return steps(stepsIndex);
+    }
+
+    /** Returns the steps that have this {@link #indexOf index}. */
+    public Steps steps(final int index)
+    {
+        return knownSteps[index];
+    }
+
+    /** Returns the {@link #indexOf index} of the current steps. */
+    public int stepsIndex()
+    {
+        return stepsIndex;
+    }
+
+    /** Returns a lasting number for these steps. It may differ between nodes, so it must reach no output. */
+    public int indexOf(final Steps steps)
+    {
+        for (int index = 0; index < knownSteps.length; index++)
+        {
+            if (knownSteps[index].equals(steps))
+            {
+                return index;
+            }
+        }
+
+        knownSteps = Arrays.copyOf(knownSteps, knownSteps.length + 1);
+        knownSteps[knownSteps.length - 1] = steps;
+        return knownSteps.length - 1;
     }
 
     public int instrumentId()
@@ -137,6 +184,17 @@ public final class Instrument
     public void status(final InstrumentStatus status)
     {
         this.status = status;
+    }
+
+    /** Returns the status that a resume returns to, or null unless a halt of all trading set the current status. */
+    public InstrumentStatus statusBeforeHalt()
+    {
+        return statusBeforeHalt;
+    }
+
+    public void statusBeforeHalt(final InstrumentStatus statusBeforeHalt)
+    {
+        this.statusBeforeHalt = statusBeforeHalt;
     }
 
     /** Returns the instrument's own maker rate; negative for a rebate. {@link FeeTable} has the rates of fee groups. */

@@ -50,4 +50,14 @@ public record InstrumentDefinition(
     int priceBandBps,
     InstrumentStatus status)
 {
+    public Steps steps()
+    {
+        return new Steps(tickSize, lotSize);
+    }
+
+    /** Rounds a price down to the tick size, and keeps it within the price limits. NULL_VALUE stays NULL_VALUE. */
+    public long fit(final long price)
+    {
+        return InstrumentUpdate.fit(price, tickSize, minPrice, maxPrice);
+    }
 }

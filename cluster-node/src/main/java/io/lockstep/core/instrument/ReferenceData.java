@@ -101,6 +101,12 @@ public final class ReferenceData
         {
             return RejectCode.ALREADY_EXISTS;
         }
+        return checkRules(definition);
+    }
+
+    /** Returns NONE, or INVALID_REFERENCE_DATA if the trading rules contradict each other or the assets' scales. */
+    public RejectCode checkRules(final InstrumentDefinition definition)
+    {
         return isConsistent(definition) && quotePerTickLot(definition) > 0 && basePerLot(definition) > 0 ?
             RejectCode.NONE : RejectCode.INVALID_REFERENCE_DATA;
     }
@@ -118,6 +124,12 @@ public final class ReferenceData
         instruments[instrumentId] = instrument;
         instrumentIdLimit = Math.max(instrumentIdLimit, instrumentId + 1);
         return instrument;
+    }
+
+    /** Gives an instrument trading rules that {@link #checkRules} accepted. The caller converts its open orders. */
+    public void redefine(final InstrumentDefinition definition)
+    {
+        instruments[definition.instrumentId()].define(definition, quotePerTickLot(definition), basePerLot(definition));
     }
 
     public FeeTable fees()

@@ -1,6 +1,7 @@
 package io.lockstep.core.order;
 
 import io.lockstep.core.book.Order;
+import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
@@ -25,6 +26,8 @@ public final class OrderState
     private long stopPriceTicks;
     private long fingerprint;
     private int instrumentId;
+    private Steps steps;
+    private boolean hasEarlierSteps;
     private Side side;
     private OrderType orderType;
     private TimeInForce timeInForce;
@@ -36,6 +39,8 @@ public final class OrderState
         orderId = order.orderId();
         accountId = order.accountId();
         instrumentId = order.instrumentId();
+        steps = order.steps();
+        hasEarlierSteps = !steps.equals(order.instrument().steps());
         side = order.side();
         orderType = order.orderType();
         timeInForce = order.timeInForce();
@@ -73,6 +78,18 @@ public final class OrderState
     public RequestId clientOrderId()
     {
         return clientOrderId;
+    }
+
+    /** Returns the units of the ticks and lots in this copy. */
+    public Steps steps()
+    {
+        return steps;
+    }
+
+    /** Whether the instrument's tick or lot size differs from the one that the order closed with. */
+    public boolean hasEarlierSteps()
+    {
+        return hasEarlierSteps;
     }
 
     /** Returns the limit price, NULL_VALUE for a market order. */

@@ -10,6 +10,7 @@ import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
@@ -38,10 +39,12 @@ import io.lockstep.sbe.snapshot.ApprovalRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordDecoder;
+import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordDecoder;
 import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
+import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
@@ -80,10 +83,12 @@ public final class SnapshotLoader implements FragmentHandler
     private final FeatureLevelRecordDecoder featureLevelRecord = new FeatureLevelRecordDecoder();
     private final AssetRecordDecoder assetRecord = new AssetRecordDecoder();
     private final InstrumentRecordDecoder instrumentRecord = new InstrumentRecordDecoder();
+    private final HaltedInstrumentRecordDecoder haltedInstrumentRecord = new HaltedInstrumentRecordDecoder();
     private final AccountRecordDecoder accountRecord = new AccountRecordDecoder();
     private final BalanceRecordDecoder balanceRecord = new BalanceRecordDecoder();
     private final OrderRecordDecoder orderRecord = new OrderRecordDecoder();
     private final ClosedOrderRecordDecoder closedOrderRecord = new ClosedOrderRecordDecoder();
+    private final ClosedOrderStepsRecordDecoder closedOrderStepsRecord = new ClosedOrderStepsRecordDecoder();
     private final TransferRecordDecoder transferRecord = new TransferRecordDecoder();
     private final PendingWithdrawalRecordDecoder pendingWithdrawalRecord = new PendingWithdrawalRecordDecoder();
     private final FeeRecordDecoder feeRecord = new FeeRecordDecoder();
@@ -151,10 +156,12 @@ public final class SnapshotLoader implements FragmentHandler
             case FeatureLevelRecordDecoder.TEMPLATE_ID -> onFeatureLevel(buffer, body);
             case AssetRecordDecoder.TEMPLATE_ID -> onAsset(buffer, body);
             case InstrumentRecordDecoder.TEMPLATE_ID -> onInstrument(buffer, body);
+            case HaltedInstrumentRecordDecoder.TEMPLATE_ID -> onHaltedInstrument(buffer, body);
             case AccountRecordDecoder.TEMPLATE_ID -> onAccount(buffer, body);
             case BalanceRecordDecoder.TEMPLATE_ID -> onBalance(buffer, body);
             case OrderRecordDecoder.TEMPLATE_ID -> onOrder(buffer, body);
             case ClosedOrderRecordDecoder.TEMPLATE_ID -> onClosedOrder(buffer, body);
+            case ClosedOrderStepsRecordDecoder.TEMPLATE_ID -> onClosedOrderSteps(buffer, body);
             case TransferRecordDecoder.TEMPLATE_ID -> onTransfer(buffer, body);
             case PendingWithdrawalRecordDecoder.TEMPLATE_ID -> onPendingWithdrawal(buffer, body);
             case FeeRecordDecoder.TEMPLATE_ID -> onFees(buffer, body);
@@ -255,6 +262,13 @@ public final class SnapshotLoader implements FragmentHandler
             instrumentRecord.ownTakerFeePpm());
     }
 
+    private void onHaltedInstrument(final DirectBuffer buffer, final int body)
+    {
+        haltedInstrumentRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.haltedInstrument(
+            haltedInstrumentRecord.instrumentId(), InstrumentStatus.of(haltedInstrumentRecord.statusBeforeHaltRaw()));
+    }
+
     private void onAccount(final DirectBuffer buffer, final int body)
     {
         accountRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
@@ -300,6 +314,12 @@ public final class SnapshotLoader implements FragmentHandler
         restore.openOrder(
             orderRecord.leavesLots(), orderRecord.cumLots(), orderRecord.cumQuoteAmount(), orderRecord.shownLots(),
             Bool.TRUE == orderRecord.triggered());
+    }
+
+    private void onClosedOrderSteps(final DirectBuffer buffer, final int body)
+    {
+        closedOrderStepsRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.closedOrderSteps(new Steps(closedOrderStepsRecord.tickSize(), closedOrderStepsRecord.lotSize()));
     }
 
     private void onClosedOrder(final DirectBuffer buffer, final int body)

@@ -36,10 +36,12 @@ import io.lockstep.sbe.snapshot.ApprovalRuleRecordEncoder;
 import io.lockstep.sbe.snapshot.AssetRecordEncoder;
 import io.lockstep.sbe.snapshot.BalanceRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordEncoder;
+import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordEncoder;
 import io.lockstep.sbe.snapshot.ControlRecordEncoder;
 import io.lockstep.sbe.snapshot.CountdownRecordEncoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordEncoder;
 import io.lockstep.sbe.snapshot.FeeRecordEncoder;
+import io.lockstep.sbe.snapshot.HaltedInstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordEncoder;
@@ -73,10 +75,12 @@ public final class SnapshotTaker implements StateVisitor
     private final FeatureLevelRecordEncoder featureLevelRecord = new FeatureLevelRecordEncoder();
     private final AssetRecordEncoder assetRecord = new AssetRecordEncoder();
     private final InstrumentRecordEncoder instrumentRecord = new InstrumentRecordEncoder();
+    private final HaltedInstrumentRecordEncoder haltedInstrumentRecord = new HaltedInstrumentRecordEncoder();
     private final AccountRecordEncoder accountRecord = new AccountRecordEncoder();
     private final BalanceRecordEncoder balanceRecord = new BalanceRecordEncoder();
     private final OrderRecordEncoder orderRecord = new OrderRecordEncoder();
     private final ClosedOrderRecordEncoder closedOrderRecord = new ClosedOrderRecordEncoder();
+    private final ClosedOrderStepsRecordEncoder closedOrderStepsRecord = new ClosedOrderStepsRecordEncoder();
     private final TransferRecordEncoder transferRecord = new TransferRecordEncoder();
     private final PendingWithdrawalRecordEncoder pendingWithdrawalRecord = new PendingWithdrawalRecordEncoder();
     private final FeeRecordEncoder feeRecord = new FeeRecordEncoder();
@@ -232,6 +236,15 @@ public final class SnapshotTaker implements StateVisitor
             .initialStatus(InstrumentStatus.get((short)definition.status().code()));
         AsciiFields.put(buffer(), body() + InstrumentRecordEncoder.symbolEncodingOffset(), definition.symbol());
         claim.commit();
+
+        if (null != instrument.statusBeforeHalt())
+        {
+            claim(HaltedInstrumentRecordEncoder.BLOCK_LENGTH);
+            haltedInstrumentRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .instrumentId(instrument.instrumentId())
+                .statusBeforeHalt(InstrumentStatus.get((short)instrument.statusBeforeHalt().code()));
+            claim.commit();
+        }
     }
 
     @Override
@@ -308,6 +321,15 @@ public final class SnapshotTaker implements StateVisitor
     @Override
     public void onClosedOrder(final OrderState order)
     {
+        if (order.hasEarlierSteps())
+        {
+            claim(ClosedOrderStepsRecordEncoder.BLOCK_LENGTH);
+            closedOrderStepsRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .tickSize(order.steps().tickSize())
+                .lotSize(order.steps().lotSize());
+            claim.commit();
+        }
+
         claim(ClosedOrderRecordEncoder.BLOCK_LENGTH);
         closedOrderRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .orderId(order.orderId())

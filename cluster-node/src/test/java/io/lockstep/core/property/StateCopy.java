@@ -57,6 +57,10 @@ public final class StateCopy implements StateVisitor
     {
         restore.instrument(instrument.definition(), instrument.status(), instrument.lastTradePriceTicks());
         restore.fees(0, instrument.instrumentId(), instrument.makerFeePpm(), instrument.takerFeePpm());
+        if (null != instrument.statusBeforeHalt())
+        {
+            restore.haltedInstrument(instrument.instrumentId(), instrument.statusBeforeHalt());
+        }
     }
 
     @Override
@@ -125,6 +129,7 @@ public final class StateCopy implements StateVisitor
         draft.displayLots = Quantities.NULL_VALUE;
         draft.expireTimeNs = Quantities.NULL_VALUE;
         draft.holdAmount = 0;
+        restore.closedOrderSteps(order.steps());
         restore.closedOrder(order.cumLots(), order.cumQuoteAmount(), order.status(), order.closeReason());
     }
 

@@ -15,6 +15,7 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 
@@ -29,7 +30,7 @@ public record Command(long timestampNs, Kind kind, Object content)
     {
         GENESIS, ASSET, INSTRUMENT, ACCOUNT, PLACE, CANCEL, REPLACE, AMEND, MOVE, MASS_CANCEL, QUERY,
         UPDATE_ACCOUNT, INSTRUMENT_STATUS, HALT, FEES, ORDER_RATES, DEPOSIT, WITHDRAW, TRANSFER, HOLD, ADJUST,
-        COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING,
+        COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING, UPDATE_INSTRUMENT, RESUME,
         ORDER_LIMITS
     }
 
@@ -84,12 +85,8 @@ public record Command(long timestampNs, Kind kind, Object content)
             case UPDATE_ACCOUNT:
                 return target.updateAccount((AccountUpdate)content);
 
-            case INSTRUMENT_STATUS:
-                final NewStatus status = (NewStatus)content;
-                return target.setInstrumentStatus(status.instrumentId, status.status);
-
-            case HALT:
-                return target.haltTrading();
+            case INSTRUMENT_STATUS, UPDATE_INSTRUMENT, HALT, RESUME:
+                return sendMarketChangeTo(target);
 
             case FEES:
                 final NewFees fees = (NewFees)content;
@@ -126,6 +123,17 @@ public record Command(long timestampNs, Kind kind, Object content)
             default:
                 return content instanceof MoneyCommand ? sendMoneyTo(target) : sendOrderTo(target);
         }
+    }
+
+    private <R> R sendMarketChangeTo(final CommandTarget<R> target)
+    {
+        return switch (kind)
+        {
+            case HALT -> target.haltTrading();
+            case RESUME -> target.resumeTrading();
+            case UPDATE_INSTRUMENT -> target.updateInstrument((InstrumentUpdate)content);
+            default -> target.setInstrumentStatus(((NewStatus)content).instrumentId, ((NewStatus)content).status);
+        };
     }
 
     private <R> R sendMoneyTo(final CommandTarget<R> target)

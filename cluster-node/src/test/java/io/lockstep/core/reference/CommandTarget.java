@@ -15,6 +15,7 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 
@@ -60,6 +61,10 @@ public interface CommandTarget<R>
     R setInstrumentStatus(int instrumentId, InstrumentStatus status);
 
     R haltTrading();
+
+    R resumeTrading();
+
+    R updateInstrument(InstrumentUpdate update);
 
     R setFees(int feeGroupId, int instrumentId, int makerFeePpm, int takerFeePpm);
 

@@ -15,6 +15,7 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 
@@ -199,6 +200,18 @@ final class CommandText implements CommandTarget<String>
     public String setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
     {
         return "status " + instrumentId + " " + status;
+    }
+
+    @Override
+    public String updateInstrument(final InstrumentUpdate update)
+    {
+        return update.toString();
+    }
+
+    @Override
+    public String resumeTrading()
+    {
+        return "resume";
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
@@ -59,7 +60,8 @@ public final class CoreTarget implements CommandTarget<String>
             .with("status", order.status()).with("reason", order.closeReason()).with("price", order.priceTicks())
             .with("lots", order.quantityLots()).with("quote", order.quoteQuantity())
             .with("stop", order.stopPriceTicks()).with("leaves", order.leavesLots()).with("cum", order.cumLots())
-            .with("cumQuote", order.cumQuoteAmount()).with("created", order.createTimeNs()).toString();
+            .with("cumQuote", order.cumQuoteAmount()).with("created", order.createTimeNs())
+            .with("steps", order.steps()).toString();
     }
 
     @Override
@@ -162,6 +164,18 @@ public final class CoreTarget implements CommandTarget<String>
     public String setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
     {
         return text(machine.setInstrumentStatus(instrumentId, status));
+    }
+
+    @Override
+    public String updateInstrument(final InstrumentUpdate update)
+    {
+        return text(machine.updateInstrument(update));
+    }
+
+    @Override
+    public String resumeTrading()
+    {
+        return text(machine.resumeTrading());
     }
 
     @Override

@@ -77,6 +77,7 @@ final class CoverageGoals
         COMPLETE INVALID_REQUEST_ID INVALID_ENUM_VALUE UNKNOWN_ACCOUNT WRONG_TRANSFER_STATE UNKNOWN_TRANSFER
         UPDATE_ACCOUNT INVALID_ENUM_VALUE UNKNOWN_ACCOUNT INVALID_COMBINATION INVALID_REFERENCE_DATA
         INSTRUMENT_STATUS INVALID_ENUM_VALUE UNKNOWN_INSTRUMENT INVALID_COMBINATION
+        UPDATE_INSTRUMENT UNKNOWN_INSTRUMENT INVALID_REFERENCE_DATA
         FEES INVALID_REFERENCE_DATA INVALID_COMBINATION UNKNOWN_INSTRUMENT
         ORDER_LIMITS INVALID_REFERENCE_DATA UNKNOWN_INSTRUMENT
         ORDER_RATES INVALID_REFERENCE_DATA UNKNOWN_ACCOUNT
@@ -185,10 +186,7 @@ final class CoverageGoals
         for (final InstrumentStatus from : InstrumentStatus.values())
         {
             goals.add("to " + from);
-            if (InstrumentStatus.DELISTED != from)
-            {
-                goals.add("from " + from);
-            }
+            goals.add("from " + from);
         }
         for (final AccountStatus status : AccountStatus.values())
         {
@@ -244,7 +242,8 @@ final class CoverageGoals
         }
         for (final String kind : List.of("GENESIS", "ASSET", "INSTRUMENT", "ACCOUNT", "PLACE", "CANCEL", "REPLACE",
             "AMEND", "MOVE", "PLACE_LIST", "CANCEL_LIST", "UPDATE_ACCOUNT", "INSTRUMENT_STATUS", "HALT", "FEES",
-            "ORDER_RATES", "DEPOSIT", "WITHDRAW", "TRANSFER", "HOLD", "ADJUST", "COMPLETE"))
+            "ORDER_RATES", "DEPOSIT", "WITHDRAW", "TRANSFER", "HOLD", "ADJUST", "COMPLETE", "UPDATE_INSTRUMENT",
+            "RESUME"))
         {
             goals.add(kind + " duplicate");
         }

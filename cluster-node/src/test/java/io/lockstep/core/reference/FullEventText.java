@@ -7,6 +7,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
@@ -274,6 +275,12 @@ public final class FullEventText implements ExchangeEvents
     {
         add(new Line("ORDER_FOLLOWING").with("order", order.orderId()).with("account", order.accountId())
             .with("from", priceTicks).with("trailing", order.trailingBps()));
+    }
+
+    @Override
+    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    {
+        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice));
     }
 
     @Override

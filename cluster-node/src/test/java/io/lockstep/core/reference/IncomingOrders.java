@@ -256,7 +256,7 @@ final class IncomingOrders
     }
 
     /** Whether the last trade is as far from the best price as the order allows. */
-    private static boolean hasComeBack(final ModelOrder order)
+    static boolean hasComeBack(final ModelOrder order)
     {
         if (NULL_VALUE == order.bestTicks)
         {

@@ -64,6 +64,18 @@ final class ModelCatalog
                 other -> other.instrumentId() == definition.instrumentId() ||
                     other.symbol().equals(definition.symbol())),
             RejectCode.ALREADY_EXISTS);
+        final ModelInstrument instrument = validated(definition);
+        Refused.when(!ledger.hasRoomFor(2), RejectCode.BUSY);
+        ledger.open(limits.revenueAccountId, definition.baseAssetId());
+        ledger.open(limits.revenueAccountId, definition.quoteAssetId());
+        instruments.put(definition.instrumentId(), instrument);
+        events.instrumentCreated(instrument);
+        return Answer.done();
+    }
+
+    /** An instrument without orders that has these rules, if they are valid. */
+    ModelInstrument validated(final InstrumentDefinition definition)
+    {
         Refused.when(!isConsistent(definition), RejectCode.INVALID_REFERENCE_DATA);
         final BigInteger quotePerTickLot = scaled(
             BigInteger.valueOf(definition.tickSize()).multiply(BigInteger.valueOf(definition.lotSize())),
@@ -72,14 +84,7 @@ final class ModelCatalog
             BigInteger.valueOf(definition.lotSize()),
             assets.get(definition.baseAssetId()).scale() - definition.quantityScale());
         Refused.when(0 == quotePerTickLot.signum() || 0 == basePerLot.signum(), RejectCode.INVALID_REFERENCE_DATA);
-        Refused.when(!ledger.hasRoomFor(2), RejectCode.BUSY);
-        ledger.open(limits.revenueAccountId, definition.baseAssetId());
-        ledger.open(limits.revenueAccountId, definition.quoteAssetId());
-        final ModelInstrument instrument =
-            new ModelInstrument(definition, quotePerTickLot.longValueExact(), basePerLot.longValueExact());
-        instruments.put(definition.instrumentId(), instrument);
-        events.instrumentCreated(instrument);
-        return Answer.done();
+        return new ModelInstrument(definition, quotePerTickLot.longValueExact(), basePerLot.longValueExact());
     }
 
     private boolean isConsistent(final InstrumentDefinition d)

@@ -1,6 +1,7 @@
 package io.lockstep.core.reference;
 
 import io.lockstep.core.instrument.Asset;
+import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
@@ -218,6 +219,11 @@ final class ModelEvents
     {
         add(new Line("ORDER_FOLLOWING").with("order", order.orderId).with("account", order.account.accountId)
             .with("from", order.bestTicks).with("trailing", order.trailingBps));
+    }
+
+    void instrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    {
+        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice));
     }
 
     void orderLimitsChanged(final int instrumentId, final OrderLimits limits)

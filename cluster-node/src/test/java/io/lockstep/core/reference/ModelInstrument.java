@@ -16,9 +16,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class ModelInstrument
 {
-    final InstrumentDefinition definition;
-    final long quotePerTickLot;
-    final long basePerLot;
+    final InstrumentDefinition created;
     final List<ModelOrder> bids = new ArrayList<>();
     final List<ModelOrder> asks = new ArrayList<>();
     final List<ModelOrder> waiting = new ArrayList<>();
@@ -30,11 +28,16 @@ final class ModelInstrument
     /** Stops that a trade has reached, in the order in which they trigger. */
     final List<ModelOrder> reached = new ArrayList<>();
 
+    InstrumentDefinition definition;
+    long quotePerTickLot;
+    long basePerLot;
     InstrumentStatus status;
+    InstrumentStatus statusBeforeHalt;
     long lastTradeTicks = NULL_VALUE;
 
     ModelInstrument(final InstrumentDefinition definition, final long quotePerTickLot, final long basePerLot)
     {
+        this.created = definition;
         this.definition = definition;
         this.quotePerTickLot = quotePerTickLot;
         this.basePerLot = basePerLot;

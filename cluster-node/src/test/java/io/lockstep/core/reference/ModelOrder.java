@@ -1,5 +1,6 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
@@ -74,6 +75,8 @@ final class ModelOrder
     /** Position among all closed orders, from 1. */
     long endNumber;
     CloseReason endReason = CloseReason.NONE;
+    /** The rules that it closed under, whose ticks and lots it keeps. */
+    InstrumentDefinition endRules;
 
     boolean isBuy()
     {
@@ -226,6 +229,7 @@ final class ModelOrder
             .with("side", side).with("type", type).with("tif", timeInForce).with("status", status())
             .with("reason", endReason).with("price", priceTicks).with("lots", lots).with("quote", quoteQuantity)
             .with("stop", stopTicks).with("leaves", null == endStatus ? leaves : 0).with("cum", cum)
-            .with("cumQuote", cumQuote).with("created", createTimeNs).toString();
+            .with("cumQuote", cumQuote).with("created", createTimeNs)
+            .with("steps", (null == endRules ? instrument.definition : endRules).steps()).toString();
     }
 }

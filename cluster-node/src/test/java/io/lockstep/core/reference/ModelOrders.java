@@ -69,6 +69,7 @@ final class ModelOrders
     {
         order.endStatus = status;
         order.endReason = reason;
+        order.endRules = order.instrument.definition;
         order.isWaiting = false;
         order.isPending = false;
         order.instrument.remove(order);

@@ -14,6 +14,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 /** The reference model's status changes of instruments and accounts, and their effects on orders. */
 final class ModelStates
 {
+    private final int featureLevel;
     private final ModelCatalog catalog;
     private final ModelOrders orders;
     private final ModelOrderHandler desk;
@@ -22,6 +23,7 @@ final class ModelStates
     private final ModelEvents events;
 
     ModelStates(
+        final int featureLevel,
         final ModelCatalog catalog,
         final ModelOrders orders,
         final ModelOrderHandler desk,
@@ -29,6 +31,7 @@ final class ModelStates
         final IncomingOrders incoming,
         final ModelEvents events)
     {
+        this.featureLevel = featureLevel;
         this.catalog = catalog;
         this.orders = orders;
         this.desk = desk;
@@ -69,11 +72,12 @@ final class ModelStates
         Refused.when(null == status, RejectCode.INVALID_ENUM_VALUE);
         final ModelInstrument instrument = catalog.instrument(instrumentId);
         final InstrumentStatus from = instrument.status;
-        if (from == status)
+        if (from == status && null == instrument.statusBeforeHalt)
         {
             return Answer.duplicate();
         }
-        Refused.when(InstrumentStatus.DELISTED == from, RejectCode.INVALID_COMBINATION);
+        Refused.when(InstrumentStatus.DELISTED == from && featureLevel < 7, RejectCode.INVALID_COMBINATION);
+        instrument.statusBeforeHalt = null;
         instrument.status = status;
         if (InstrumentStatus.DELISTED == status)
         {
@@ -100,8 +104,21 @@ final class ModelStates
             .filter(instrument -> InstrumentStatus.TRADING == instrument.status ||
                 InstrumentStatus.POST_ONLY == instrument.status)
             .toList();
-        open.forEach(instrument -> set(instrument.definition.instrumentId(), InstrumentStatus.HALT));
+        for (final ModelInstrument instrument : open)
+        {
+            final InstrumentStatus before = instrument.status;
+            set(instrument.definition.instrumentId(), InstrumentStatus.HALT);
+            instrument.statusBeforeHalt = featureLevel < 7 ? null : before;
+        }
         return open.isEmpty() ? Answer.duplicate() : Answer.done();
+    }
+
+    Answer resume()
+    {
+        final List<ModelInstrument> halted =
+            catalog.instruments.values().stream().filter(instrument -> null != instrument.statusBeforeHalt).toList();
+        halted.forEach(instrument -> set(instrument.definition.instrumentId(), instrument.statusBeforeHalt));
+        return halted.isEmpty() ? Answer.duplicate() : Answer.cancelled(halted.size());
     }
 
     private int cancelAll(final ModelInstrument instrument)

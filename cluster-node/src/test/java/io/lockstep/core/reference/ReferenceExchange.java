@@ -15,6 +15,7 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
@@ -42,6 +43,7 @@ public final class ReferenceExchange implements CommandTarget<Answer>
     final ModelCountdowns countdowns;
     private final ModelOrderHandler desk;
     private final ModelStates states;
+    private final ModelInstrumentUpdates instrumentUpdates;
     private final ModelTrailingStops trailingStops;
     private final ModelListHandler lists;
     long chainId;
@@ -61,7 +63,8 @@ public final class ReferenceExchange implements CommandTarget<Answer>
         final Settlement settlement = new Settlement(limits, ledger, orders, fees, rates, events);
         final IncomingOrders incoming = new IncomingOrders(new OrderChecks(limits, ledger, orders), settlement, events);
         desk = new ModelOrderHandler(limits, catalog, ledger, orders, rates, counts, settlement, incoming);
-        states = new ModelStates(catalog, orders, desk, settlement, incoming, events);
+        states = new ModelStates(featureLevel, catalog, orders, desk, settlement, incoming, events);
+        instrumentUpdates = new ModelInstrumentUpdates(catalog, orders, settlement, events);
         trailingStops = new ModelTrailingStops(catalog, desk);
         lists = new ModelListHandler(catalog, orders, desk, rates, settlement, incoming, events);
         countdowns = new ModelCountdowns(catalog, desk);
@@ -265,6 +268,18 @@ public final class ReferenceExchange implements CommandTarget<Answer>
     public Answer setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
     {
         return answer(Subject.instrument(instrumentId), () -> states.set(instrumentId, status));
+    }
+
+    @Override
+    public Answer updateInstrument(final InstrumentUpdate update)
+    {
+        return answer(Subject.instrument(update.instrumentId()), () -> instrumentUpdates.update(update));
+    }
+
+    @Override
+    public Answer resumeTrading()
+    {
+        return answer(Subject.nothing(), states::resume);
     }
 
     @Override

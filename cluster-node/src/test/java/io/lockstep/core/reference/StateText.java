@@ -64,7 +64,7 @@ final class StateText implements StateVisitor
     {
         add(new Line("INSTRUMENT").with("definition", instrument.definition()).with("status", instrument.status())
             .with("last", instrument.lastTradePriceTicks()).with("low", instrument.lowestBandTicks())
-            .with("high", instrument.highestBandTicks()));
+            .with("high", instrument.highestBandTicks()).with("resumes", instrument.statusBeforeHalt()));
     }
 
     @Override
@@ -286,7 +286,7 @@ final class StateText implements StateVisitor
     {
         add(new Line("INSTRUMENT").with("definition", instrument.definition).with("status", instrument.status)
             .with("last", instrument.lastTradeTicks).with("low", instrument.lowestTicks())
-            .with("high", instrument.highestTicks()));
+            .with("high", instrument.highestTicks()).with("resumes", instrument.statusBeforeHalt));
     }
 
     private void show(final ModelOrder order)

@@ -45,6 +45,7 @@ final class Workload
     private final EdgeCaseGenerator baits;
     private final OrderListGenerator lists;
     private final OptionsGenerator options;
+    private final MarketChangeGenerator marketChanges;
     private final Deque<Supplier<Command>> script = new ArrayDeque<>();
     private final List<Command> recent = new ArrayList<>();
     private long timestampNs = WorkloadSetUp.START_NS;
@@ -64,6 +65,7 @@ final class Workload
         this.baits = new EdgeCaseGenerator(this);
         this.lists = new OrderListGenerator(this);
         this.options = new OptionsGenerator(this);
+        this.marketChanges = new MarketChangeGenerator(this);
     }
 
     Command next()
@@ -128,6 +130,10 @@ final class Workload
     /** The choices of level 5 draw no other random numbers, because the golden run depends on them. */
     private Command choose()
     {
+        if (exchange.limits.featureLevel >= 7 && chance.oneIn(90))
+        {
+            return marketChanges.next();
+        }
         return exchange.limits.isLevel6() && chance.oneIn(6) ? options.next() : chooseOfLevel5();
     }
 
@@ -416,7 +422,11 @@ final class Workload
     /** Around the price at which the instrument trades, without what its message does not have. */
     Command trailingStop()
     {
-        final ModelInstrument instrument = instrument();
+        return trailingStop(instrument());
+    }
+
+    Command trailingStop(final ModelInstrument instrument)
+    {
         final PlaceTrailingStop stop = new PlaceTrailingStop();
         final Side side = chance.of(Side.values());
         final PlaceOrder order = maker.limit(instrument, side, maker.nearTicks(instrument), maker.lots(instrument));

@@ -7,6 +7,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
@@ -84,6 +85,14 @@ public final class EventText implements ExchangeEvents
     public void onAccountChanged(final Account account)
     {
         lines.add("ACCOUNT_CHANGED " + account.accountId() + " " + account.status() + " group " + account.feeGroupId());
+    }
+
+    @Override
+    public void onInstrumentUpdated(final InstrumentDefinition d, final long lastPrice)
+    {
+        lines.add("UPDATED " + d.instrumentId() + " tick " + d.tickSize() + " from " + d.minPrice() + " to " +
+            d.maxPrice() + ", lot " + d.lotSize() + " from " + d.minQuantity() + " to " + d.maxQuantity() +
+            (Quantities.NULL_VALUE == lastPrice ? "" : ", last " + lastPrice));
     }
 
     @Override

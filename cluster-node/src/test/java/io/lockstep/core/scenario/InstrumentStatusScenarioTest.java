@@ -157,9 +157,9 @@ class InstrumentStatusScenarioTest
     }
 
     @Test
-    void shouldCancelAllByPriorityWhenDelistedAndForEver()
+    void shouldCancelAllByPriorityWhenDelistedAndForEverBelowLevel7()
     {
-        Scenario.simple().run(Scenario.FUNDS).run("""
+        Scenario.atLevel(6).run(Scenario.FUNDS).run("""
             place 7 b1 BUY LIMIT 1@4
             => ACCEPTED #1 hold 4 of 2 (996/4 v2)
             place 8 b1 BUY LIMIT 1@5

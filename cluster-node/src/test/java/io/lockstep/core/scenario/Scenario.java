@@ -18,6 +18,7 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.Code16;
@@ -37,6 +38,10 @@ import io.lockstep.sbe.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -411,11 +416,8 @@ public final class Scenario
             case "countdown":
                 return machine.cancelAllAfter(countdown(words));
 
-            case "status":
-                return machine.setInstrumentStatus(Integer.parseInt(words[1]), status(words[2]));
-
-            case "halt":
-                return machine.haltTrading();
+            case "status", "update", "halt", "resume":
+                return changeMarket(words);
 
             case "wait":
                 nowNs += Long.parseLong(words[1]) * NS_PER_SECOND;
@@ -429,6 +431,31 @@ public final class Scenario
             default:
                 throw new IllegalArgumentException("unknown command: " + String.join(" ", words));
         }
+    }
+
+    private CommandOutcome changeMarket(final String[] words)
+    {
+        return switch (words[0])
+        {
+            case "status" -> machine.setInstrumentStatus(Integer.parseInt(words[1]), status(words[2]));
+            case "update" -> machine.updateInstrument(rules(words));
+            case "halt" -> machine.haltTrading();
+            default -> machine.resumeTrading();
+        };
+    }
+
+    /** update INSTRUMENT, and NAME:VALUE for each rule that changes. */
+    private static InstrumentUpdate rules(final String[] words)
+    {
+        final Map<String, Long> given = Arrays.stream(words).skip(2).map((word) -> word.split(":"))
+            .collect(Collectors.toMap((pair) -> pair[0], (pair) -> Long.valueOf(pair[1])));
+        final ToLongFunction<String> value = (name) -> given.getOrDefault(name, NULL_VALUE);
+        final ToIntFunction<String> count =
+            (name) -> given.getOrDefault(name, (long)InstrumentUpdate.UNCHANGED).intValue();
+        return new InstrumentUpdate(
+            Integer.parseInt(words[1]), value.applyAsLong("tick"), value.applyAsLong("minPrice"),
+            value.applyAsLong("maxPrice"), value.applyAsLong("lot"), value.applyAsLong("minQuantity"), NULL_VALUE,
+            value.applyAsLong("minNotional"), NULL_VALUE, count.applyAsInt("orders"), count.applyAsInt("band"));
     }
 
     /** order-rates (ACCOUNT | *) TEN-SECONDS DAY, or order-limits (INSTRUMENT | *) and the five limits. */

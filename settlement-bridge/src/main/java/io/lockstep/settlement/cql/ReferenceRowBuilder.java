@@ -8,6 +8,7 @@ import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 
 /** Builds the rows of assets, instruments, accounts, fees and skipped trade ids. Single-threaded. */
 final class ReferenceRowBuilder
@@ -46,6 +47,15 @@ final class ReferenceRowBuilder
             .set("maker_fee_ppm", instrument.makerFeePpm())
             .set("taker_fee_ppm", instrument.takerFeePpm())
             .set("status", batch.word(instrument.instrumentStatus()));
+    }
+
+    void instrumentRules(final InstrumentUpdatedDecoder rules)
+    {
+        instrument(rules.instrumentId())
+            .set("tick_size", rules.tickSize())
+            .set("lot_size", rules.lotSize())
+            .set("min_quantity", rules.minQuantity())
+            .set("max_quantity", rules.maxQuantity());
     }
 
     void instrumentStatus(final InstrumentStatusChangedDecoder change)

@@ -23,6 +23,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
@@ -285,6 +286,12 @@ public final class RowMapper
         public void onInstrumentCreated(final InstrumentCreatedDecoder decoder)
         {
             reference.instrument(decoder);
+        }
+
+        @Override
+        public void onInstrumentUpdated(final InstrumentUpdatedDecoder decoder)
+        {
+            reference.instrumentRules(decoder);
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.lockstep.client.event.ReferenceData;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.settlement.sink.EventSink;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
@@ -351,6 +352,7 @@ public final class KafkaSink implements EventSink
         {
             case AssetCreatedDecoder.TEMPLATE_ID -> Integer.toString(view.asset().assetId());
             case InstrumentCreatedDecoder.TEMPLATE_ID -> Integer.toString(view.instrument().instrumentId());
+            case InstrumentUpdatedDecoder.TEMPLATE_ID -> Integer.toString(view.instrumentUpdated().instrumentId());
             case FeesChangedDecoder.TEMPLATE_ID ->
             {
                 final FeesChangedDecoder fees = view.fees();

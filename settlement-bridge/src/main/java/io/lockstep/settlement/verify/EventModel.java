@@ -9,6 +9,7 @@ import io.lockstep.sbe.event.CancelRequestedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
@@ -86,6 +87,11 @@ public final class EventModel
         {
             case AssetCreatedDecoder.TEMPLATE_ID -> reference.asset(view.asset());
             case InstrumentCreatedDecoder.TEMPLATE_ID -> reference.instrument(view.instrument());
+            case InstrumentUpdatedDecoder.TEMPLATE_ID ->
+            {
+                reference.instrumentRules(view.instrumentUpdated());
+                orders.rulesChanged(view.instrumentUpdated().instrumentId());
+            }
             case InstrumentStatusChangedDecoder.TEMPLATE_ID ->
             {
                 reference.instrumentStatus(view.instrumentStatus());

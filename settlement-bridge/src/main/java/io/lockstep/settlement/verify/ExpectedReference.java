@@ -8,6 +8,7 @@ import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.Table;
 
@@ -32,6 +33,7 @@ final class ExpectedReference
         {
             case AssetCreatedDecoder.TEMPLATE_ID -> event.asset().assetId();
             case InstrumentCreatedDecoder.TEMPLATE_ID -> event.instrument().instrumentId();
+            case InstrumentUpdatedDecoder.TEMPLATE_ID -> event.instrumentUpdated().instrumentId();
             case InstrumentStatusChangedDecoder.TEMPLATE_ID -> event.instrumentStatus().instrumentId();
             case FeesChangedDecoder.TEMPLATE_ID ->
                 event.fees().feeGroupId() + "/" + (isEverywhere(event.fees()) ? "all" : event.fees().instrumentId());
@@ -66,6 +68,7 @@ final class ExpectedReference
                 .set("scale", event.asset().scale())
                 .set("code", event.asset().code());
             case InstrumentCreatedDecoder.TEMPLATE_ID -> instrument(event.instrument());
+            case InstrumentUpdatedDecoder.TEMPLATE_ID -> rules(event.instrumentUpdated());
             case InstrumentStatusChangedDecoder.TEMPLATE_ID ->
                 tables.updated(Table.INSTRUMENTS, event.instrumentStatus().instrumentId())
                     .set("status", event.instrumentStatus().instrumentStatus());
@@ -94,6 +97,13 @@ final class ExpectedReference
             .set("tick_size", market.tickSize()).set("lot_size", market.lotSize())
             .set("min_quantity", market.minQuantity()).set("max_quantity", market.maxQuantity())
             .set("maker_fee_ppm", market.makerFeePpm()).set("taker_fee_ppm", market.takerFeePpm());
+    }
+
+    private void rules(final InstrumentUpdatedDecoder market)
+    {
+        tables.updated(Table.INSTRUMENTS, market.instrumentId())
+            .set("tick_size", market.tickSize()).set("lot_size", market.lotSize())
+            .set("min_quantity", market.minQuantity()).set("max_quantity", market.maxQuantity());
     }
 
     /** Fee group 0 means the instrument's own rates, and instrument 0 means all instruments. */

@@ -62,6 +62,9 @@ final class OrderModel
     /** A stop market buy whose hold is right only if the next event shows it to be a trailing stop; or 0. */
     private long unexplainedOrderId;
 
+    /** The instrument whose trading rules the current command has changed, or 0. */
+    private int updatedInstrumentId;
+
     OrderModel(final Ledger ledger, final ReferenceDataModel reference)
     {
         this.ledger = ledger;
@@ -172,8 +175,38 @@ final class OrderModel
             order.accountId());
     }
 
+    void rulesChanged(final int instrumentId)
+    {
+        updatedInstrumentId = instrumentId;
+    }
+
+    /** Checks that an update has cancelled every order that is off the new tick or lot size. */
+    private void requireOrdersFit(final ReferenceDataModel.InstrumentState instrument)
+    {
+        orders.forEach((orderId, order) ->
+        {
+            if (order.isOpen() && order.instrumentId == updatedInstrumentId)
+            {
+                fills.require(
+                    isMultiple(order.price, instrument.tickSize) && isMultiple(order.stopPrice, instrument.tickSize) &&
+                    isMultiple(order.quantity, instrument.lotSize) && isMultiple(order.cumQuantity, instrument.lotSize),
+                    () -> "order " + orderId + " stays open, but is off the new tick or lot size");
+            }
+        });
+    }
+
+    private static boolean isMultiple(final long value, final long step)
+    {
+        return Fields.MISSING == value || 0 == value % step;
+    }
+
     void endCommand()
     {
+        if (0 != updatedInstrumentId && null != reference.instrument(updatedInstrumentId))
+        {
+            requireOrdersFit(reference.instrument(updatedInstrumentId));
+        }
+        updatedInstrumentId = 0;
         requireHoldExplained();
         tradePrices.keySet().removeIf(reference::isTrading);
     }

@@ -8,6 +8,7 @@ import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.math.BigInteger;
@@ -35,13 +36,13 @@ final class ReferenceDataModel
     {
         final int baseAssetId;
         final int quoteAssetId;
-        final long tickSize;
-        final long lotSize;
         private final int priceScale;
         private final int quantityScale;
         private int makerFeePpm;
         private int takerFeePpm;
         private InstrumentStatus status;
+        long tickSize;
+        long lotSize;
         long lastPrice;
 
         private InstrumentState(final InstrumentCreatedDecoder created)
@@ -79,6 +80,28 @@ final class ReferenceDataModel
             () -> "instrument " + instrumentId + " was created twice");
     }
 
+    void instrumentRules(final InstrumentUpdatedDecoder rules)
+    {
+        final int instrumentId = rules.instrumentId();
+        final InstrumentState state = instruments.get(instrumentId);
+        if (null == state || rules.tickSize() <= 0 || rules.lotSize() <= 0)
+        {
+            changes.fail("instrument " + instrumentId + " was updated, but does not exist or has no tick or lot size");
+            return;
+        }
+
+        state.tickSize = rules.tickSize();
+        state.lotSize = rules.lotSize();
+        if (0 != state.lastPrice)
+        {
+            final long onTick = state.lastPrice / state.tickSize * state.tickSize;
+            state.lastPrice = Math.min(Math.max(onTick, rules.minPrice()), rules.maxPrice());
+        }
+        final long reported = Math.max(0, rules.lastPrice());
+        changes.require(state.lastPrice == reported,
+            () -> "instrument " + instrumentId + " has the last price " + reported + " instead of " + state.lastPrice);
+    }
+
     boolean isTrading(final int instrumentId)
     {
         final InstrumentState state = instrument(instrumentId);
@@ -91,8 +114,9 @@ final class ReferenceDataModel
         final InstrumentState state = instruments.get(instrumentId);
         final InstrumentStatus before = null == state ? null : state.status;
         final InstrumentStatus after = change.instrumentStatus();
-        changes.require(null != before && before == change.oldStatus() && before != after &&
-            InstrumentStatus.DELISTED != before, () -> "instrument " + instrumentId + " went from " +
+        // HALT after HALT keeps the instrument out of a resume.
+        changes.require(null != before && before == change.oldStatus() &&
+            (before != after || InstrumentStatus.HALT == after), () -> "instrument " + instrumentId + " went from " +
             change.oldStatus() + " to " + after + ", it was " + before);
         if (null != state)
         {

@@ -294,7 +294,7 @@ class EventVerificationTest
         system.forge(system.find(InstrumentStatusChangedDecoder.TEMPLATE_ID), (buffer) ->
             new InstrumentStatusChangedEncoder().wrap(buffer, BODY).oldStatus(InstrumentStatus.HALT));
         system.expectOnly("reference data");
-        stream.status(InstrumentStatus.DELISTED, 0, 0).status(InstrumentStatus.TRADING, 0, 0);
+        stream.status(InstrumentStatus.DELISTED, 0, 0).status(InstrumentStatus.DELISTED, 0, 0);
         expect("reference data");
     }
 

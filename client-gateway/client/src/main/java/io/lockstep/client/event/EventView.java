@@ -18,6 +18,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
@@ -81,6 +82,7 @@ public final class EventView
     private final OrderPeggedDecoder pegged = new OrderPeggedDecoder();
     private final SelfTradePreventedDecoder prevented = new SelfTradePreventedDecoder();
     private final CancelRequestedDecoder cancelRequested = new CancelRequestedDecoder();
+    private final InstrumentUpdatedDecoder instrumentUpdated = new InstrumentUpdatedDecoder();
     private final OrderLimitsChangedDecoder orderLimits = new OrderLimitsChangedDecoder();
     private DirectBuffer buffer;
     private int offset;
@@ -116,10 +118,10 @@ public final class EventView
                 OrderReplacedDecoder.TEMPLATE_ID, OrderMovedDecoder.TEMPLATE_ID, AccountChangedDecoder.TEMPLATE_ID,
                 InstrumentStatusChangedDecoder.TEMPLATE_ID, FeesChangedDecoder.TEMPLATE_ID,
                 OrderRatesChangedDecoder.TEMPLATE_ID, OrderRenamedDecoder.TEMPLATE_ID,
-                CommandAttributedDecoder.TEMPLATE_ID,
                 ApiKeyChangedDecoder.TEMPLATE_ID, ApiKeyRevokedDecoder.TEMPLATE_ID, ListenKeyChangedDecoder.TEMPLATE_ID,
                 ClosureChangedDecoder.TEMPLATE_ID, ApprovalRuleChangedDecoder.TEMPLATE_ID,
                 ApprovalChangedDecoder.TEMPLATE_ID,
+                CommandAttributedDecoder.TEMPLATE_ID, InstrumentUpdatedDecoder.TEMPLATE_ID,
                 OrderOptionsSetDecoder.TEMPLATE_ID, OrderPeggedDecoder.TEMPLATE_ID,
                 SelfTradePreventedDecoder.TEMPLATE_ID, CancelRequestedDecoder.TEMPLATE_ID,
                 OrderLimitsChangedDecoder.TEMPLATE_ID -> true;
@@ -320,6 +322,11 @@ public final class EventView
     public CancelRequestedDecoder cancelRequested()
     {
         return cancelRequested.wrapAndApplyHeader(buffer, offset, messageHeader);
+    }
+
+    public InstrumentUpdatedDecoder instrumentUpdated()
+    {
+        return instrumentUpdated.wrapAndApplyHeader(buffer, offset, messageHeader);
     }
 
     public OrderLimitsChangedDecoder orderLimits()

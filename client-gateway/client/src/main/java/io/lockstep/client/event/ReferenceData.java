@@ -4,6 +4,7 @@ import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -42,7 +43,7 @@ public final class ReferenceData
                 yield true;
             }
             case InstrumentCreatedDecoder.TEMPLATE_ID, InstrumentStatusChangedDecoder.TEMPLATE_ID,
-                FeesChangedDecoder.TEMPLATE_ID -> true;
+                InstrumentUpdatedDecoder.TEMPLATE_ID, FeesChangedDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
     }

@@ -24,6 +24,7 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
@@ -130,6 +131,13 @@ final class EventApplier implements EventListener
         state.referenceData = state.referenceData.with(event);
         state.bookOf(event.instrumentId()).openingPrice(event.referencePrice());
         state.enablePast();
+    }
+
+    @Override
+    public void onInstrumentUpdated(final InstrumentUpdatedDecoder event)
+    {
+        state.referenceData = state.referenceData.with(event);
+        state.bookOf(event.instrumentId()).openingPrice(event.referencePrice());
     }
 
     @Override

@@ -68,7 +68,7 @@ final class SyntheticPast
 
     private void walkBack(final SplittableRandom random)
     {
-        final long lastTicks = lastPrice / instrument.tickSize();
+        final long lastTicks = Math.max(1, lastPrice / instrument.tickSize());
         final double smallestOrder = Math.max(lastTicks, instrument.minNotional() / quotePerTickLot.doubleValue());
         final double tickLotsPerStep = Math.min(MAX_TICK_LOTS_PER_STEP, ORDERS_PER_STEP * smallestOrder);
         double logReturn = 0;

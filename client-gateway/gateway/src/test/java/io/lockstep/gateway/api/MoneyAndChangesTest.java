@@ -3,6 +3,7 @@ package io.lockstep.gateway.api;
 import io.lockstep.client.AccountRequest;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.FeesRequest;
+import io.lockstep.client.InstrumentUpdateRequest;
 import io.lockstep.client.TransferRequest;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Outcome;
@@ -227,6 +228,47 @@ class MoneyAndChangesTest
             http.json("/api/v1/admin/trading-halt", "{\"reason\":\"runaway prices\"}", http.admin).body());
         assertChanges(ExchangeCommands::haltTrading);
         assertError(401, -2015, http.json("/api/v1/admin/trading-halt", "{}", http.alice));
+    }
+
+    @Test
+    void shouldResumeTrading()
+    {
+        assertEquals(
+            "{\"success\":true,\"duplicate\":false,\"eventSeq\":10,\"resumedMarkets\":3}",
+            http.json("/api/v1/admin/trading-resume", "{}", http.admin).body());
+        assertChanges(ExchangeCommands::resumeTrading);
+        assertError(401, -2015, http.json("/api/v1/admin/trading-resume", "{}", http.alice));
+    }
+
+    @Test
+    void shouldSendOnlyTheRulesThatAreGiven()
+    {
+        final String path = "/api/v1/admin/instrument-updates";
+        assertEquals(
+            "{\"success\":true,\"duplicate\":false,\"eventSeq\":10,\"symbol\":\"BTC_USDT\",\"cancelledOrders\":3}",
+            http.json(path, "{\"symbol\":\"BTCUSDT\",\"tickSize\":\"0.5\",\"priceBandBps\":0}", http.admin).body());
+        assertChanges((client) ->
+            client.updateInstrument(new InstrumentUpdateRequest().instrumentId(1).tickSize(50).priceBandBps(0)));
+        assertError(401, -2015, http.json(path, "{\"symbol\":\"BTCUSDT\",\"tickSize\":1}", http.alice));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "'' | send at least one of tickSize, minPrice",
+        "&tickSize=0 | tickSize: must be at least 0.01, not 0",
+        "&tickSize=0.001 | tickSize",
+        "&tickSize=0.5&minPrice=0.7 | minPrice: must be a multiple of tickSize, which is 0.50, not 0.70",
+        "&minNotional=9&maxNotional=8 | maxNotional: must be 9.0",
+        "&maxOpenOrders=0 | maxOpenOrders",
+        "&priceScale=3 | priceScale"})
+    void shouldNameTheRuleThatIsWrong(final String rules, final String detail)
+    {
+        final HttpResponse<String> response =
+            http.signed("POST", "/api/v1/admin/instrument-updates", "symbol=BTCUSDT" + rules, http.admin);
+
+        assertEquals(400, response.statusCode(), response.body());
+        assertTrue(response.body().contains(detail), response.body());
+        assertEquals(List.of(), http.cluster.commands);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.lockstep.gateway.api.admin;
 import io.lockstep.client.AccountRequest;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.FeesRequest;
+import io.lockstep.client.InstrumentUpdateRequest;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
@@ -51,6 +52,8 @@ public final class AdminChangeResource
         router.signed("POST", "/api/v1/admin/account-updates", Permission.ADMIN, this::updateAccount);
         router.signed("POST", "/api/v1/admin/instrument-status", Permission.ADMIN, this::setInstrumentStatus);
         router.signed("POST", "/api/v1/admin/trading-halt", Permission.ADMIN, this::haltTrading);
+        router.signed("POST", "/api/v1/admin/trading-resume", Permission.ADMIN, this::resumeTrading);
+        router.signed("POST", "/api/v1/admin/instrument-updates", Permission.ADMIN, this::updateInstrument);
         router.signed("POST", "/api/v1/admin/fees", Permission.ADMIN, this::setFees);
         router.signed("POST", "/api/v1/admin/order-rates", Permission.ADMIN, this::setOrderRates);
         router.signed("POST", "/api/v1/admin/order-limits", Permission.ADMIN, this::setOrderLimits);
@@ -106,6 +109,31 @@ public final class AdminChangeResource
             new PlainCommand("HaltTrading", OrderState.NONE, true, ExchangeCommands::haltTrading);
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) -> AdminParams.applied(outcome).endObject())
+            .thenAccept(call::reply);
+    }
+
+    private CompletableFuture<Void> resumeTrading(final HttpCall call)
+    {
+        call.params().requireAllRead();
+        final PlainCommand command =
+            new PlainCommand("ResumeTrading", OrderState.NONE, true, ExchangeCommands::resumeTrading);
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) ->
+                AdminParams.applied(outcome).field("resumedMarkets", outcome.affectedOrders()).endObject())
+            .thenAccept(call::reply);
+    }
+
+    private CompletableFuture<Void> updateInstrument(final HttpCall call)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        final InstrumentUpdateRequest update = InstrumentParams.readUpdate(call.params(), instrument);
+        final PlainCommand command =
+            new PlainCommand("UpdateInstrument", OrderState.NONE, true, (client) -> client.updateInstrument(update));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("symbol", instrument.symbol())
+                .field("cancelledOrders", outcome.affectedOrders())
+                .endObject())
             .thenAccept(call::reply);
     }
 

@@ -18,6 +18,7 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.concurrent.CompletableFuture;
@@ -111,7 +112,8 @@ public final class AdminCreateResource
         {
             throw ApiErrors.invalid(
                 "symbol", instrument.symbol() + " is taken: clients call instrument " + namesake.instrumentId() + ", " +
-                namesake.symbol() + ", by this name too");
+                namesake.symbol() + ", by this name too" +
+                (InstrumentStatus.DELISTED == namesake.status() ? "; list it again with instrument-status" : ""));
         }
     }
 
