@@ -23,6 +23,7 @@ import io.lockstep.node.storage.EventRecordings;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
+import io.lockstep.node.storage.RestoreGuard;
 import io.lockstep.node.storage.SnapshotJob;
 import io.lockstep.node.storage.SnapshotProcessRunner;
 import io.lockstep.node.storage.SnapshotScheduler;
@@ -89,6 +90,7 @@ public final class ExchangeNode implements AutoCloseable
             new DivergenceMonitor(configuration, status.chainMarks(), status::onDifference, this::onDivergence);
         try
         {
+            RestoreGuard.requireInstalled(configuration.dataDir());
             final NodeContexts contexts = new NodeContexts(
                 configuration, principals, watch, new NodeErrorHandler(status, () -> isClosing), this::onTermination,
                 wakeupGroup);
@@ -103,6 +105,7 @@ public final class ExchangeNode implements AutoCloseable
             archive = Archive.launch(contexts.archive());
             eventDisk = contexts.eventDisk(archive);
             NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
+            RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
             consensusModule = ConsensusModule.launch(contexts.consensusModule());
             container = contexts.launchContainer(service.apply(status, eventDisk));
@@ -165,7 +168,7 @@ public final class ExchangeNode implements AutoCloseable
     }
 
     /** Repairs the damage of a crash. The archive is running, and the consensus module has not started yet. */
-    private static void recover(final NodeContexts contexts)
+    static void recover(final NodeContexts contexts)
     {
         try (AeronArchive client = contexts.connectArchive())
         {

@@ -40,7 +40,7 @@ public final class NodeBackup
         {
             System.err.println("Usage: NodeBackup CONFIG.properties FOLDER\n" +
                 "Copies the data of the running nodes into a new folder while trading continues.\n" +
-                "To restore, stop the nodes and give each a copy of the folder as its data.dir.");
+                "The command \"lockstep restore\" restores it.");
             System.exit(2);
         }
         try
@@ -108,7 +108,7 @@ public final class NodeBackup
             NodeConfiguration.Upkeep.NONE, NodeConfiguration.Tuning.NONE, node.peers());
     }
 
-    private static int findPorts(final String host)
+    static int findPorts(final String host)
     {
         int port;
         do

@@ -62,6 +62,11 @@ final class NodeCounters
         return isElectionClosed() || value(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, 0) > 1;
     }
 
+    long leadershipTermId()
+    {
+        return value(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, -1);
+    }
+
     long commitPosition()
     {
         return value(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, 0);

@@ -6,6 +6,7 @@ import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.node.storage.LatestSnapshotTracker;
+import io.lockstep.node.storage.RestoreGuard;
 import io.lockstep.service.NodeStatus;
 
 import java.io.File;
@@ -14,6 +15,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
@@ -34,6 +36,7 @@ final class StatusServer implements AutoCloseable
         return thread;
     });
     private final int nodeId;
+    private final Path dataDir;
     private final NodeStatus status;
     private final NodeCounters counters;
     private final LatestSnapshotTracker snapshots;
@@ -52,6 +55,7 @@ final class StatusServer implements AutoCloseable
         final LongSupplier agreedEventSeq)
     {
         this.nodeId = configuration.nodeId();
+        this.dataDir = configuration.dataDir();
         this.status = status;
         this.counters = counters;
         this.snapshots = snapshots;
@@ -77,6 +81,8 @@ final class StatusServer implements AutoCloseable
             respond(exchange, OK, "text/plain", PeerHttpClient.text(UncommittedLogTruncator.terms(clusterDir))));
         server.createContext(ElectionJoinGate.PAGE, (exchange) ->
             respond(exchange, OK, "text/plain", standing() + "\n"));
+        server.createContext(RestoreGuard.PAGE, (exchange) ->
+            respond(exchange, OK, "text/plain", RestoreGuard.page(dataDir)));
         server.createContext("/lifeline", lifelines::add);
         server.createContext("/metrics", this::onMetrics);
         server.start();
@@ -166,6 +172,7 @@ final class StatusServer implements AutoCloseable
             ",\"snapshotCount\":" + (isClosed ? 0 : counters.snapshotCount()) +
             ",\"snapshotLogPosition\":" + (isClosed ? LatestSnapshotTracker.NONE : snapshots.logPosition()) +
             ",\"snapshotAgeSeconds\":" + (isClosed ? LatestSnapshotTracker.NONE : snapshots.ageSeconds()) +
+            ",\"restoreId\":" + RestoreGuard.statusValue(dataDir) +
             ",\"droppedReplies\":" + status.droppedReplyCount() +
             ",\"errors\":" + status.errorCount() + "}\n";
     }

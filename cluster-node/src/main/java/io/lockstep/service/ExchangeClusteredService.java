@@ -213,6 +213,7 @@ public final class ExchangeClusteredService implements DeferringService
         try
         {
             events.onNewLeadershipTerm(leadershipTermId);
+            status.onTermStart(mark());
             status.onLeader(leaderMemberId, logSessionId);
             closeNotifier.onNewTerm(timestamp);
             armTick(timestamp);

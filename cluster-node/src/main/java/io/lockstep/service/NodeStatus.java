@@ -32,6 +32,7 @@ public final class NodeStatus
     private volatile boolean isStarted;
     private volatile boolean isMarkWanted;
     private volatile LogCheckpoint mark;
+    private volatile LogCheckpoint termStart;
     private volatile Leader leader;
     private volatile Integer abortedSnapshot;
 
@@ -97,6 +98,17 @@ public final class NodeStatus
     void onLeadershipTerm(final long leadershipTermId)
     {
         this.leadershipTermId.lazySet(leadershipTermId);
+    }
+
+    void onTermStart(final LogCheckpoint termStart)
+    {
+        this.termStart = termStart;
+    }
+
+    /** Where the latest leadership term that the service has applied began; null before the first. */
+    public LogCheckpoint termStart()
+    {
+        return termStart;
     }
 
     void onLeader(final int memberId, final int logSessionId)

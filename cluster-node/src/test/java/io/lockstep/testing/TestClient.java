@@ -86,6 +86,12 @@ public final class TestClient implements AutoCloseable, EgressListener
         return null != cluster && !cluster.isClosed();
     }
 
+    /** The id of the current session. */
+    public long sessionId()
+    {
+        return cluster.clusterSessionId();
+    }
+
     /**
      * @return a correlation id that was not used yet.
      */

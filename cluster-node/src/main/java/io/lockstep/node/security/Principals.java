@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -68,6 +69,19 @@ public final class Principals
         {
             throw new SettingsException("principals.file: " + SettingsException.unreadable(file, ex).getMessage());
         }
+    }
+
+    /** A node principal and one administrator, whose secrets exist only in this object. */
+    public static Principals withRandomSecrets(final String adminId)
+    {
+        final Principals principals = new Principals();
+        Map.of(NODE_PRINCIPAL_ID, Role.NODE, adminId, Role.ADMIN).forEach((id, role) ->
+        {
+            final byte[] secret = new byte[SECRET_LENGTH];
+            new SecureRandom().nextBytes(secret);
+            principals.byId.put(id, new Entry(Principal.of(id, role.name(), ""), secret));
+        });
+        return principals;
     }
 
     private static void requireSecret(final Path file) throws IOException
@@ -185,7 +199,13 @@ public final class Principals
     /** The credentials with which a node connects to archives and to its peers. */
     public ChallengeResponse nodeCredentials()
     {
-        return new ChallengeResponse(NODE_PRINCIPAL_ID, get(NODE_PRINCIPAL_ID).secret());
+        return credentials(NODE_PRINCIPAL_ID);
+    }
+
+    /** The credentials of a principal that exists. */
+    public ChallengeResponse credentials(final String id)
+    {
+        return new ChallengeResponse(id, get(id).secret());
     }
 
     /** Returns null for an unknown id. */

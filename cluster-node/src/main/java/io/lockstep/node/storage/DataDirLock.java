@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -15,6 +16,8 @@ import java.nio.file.StandardOpenOption;
  */
 public final class DataDirLock implements AutoCloseable
 {
+    private static final String FILE = "node.lock";
+
     private final FileChannel channel;
 
     public DataDirLock(final Path dataDir)
@@ -22,9 +25,8 @@ public final class DataDirLock implements AutoCloseable
         try
         {
             Files.createDirectories(dataDir);
-            channel = FileChannel.open(
-                dataDir.resolve("node.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (!isLocked(channel))
+            channel = FileChannel.open(dataDir.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (!isLocked(channel, false))
             {
                 channel.close();
                 throw new IllegalStateException("data.dir: another node is running on " + dataDir);
@@ -36,11 +38,28 @@ public final class DataDirLock implements AutoCloseable
         }
     }
 
-    private static boolean isLocked(final FileChannel channel) throws IOException
+    /** Whether a node runs on the directory. It writes nothing, so the directory may be read-only. */
+    public static boolean isHeld(final Path dataDir)
+    {
+        try (FileChannel channel = FileChannel.open(dataDir.resolve(FILE), StandardOpenOption.READ))
+        {
+            return !isLocked(channel, true);
+        }
+        catch (final NoSuchFileException ex)
+        {
+            return false;
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private static boolean isLocked(final FileChannel channel, final boolean isShared) throws IOException
     {
         try
         {
-            final FileLock lock = channel.tryLock();
+            final FileLock lock = channel.tryLock(0, Long.MAX_VALUE, isShared);
             return null != lock;
         }
         catch (final OverlappingFileLockException ex)

@@ -46,10 +46,16 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         this.storage = storage;
     }
 
+    /** Whether a copy into the directory has begun and not finished. */
+    public static boolean isIncomplete(final Path dataDir)
+    {
+        return Files.exists(dataDir.resolve(MARK));
+    }
+
     /** Deletes the remains of an interrupted copy. Call this before the archive starts. */
     public static void discardIncomplete(final Path dataDir)
     {
-        if (Files.exists(dataDir.resolve(MARK)))
+        if (isIncomplete(dataDir))
         {
             IoUtil.delete(dataDir.resolve(StorageContext.ARCHIVE_FOLDER).toFile(), false);
             IoUtil.delete(dataDir.resolve(StorageContext.CLUSTER_FOLDER).toFile(), false);
@@ -82,6 +88,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         final File mark = storage.dataDir().resolve(MARK).toFile();
         IoUtil.createEmptyFile(mark, 1);
         new NodeRebuilder(storage).run();
+        RestoreGuard.adopt(storage);
         IoUtil.delete(mark, false);
     }
 

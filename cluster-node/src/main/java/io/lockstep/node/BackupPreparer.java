@@ -1,0 +1,158 @@
+package io.lockstep.node;
+
+import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.node.storage.DataDirLock;
+import io.lockstep.node.storage.NodeRebuilder;
+import io.lockstep.node.storage.StorageContext;
+import io.lockstep.restore.DurableFiles;
+import io.lockstep.restore.NodeDataCopier;
+import io.lockstep.restore.PreparedBackup;
+import io.lockstep.restore.RestoreManifest;
+import io.lockstep.sbe.IdFloor;
+import io.lockstep.service.LogCheckpoint;
+import org.agrona.IoUtil;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.function.Consumer;
+
+/**
+ * Turns a backup into a {@link PreparedBackup}. The exchange is closed on an {@link IsolatedNode}, so the nodes that
+ * start from the result are closed before any client can reach them.
+ */
+public final class BackupPreparer
+{
+    /** The first feature level at which an exchange can be closed. */
+    private static final int CLOSURE_LEVEL = 7;
+    /** Marks an unfinished target as ours, so that no other folder of that name is deleted. */
+    private static final String WORK_MARK = "preparing";
+
+    private BackupPreparer()
+    {
+    }
+
+    /**
+     * Prepares a backup. Exits with 0 on success, 1 on failure and 2 on a usage error.
+     *
+     * @param args the backup, and the target directory.
+     */
+    public static void main(final String[] args)
+    {
+        System.setProperty("logback.configurationFile", "io/lockstep/node/logback-tool.xml");
+        if (2 != args.length)
+        {
+            System.err.println("Usage: BackupPreparer BACKUP TARGET\n" +
+                "Copies a backup into a new folder, and closes the exchange in the copy.");
+            System.exit(2);
+        }
+        try
+        {
+            prepare(Path.of(args[0]), Path.of(args[1]), System.out::println);
+            System.exit(0);
+        }
+        catch (final RuntimeException ex)
+        {
+            System.err.println(ex.getMessage());
+            System.exit(ex instanceof ConfigurationException ? 2 : 1);
+        }
+    }
+
+    /**
+     * Prepares a backup. The target appears only when it is complete, so a crashed call can be repeated.
+     *
+     * @param backup a backup, or the data directory of a stopped node; it is only read.
+     * @param target must not exist.
+     * @throws ConfigurationException if a folder is unfit.
+     * @throws IllegalStateException if no node can start from the backup.
+     */
+    public static RestoreManifest prepare(final Path backup, final Path target, final Consumer<String> progress)
+    {
+        final Path source = backup.toAbsolutePath().normalize();
+        final Path work = DurableFiles.unfinished(target.toAbsolutePath().normalize());
+        requireBackup(source);
+        if (Files.exists(target) || Files.exists(work) && !Files.exists(work.resolve(WORK_MARK)))
+        {
+            throw new ConfigurationException((Files.exists(target) ? target : work) + " exists already");
+        }
+        clear(work);
+        try
+        {
+            progress.accept("copying " + source);
+            NodeDataCopier.copy(source, work, progress);
+            final RestoreManifest manifest = close(source, work, progress);
+            PreparedBackup.seal(work, manifest);
+            DurableFiles.move(work, target);
+            IoUtil.delete(target.resolve(WORK_MARK).toFile(), false);
+            return manifest;
+        }
+        catch (final RuntimeException | InterruptedException ex)
+        {
+            IoUtil.delete(work.toFile(), true);
+            throw new IllegalStateException("cannot restore " + source + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    /** The mark stays, so that a crash in between leaves a folder that the next call may clear too. */
+    private static void clear(final Path work)
+    {
+        IoUtil.ensureDirectoryExists(work.toFile(), "target");
+        IoUtil.createEmptyFile(work.resolve(WORK_MARK).toFile(), 1);
+        NodeDataCopier.FOLDERS.forEach((folder) -> IoUtil.delete(work.resolve(folder).toFile(), false));
+    }
+
+    private static void requireBackup(final Path backup)
+    {
+        for (final String folder : NodeDataCopier.FOLDERS)
+        {
+            if (!Files.isDirectory(backup.resolve(folder)))
+            {
+                throw new ConfigurationException(backup + " is not a backup: missing subdirectory " + folder);
+            }
+        }
+        if (!RecordingLogFile.exists(backup.resolve(StorageContext.CLUSTER_FOLDER).toFile()) ||
+            NodeRebuilder.isIncomplete(backup))
+        {
+            throw new ConfigurationException(backup + " is incomplete: the backup did not finish");
+        }
+        if (DataDirLock.isHeld(backup))
+        {
+            throw new ConfigurationException("a node is running on " + backup + "; stop it, or take a backup");
+        }
+        QuarantineMarker.check(backup);
+    }
+
+    private static RestoreManifest close(final Path backup, final Path dataDir, final Consumer<String> progress)
+        throws InterruptedException
+    {
+        final Instant now = Instant.now();
+        final String id = now.truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '-') + "-" +
+            HexFormat.of().toHexDigits(new SecureRandom().nextInt());
+        try (IsolatedNode node = new IsolatedNode(dataDir, progress))
+        {
+            progress.accept("loading the snapshot and replaying the log");
+            node.start();
+            final LogCheckpoint end = node.status().termStart();
+            final long idFloor = IdFloor.at(System.currentTimeMillis());
+            progress.accept("the backup ends at event " + end.eventSeq());
+            node.raiseSessionIds(idFloor);
+            try (ClosingSession session = new ClosingSession(node))
+            {
+                if (node.status().featureLevel() < CLOSURE_LEVEL)
+                {
+                    session.setFeatureLevel(CLOSURE_LEVEL);
+                    progress.accept("feature level raised to " + CLOSURE_LEVEL + "; all nodes must run this release");
+                }
+                session.closeExchange(id, idFloor);
+            }
+            progress.accept("the exchange is closed; new order ids and trade ids begin at " + idFloor);
+            node.awaitNoSessions();
+            node.takeSnapshot();
+            return new RestoreManifest(
+                id, backup.toString(), end.eventSeq(), end.chainHash(), end.eventPosition(), idFloor);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- For tools that an operator watches: plain text on standard error. -->
+<configuration>
+  <appender name="text" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder><pattern>%msg%n</pattern></encoder>
+  </appender>
+  <root level="INFO">
+    <appender-ref ref="text"/>
+  </root>
+</configuration>
