@@ -140,6 +140,14 @@ alerts:
   meaning: Missing or corrupt data in a store would go unnoticed.
   action: Find out why the scheduler does not run it, or why it does not finish.
 
+- name: LockstepExchangeClosed
+  severity: warning
+  for: 0m
+  expr: max(lockstep_exchange_closed) > 0
+  summary: The exchange is closed.
+  meaning: Orders and withdrawals are rejected. 1 means that an operator closed it, 2 that it was restored, and 3 that another site was promoted.
+  action: After a restore, apply the corrections. Then run "lockstep open". Never open a site that was superseded.
+
 - name: LockstepBackupOld
   severity: warning
   for: 0m

@@ -95,6 +95,8 @@ cases:
   series: {'lockstep_verify_ok{instance="b"}': 1x100 0x300}
 - alert: LockstepVerifyOld
   series: {'lockstep_verify_time_seconds{instance="b"}': -200000x400}
+- alert: LockstepExchangeClosed
+  series: {'lockstep_exchange_closed{instance="n0"}': 2x400}
 - alert: LockstepBackupOld
   series: {'lockstep_backup_time_seconds{instance="n0"}': -200000x400}
 - alert: LockstepSinkRetrying

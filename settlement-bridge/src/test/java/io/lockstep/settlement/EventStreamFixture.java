@@ -8,6 +8,7 @@ import io.lockstep.sbe.common.BalanceLegEncoder;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
@@ -21,6 +22,7 @@ import io.lockstep.sbe.event.AccountChangedEncoder;
 import io.lockstep.sbe.event.AccountCreatedEncoder;
 import io.lockstep.sbe.event.AssetCreatedEncoder;
 import io.lockstep.sbe.event.BalanceChangedEncoder;
+import io.lockstep.sbe.event.ClosureChangedEncoder;
 import io.lockstep.sbe.event.CommandRejectedEncoder;
 import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.sbe.event.FeesChangedEncoder;
@@ -724,6 +726,18 @@ public final class EventStreamFixture
             .assetId(CommandRejectedEncoder.assetIdNullValue()).refTemplateId(1)
             .code(RejectCode.INSUFFICIENT_BALANCE).requestId("refused");
         end(rejected.encodedLength(), rejected.eventHeader());
+        return this;
+    }
+
+    /** Skips ten thousand eras of trade ids, as a restore does. */
+    public EventStreamFixture skipTradeIds()
+    {
+        final long idFloor = nextTradeId + 100_000_000_000_000L;
+        final ClosureChangedEncoder closure = new ClosureChangedEncoder();
+        closure.wrapAndApplyHeader(buffer, 0, header)
+            .idFloor(idFloor).lastTradeId(nextTradeId - 1).reason(ClosureReason.OPERATOR);
+        nextTradeId = idFloor;
+        end(closure.encodedLength(), closure.eventHeader());
         return this;
     }
 

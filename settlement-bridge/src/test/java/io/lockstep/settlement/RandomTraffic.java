@@ -45,6 +45,13 @@ public final class RandomTraffic
         {
             one(kind);
         }
+        runUntil(count / 2);
+        stream.skipTradeIds().skipTradeIds();
+        return runUntil(count);
+    }
+
+    private EventStreamFixture runUntil(final int count)
+    {
         while (stream.events().size() < count)
         {
             one(random.nextInt(KINDS));

@@ -27,7 +27,7 @@ class PartitionSizesTest
     private static final double MAX_MEGABYTES = 104.8576;
     /** Tables that grow with the number of accounts, assets and markets only. */
     private static final Set<Table> SMALL = EnumSet.of(Table.ASSETS, Table.INSTRUMENTS, Table.ACCOUNTS, Table.FEES,
-        Table.BALANCES, Table.HISTORY_PROGRESS, Table.SETTLEMENT_PROGRESS);
+        Table.TRADE_ID_GAPS, Table.BALANCES, Table.HISTORY_PROGRESS, Table.SETTLEMENT_PROGRESS);
 
     private record Partition(String content, long rows)
     {

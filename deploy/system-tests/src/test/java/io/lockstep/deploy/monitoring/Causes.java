@@ -1,12 +1,16 @@
 package io.lockstep.deploy.monitoring;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.monitoring.FaultyExchange.Wrong;
 import io.lockstep.deploy.parts.CqlSessions;
 import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SnapshotRequester;
+import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.tools.BlockingClient;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -22,6 +26,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The table of all causes. Those that need few events come first. */
 final class Causes
@@ -55,6 +62,9 @@ final class Causes
                 "LockstepVerifyOld"),
             cause("the last backup was made three days ago", this::forgetBackups, () -> verify.backUp(exchange),
                 "LockstepBackupOld"),
+            cause("an operator closes the exchange",
+                () -> administer((commands) -> commands.closeExchange(ClosureReason.OPERATOR, 0)),
+                () -> administer(ExchangeCommands::openExchange), "LockstepExchangeClosed"),
             cause("a node is killed", () -> exchange.kill(follower()), this::mend, "LockstepNodeDown"),
             cause("the bridge is killed", () -> exchange.kill(Instance.BRIDGE), this::mend, "LockstepProcessDown"),
             cause("two of three nodes are killed", () -> exchange.kill(follower(), leader()), this::mend,
@@ -110,6 +120,14 @@ final class Causes
     {
         verify.backUp(exchange);
         verify.ageBackup(3);
+    }
+
+    private void administer(final ToLongFunction<ExchangeCommands> command)
+    {
+        try (BlockingClient client = ClusterClients.connect(exchange.instance(), "admin"))
+        {
+            assertTrue(client.send(command::applyAsLong).applied());
+        }
     }
 
     private void mend()
