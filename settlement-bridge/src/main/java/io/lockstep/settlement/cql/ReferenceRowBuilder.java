@@ -68,7 +68,7 @@ final class ReferenceRowBuilder
         if (closure.idFloor() > closure.lastTradeId() + 1)
         {
             batch.add(Table.TRADE_ID_GAPS)
-                .set("id", CqlSink.MAIN)
+                .set("id", 0)
                 .set("next_trade_id", closure.idFloor())
                 .set("last_trade_id", closure.lastTradeId())
                 .set("event_seq", batch.eventSeq());

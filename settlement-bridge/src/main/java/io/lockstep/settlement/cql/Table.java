@@ -24,7 +24,7 @@ public enum Table
     FEES(1, 2, "fee_group_id:int instrument_id:int maker_fee_ppm:int taker_fee_ppm:int event_seq:bigint " +
         "updated_at:timestamp"),
     /** One row per restore that skipped trade ids. */
-    TRADE_ID_GAPS(1, 2, "id:text next_trade_id:bigint last_trade_id:bigint event_seq:bigint"),
+    TRADE_ID_GAPS(1, 2, "id:int next_trade_id:bigint last_trade_id:bigint event_seq:bigint"),
     /** One row per trade. */
     SETTLED_TRADES(1, 1, "trade_id:bigint output_sequence:bigint match_seq:bigint instrument_id:int " +
         "buy_order_id:bigint sell_order_id:bigint buyer_user_id:bigint seller_user_id:bigint taker_side:text " +

@@ -9,7 +9,6 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
-import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.Table;
 
 import java.util.HashMap;
@@ -119,7 +118,7 @@ final class ExpectedReference
     {
         if (closure.idFloor() - closure.lastTradeId() > 1)
         {
-            tables.row(Table.TRADE_ID_GAPS, CqlSink.MAIN, closure.idFloor())
+            tables.row(Table.TRADE_ID_GAPS, 0, closure.idFloor())
                 .set("event_seq", tables.eventSeq())
                 .set("last_trade_id", closure.lastTradeId());
         }

@@ -23,7 +23,7 @@ record TradeIdGaps(List<Gap> gaps)
         // A bridge of an earlier release does not create the table. It cannot have passed a restore either.
         if (store.hasTable("trade_id_gaps"))
         {
-            store.select("last_trade_id, next_trade_id FROM KS.trade_id_gaps WHERE id = ?", "main")
+            store.select("last_trade_id, next_trade_id FROM KS.trade_id_gaps WHERE id = ?", 0)
                 .forEachRemaining((row) -> gaps.add(new Gap(row.getLong(0), row.getLong(1))));
         }
         return new TradeIdGaps(gaps);
