@@ -290,6 +290,15 @@ groups:
       summary: '{{ $labels.instance }} could not write a snapshot.'
       description: 'Trading continues, and the node retries at the next snapshot. Until then a restart replays more, and the log is not purged. Read its log for the reason. Free disk space: a snapshot leaves the last 128 MB to the log. Then run "snapshot".'
       runbook: docs/reference/alerts.md#lockstepsnapshotfailed
+  - alert: LockstepEventArchiveStalled
+    expr: lockstep_event_archive_stalled_seconds > 60 or lockstep_event_archive_lag_bytes > 1e9
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: '{{ $labels.instance }} cannot keep the event archive up to date.'
+      description: The store is full, slow, hung or not mounted, or a file in it is damaged. Trading continues. The node deletes no events that the archive lacks, so its disk fills. Read the node's log for the reason, and mend the store. Move a damaged file out of the folder; the node writes it again. Then run "archive check".
+      runbook: docs/reference/alerts.md#lockstepeventarchivestalled
   - alert: LockstepClockOff
     expr: abs(lockstep_clock_offset_seconds) > 1
     for: 2m

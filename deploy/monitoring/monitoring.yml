@@ -302,6 +302,18 @@ alerts:
   action: >-
     Read its log for the reason. Free disk space: a snapshot leaves the last 128 MB to the log. Then run "snapshot".
 
+- name: LockstepEventArchiveStalled
+  severity: warning
+  for: 5m
+  expr: lockstep_event_archive_stalled_seconds > 60 or lockstep_event_archive_lag_bytes > 1e9
+  summary: "{{ $labels.instance }} cannot keep the event archive up to date."
+  meaning: >-
+    The store is full, slow, hung or not mounted, or a file in it is damaged. Trading continues. The node deletes no
+    events that the archive lacks, so its disk fills.
+  action: >-
+    Read the node's log for the reason, and mend the store. Move a damaged file out of the folder; the node writes it
+    again. Then run "archive check".
+
 - name: LockstepClockOff
   severity: warning
   for: 2m

@@ -56,6 +56,8 @@ healthy:
   lockstep_snapshot_age_seconds{instance="n0"}: 3000x400
   lockstep_snapshot_interval_seconds{instance="n0"}: 3600x400
   lockstep_snapshot_failures_total{instance="n0"}: '0x400'
+  lockstep_event_archive_stalled_seconds{instance="n0"}: 2x400
+  lockstep_event_archive_lag_bytes{instance="n0"}: 16000000x400
   process_start_time_seconds{instance="n0"}: '0x400'
   lockstep_clock_offset_seconds{instance="n0"}: 0.1x400
   lockstep_certificate_expiry_timestamp_seconds{instance="g"}: 9000000x400
@@ -141,6 +143,10 @@ cases:
   series: {'lockstep_snapshot_age_seconds{instance="n0"}': _x400, 'process_start_time_seconds{instance="n0"}': -8000x400}
 - alert: LockstepSnapshotFailed
   series: {'lockstep_snapshot_failures_total{instance="n0"}': 0x130 1x270}
+- alert: LockstepEventArchiveStalled
+  series: {'lockstep_event_archive_stalled_seconds{instance="n0"}': 61x400}
+- alert: LockstepEventArchiveStalled # it works, but too slowly
+  series: {'lockstep_event_archive_lag_bytes{instance="n0"}': 2000000000x400}
 - alert: LockstepClockOff
   series: {'lockstep_clock_offset_seconds{instance="n0"}': -1.5x400}
 - alert: LockstepCertificateExpires

@@ -18,6 +18,8 @@ import io.lockstep.node.storage.AbortedSnapshotPurger;
 import io.lockstep.node.storage.CorruptSnapshotInvalidator;
 import io.lockstep.node.storage.DataDirLock;
 import io.lockstep.node.storage.DiskPurger;
+import io.lockstep.node.storage.EventArchiveStatus;
+import io.lockstep.node.storage.EventArchiver;
 import io.lockstep.node.storage.EventPurger;
 import io.lockstep.node.storage.EventRecordings;
 import io.lockstep.node.storage.LatestSnapshotTracker;
@@ -28,6 +30,7 @@ import io.lockstep.node.storage.SnapshotJob;
 import io.lockstep.node.storage.SnapshotProcessRunner;
 import io.lockstep.node.storage.SnapshotScheduler;
 import io.lockstep.node.storage.SnapshotTrigger;
+import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.service.DeferringService;
 import io.lockstep.service.EventFsyncWorker;
 import io.lockstep.service.ExchangeClusteredService;
@@ -35,6 +38,7 @@ import io.lockstep.service.NodeStatus;
 import io.lockstep.service.ScratchExchange;
 import org.agrona.CloseHelper;
 
+import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -57,6 +61,7 @@ public final class ExchangeNode implements AutoCloseable
 
     private final CountDownLatch failed = new CountDownLatch(1);
     private final NodeStatus status = new NodeStatus();
+    private final EventArchiveStatus archiveStatus = new EventArchiveStatus();
     private final AgentThreadTracker watch = new AgentThreadTracker();
     private final NodeConfiguration configuration;
     private final WakeupGroup wakeupGroup;
@@ -73,6 +78,7 @@ public final class ExchangeNode implements AutoCloseable
     private SnapshotProcessRunner backgroundSnapshot;
     private SnapshotScheduler snapshotSchedule;
     private DiskPurger diskPurge;
+    private EventArchiver eventArchiver;
     private FailureDetector failureDetector;
     private volatile boolean isClosing;
 
@@ -99,7 +105,8 @@ public final class ExchangeNode implements AutoCloseable
             final LatestSnapshotTracker snapshots =
                 new LatestSnapshotTracker(contexts.clusterDir(), counters::snapshotCount);
             statusServer = new StatusServer(
-                configuration, status, counters, snapshots, contexts.clusterDir(), divergenceMonitor::agreedEventSeq);
+                configuration, status, counters, snapshots, contexts.clusterDir(), divergenceMonitor::agreedEventSeq,
+                archiveStatus);
             NodeRebuilder.discardIncomplete(configuration.dataDir());
             TornRecordingRepairer.repair(contexts.archiveDir().toPath(), Profile.DURABLE == configuration.profile());
             archive = Archive.launch(contexts.archive());
@@ -113,8 +120,7 @@ public final class ExchangeNode implements AutoCloseable
             snapshotSchedule = newSnapshotSchedule(snapshots);
             snapshotSchedule.start();
             divergenceMonitor.start();
-            diskPurge = newDiskPurger(contexts);
-            diskPurge.start();
+            startPurging(contexts);
             failureDetector = new FailureDetector(configuration, (member) -> onEnd(member, contexts.endOfStream()));
             failureDetector.start();
             watchdog.setDaemon(true);
@@ -124,8 +130,8 @@ public final class ExchangeNode implements AutoCloseable
         {
             isClosing = true;
             CloseHelper.quietCloseAll(
-                failureDetector, divergenceMonitor, diskPurge, snapshotSchedule, backgroundSnapshot, container,
-                consensusModule, eventDisk, archive, statusServer, mediaDriver, lock);
+                failureDetector, divergenceMonitor, diskPurge, eventArchiver, snapshotSchedule, backgroundSnapshot,
+                container, consensusModule, eventDisk, archive, statusServer, mediaDriver, lock);
             throw ex;
         }
     }
@@ -192,14 +198,22 @@ public final class ExchangeNode implements AutoCloseable
             this::onNoBackgroundSnapshot);
     }
 
-    private DiskPurger newDiskPurger(final NodeContexts contexts)
+    private void startPurging(final NodeContexts contexts)
     {
         final EventPurger events = new EventPurger(
             contexts.archiveDir(), contexts::connectArchive, status::unneededEventPosition,
             configuration.upkeep().eventRetention());
-        return new DiskPurger(
-            contexts.clusterDir(), contexts::connectArchive, divergenceMonitor::slowestLogPosition, events,
-            new AbortedSnapshotPurger(status, contexts::connectArchive));
+        final Path archiveDir = configuration.upkeep().eventArchive();
+        if (null != archiveDir)
+        {
+            eventArchiver =
+                new EventArchiver(new EventArchive(archiveDir), events, status::eventPosition, archiveStatus);
+            eventArchiver.start();
+        }
+        diskPurge = new DiskPurger(
+            contexts.clusterDir(), contexts::connectArchive, divergenceMonitor::slowestLogPosition,
+            null == archiveDir ? events : null, new AbortedSnapshotPurger(status, contexts::connectArchive));
+        diskPurge.start();
     }
 
     private SnapshotScheduler newSnapshotSchedule(final LatestSnapshotTracker snapshots)
@@ -349,7 +363,8 @@ public final class ExchangeNode implements AutoCloseable
         final boolean isLeader = !hasFailed() && Cluster.Role.LEADER == role();
         wakeupGroup.startPolling();
         statusServer.onStopping();
-        CloseHelper.quietCloseAll(failureDetector, divergenceMonitor, diskPurge, snapshotSchedule, backgroundSnapshot);
+        CloseHelper.quietCloseAll(
+            failureDetector, divergenceMonitor, diskPurge, eventArchiver, snapshotSchedule, backgroundSnapshot);
         CloseHelper.quietClose(consensusModule);
         statusServer.onRetired();
         if (isLeader)
@@ -379,7 +394,8 @@ public final class ExchangeNode implements AutoCloseable
         isClosing = true;
         wakeupGroup.startPolling();
         statusServer.onStopping();
-        CloseHelper.quietCloseAll(failureDetector, divergenceMonitor, diskPurge, snapshotSchedule, backgroundSnapshot);
+        CloseHelper.quietCloseAll(
+            failureDetector, divergenceMonitor, diskPurge, eventArchiver, snapshotSchedule, backgroundSnapshot);
         CloseHelper.quietClose(eventDisk);
         // Close the HTTP port right after the driver, as happens when a process is killed.
         CloseHelper.quietCloseAll(mediaDriver, statusServer, archive, container, consensusModule, lock);

@@ -103,6 +103,8 @@ public record NodeConfiguration(
     private static final Setting<Long> EVENTS_KEPT_MINUTES = KEYS.add(
         "events.keep.minutes", Rule.number(0, 7 * 24 * 60, "minutes"), "0",
         "added to events.keep.days, for a retention of less than a day");
+    private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
+        "folder of the event archive; the node copies its events there, and deletes none that are not in it");
     private static final Setting<Long> REQUIRED_PEERS = KEYS.add("start.requires.peers", Rule.number(0, 99, "nodes"),
         "0", "peers that must be running before this node joins; if they form a majority, it also waits until they " +
         "have elected a leader");
@@ -157,13 +159,15 @@ public record NodeConfiguration(
      *
      * @param snapshotInterval the time between snapshots; zero disables them.
      * @param eventRetention the age at which recorded events may be deleted; {@link #FOR_EVER} keeps them.
+     * @param eventArchive the folder of the event archive, or null.
      */
-    public record Upkeep(Duration snapshotInterval, SnapshotMode snapshotMode, Duration eventRetention)
+    public record Upkeep(
+        Duration snapshotInterval, SnapshotMode snapshotMode, Duration eventRetention, Path eventArchive)
     {
         /** Sentinel: events are never deleted. */
         public static final Duration FOR_EVER = EventPurger.FOR_EVER;
         /** Takes no snapshots and deletes no events. */
-        public static final Upkeep NONE = new Upkeep(Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER);
+        public static final Upkeep NONE = new Upkeep(Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER, null);
 
         private static Upkeep of(final SettingValues values)
         {
@@ -171,7 +175,7 @@ public record NodeConfiguration(
                 Duration.ofDays(values.get(EVENTS_KEPT)).plusMinutes(values.get(EVENTS_KEPT_MINUTES));
             return new Upkeep(
                 Duration.ofMinutes(values.get(SNAPSHOT_INTERVAL)), values.get(SNAPSHOT_MODE),
-                kept.isZero() ? FOR_EVER : kept);
+                kept.isZero() ? FOR_EVER : kept, values.get(EVENT_ARCHIVE));
         }
     }
 

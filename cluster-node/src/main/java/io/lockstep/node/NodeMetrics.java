@@ -7,6 +7,7 @@ import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.node.storage.EventArchiveStatus;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
@@ -60,6 +61,10 @@ final class NodeMetrics
         LIST.gauge("lockstep_snapshot_interval_seconds", "Value of snapshot.interval.minutes; 0 if disabled.");
     private static final Metric SNAPSHOT_FAILURES = LIST.counter("lockstep_snapshot_failures_total",
         "Failed snapshots. The node continues, and retries after the snapshot interval.");
+    private static final Metric ARCHIVE_LAG = LIST.gauge("lockstep_event_archive_lag_bytes",
+        "Events of this node that are not yet in the event archive; up to 16 MB is normal. Absent without an archive.");
+    private static final Metric ARCHIVE_STALLED = LIST.gauge("lockstep_event_archive_stalled_seconds",
+        "Time since the event archive last worked. It grows while the store is full, hung, unmounted or damaged.");
     private static final Metric CLOCK_OFFSET = LIST.gauge(
         "lockstep_clock_offset_seconds",
         "System clock minus cluster time, which follows the leader's clock. Up to 0.2 s is normal lag.");
@@ -84,6 +89,8 @@ final class NodeMetrics
     private final NodeStatus status;
     private final NodeCounters aeronCounters;
     private final LatestSnapshotTracker snapshots;
+    /** Null without an event archive. */
+    private final EventArchiveStatus archive;
     private final ProcessMetrics process;
     private final long snapshotIntervalSeconds;
 
@@ -91,8 +98,10 @@ final class NodeMetrics
         final NodeConfiguration configuration,
         final NodeStatus status,
         final NodeCounters aeronCounters,
-        final LatestSnapshotTracker snapshots)
+        final LatestSnapshotTracker snapshots,
+        final EventArchiveStatus archive)
     {
+        this.archive = null == configuration.upkeep().eventArchive() ? null : archive;
         this.status = status;
         this.aeronCounters = aeronCounters;
         this.snapshots = snapshots;
@@ -121,6 +130,11 @@ final class NodeMetrics
         {
             final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
             scrape.add(CLOCK_OFFSET, (nowNs - clusterTimeNs) / 1e9);
+        }
+        if (null != archive)
+        {
+            scrape.add(ARCHIVE_LAG, Math.max(0, status.eventPosition() - archive.position()));
+            scrape.add(ARCHIVE_STALLED, archive.stalledSeconds());
         }
         scrape.add(SNAPSHOT_FAILURES, status.failedSnapshotCount());
         scrape.add(DROPPED_REPLIES, status.droppedReplyCount());

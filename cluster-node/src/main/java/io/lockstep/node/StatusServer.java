@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.node.storage.EventArchiveStatus;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.RestoreGuard;
 import io.lockstep.service.NodeStatus;
@@ -52,7 +53,8 @@ final class StatusServer implements AutoCloseable
         final NodeCounters counters,
         final LatestSnapshotTracker snapshots,
         final File clusterDir,
-        final LongSupplier agreedEventSeq)
+        final LongSupplier agreedEventSeq,
+        final EventArchiveStatus archiveStatus)
     {
         this.nodeId = configuration.nodeId();
         this.dataDir = configuration.dataDir();
@@ -60,7 +62,7 @@ final class StatusServer implements AutoCloseable
         this.counters = counters;
         this.snapshots = snapshots;
         this.agreedEventSeq = agreedEventSeq;
-        this.metrics = new NodeMetrics(configuration, status, counters, snapshots);
+        this.metrics = new NodeMetrics(configuration, status, counters, snapshots, archiveStatus);
         try
         {
             server = HttpServer.create(

@@ -32,8 +32,11 @@ class NodeMetricsTest
     @Timeout(60)
     void shouldCountWhatHappenedAndNotAgainWhenTheLogIsReplayed() throws Exception
     {
-        try (TestCluster cluster = TestCluster.launch(1))
+        try (TestCluster cluster = TestCluster.prepare(1))
         {
+            cluster.archiveEventsIn(cluster.dataDir(0).resolveSibling("not-mounted"));
+            cluster.start(0);
+            cluster.awaitReady();
             final TestTrading trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
             trading.setUp();
             trading.limit(1001, Side.SELL, PRICE, 2 * QUANTITY, "a");
@@ -59,6 +62,7 @@ class NodeMetricsTest
             assertTrue(first.value("lockstep_disk_free_bytes{folder=\"data.dir\"}") > 0);
             assertTrue(first.value("archive_recorder_total_write_bytes") > 0);
             assertTrue(Math.abs(first.value("lockstep_clock_offset_seconds")) < 60);
+            assertTrue(first.value("lockstep_event_archive_lag_bytes") > 0);
             // The first snapshot and the first whole minute have not come yet.
             assertEquals(
                 Set.of("lockstep_snapshot_age_seconds", "lockstep_compared_event_seq", "lockstep_compared_hash"),

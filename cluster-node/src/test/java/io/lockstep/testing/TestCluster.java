@@ -171,7 +171,8 @@ public final class TestCluster implements AutoCloseable
      */
     public void snapshotEvery(final Duration interval)
     {
-        upkeep = new NodeConfiguration.Upkeep(interval, upkeep.snapshotMode(), upkeep.eventRetention());
+        upkeep = new NodeConfiguration.Upkeep(
+            interval, upkeep.snapshotMode(), upkeep.eventRetention(), upkeep.eventArchive());
     }
 
     /**
@@ -179,7 +180,8 @@ public final class TestCluster implements AutoCloseable
      */
     public void snapshotMode(final SnapshotMode mode)
     {
-        upkeep = new NodeConfiguration.Upkeep(upkeep.snapshotInterval(), mode, upkeep.eventRetention());
+        upkeep = new NodeConfiguration.Upkeep(
+            upkeep.snapshotInterval(), mode, upkeep.eventRetention(), upkeep.eventArchive());
     }
 
     /**
@@ -205,7 +207,15 @@ public final class TestCluster implements AutoCloseable
      */
     public void deleteUnneededEvents()
     {
-        upkeep = new NodeConfiguration.Upkeep(upkeep.snapshotInterval(), upkeep.snapshotMode(), Duration.ZERO);
+        upkeep = new NodeConfiguration.Upkeep(
+            upkeep.snapshotInterval(), upkeep.snapshotMode(), Duration.ZERO, upkeep.eventArchive());
+    }
+
+    /** Have nodes that are started from now on copy their events into this folder. */
+    public void archiveEventsIn(final Path dir)
+    {
+        upkeep = new NodeConfiguration.Upkeep(
+            upkeep.snapshotInterval(), upkeep.snapshotMode(), upkeep.eventRetention(), dir);
     }
 
     /**

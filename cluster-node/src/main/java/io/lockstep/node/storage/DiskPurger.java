@@ -39,6 +39,7 @@ public final class DiskPurger implements AutoCloseable
     /**
      * @param archiveConnector connects to the node's own archive.
      * @param slowestMember supplies the lowest log position of the other members.
+     * @param events null if the {@link EventArchiver} deletes the expired events.
      */
     public DiskPurger(
         final File clusterDir,
@@ -68,7 +69,10 @@ public final class DiskPurger implements AutoCloseable
             {
                 failedSnapshots.purge();
                 purge();
-                events.purge();
+                if (null != events)
+                {
+                    events.purge();
+                }
             }
             catch (final RuntimeException ex)
             {

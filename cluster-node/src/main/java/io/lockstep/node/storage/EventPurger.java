@@ -2,13 +2,14 @@ package io.lockstep.node.storage;
 
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.aeronpatch.SegmentFiles;
-import io.lockstep.sbe.EventStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -33,9 +34,12 @@ public final class EventPurger
     private final Duration retention;
     private long nextCheckNs = System.nanoTime();
 
-    /** The archive's descriptor of one recording of the event stream. */
-    private record Recording(long id, long startPosition, long stopPosition, int segmentLength)
+    /** Has the last word on each deletion. */
+    @FunctionalInterface
+    interface Guard
     {
+        /** Returns whether the recording's events between two positions may be deleted. */
+        boolean release(RecordedRange range, long from, long to) throws IOException;
     }
 
     /**
@@ -57,51 +61,71 @@ public final class EventPurger
     /** Deletes expired segments. Returns at once unless the next check is due. */
     public void purge()
     {
+        try
+        {
+            purge((range, from, to) -> true);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** As {@link #purge()}. No Aeron client is open while the guard runs, so it may block. */
+    void purge(final Guard guard) throws IOException
+    {
         final long position = unneededPosition.getAsLong();
         if (FOR_EVER.equals(retention) || 0 == position || System.nanoTime() - nextCheckNs < 0)
         {
             return;
         }
-        try (AeronArchive archive = archiveConnector.get())
+        for (final RecordedRange range : ranges())
         {
-            for (final Recording recording : recordings(archive))
-            {
-                purge(archive, recording, position);
-            }
+            purge(range, position, guard);
         }
         nextCheckNs = System.nanoTime() + Math.min(LONGEST_PAUSE_NS, retention.toNanos() / CHECKS_PER_RETENTION);
     }
 
-    private static List<Recording> recordings(final AeronArchive archive)
+    List<RecordedRange> ranges()
     {
-        final List<Recording> found = new ArrayList<>();
-        archive.listRecordingsForUri(0, Integer.MAX_VALUE, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID,
-            (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition, stopPosition,
-                initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId, streamId, strippedChannel,
-                originalChannel, sourceIdentity) ->
-                found.add(new Recording(recordingId, startPosition, stopPosition, segmentFileLength)));
-        return found;
+        try (AeronArchive archive = archiveConnector.get())
+        {
+            return RecordedRange.list(archive);
+        }
     }
 
-    private void purge(final AeronArchive archive, final Recording recording, final long position)
+    Path recordingsDir()
     {
-        final long first = AeronArchive.segmentFileBasePosition(
-            recording.startPosition, recording.startPosition, EventStream.TERM_LENGTH, recording.segmentLength);
+        return archiveDir.toPath();
+    }
+
+    private void purge(final RecordedRange range, final long position, final Guard guard) throws IOException
+    {
+        final long id = range.recordingId();
+        final long first = range.segmentBase(range.startPosition());
         long kept = first;
-        while (kept + recording.segmentLength <= position && isOld(recording.id, kept))
+        while (kept + range.segmentLength() <= position && isOld(id, kept) &&
+            guard.release(range, kept, kept + range.segmentLength()))
         {
-            kept += recording.segmentLength;
+            kept += range.segmentLength();
         }
-        if (AeronArchive.NULL_POSITION != recording.stopPosition && recording.stopPosition <= position &&
-            isOld(recording.id, kept))
+        // Such a recording has stopped, and a later one continues the stream.
+        final boolean isWhole = !range.isActive() && range.endPosition() <= position && isOld(id, kept) &&
+            guard.release(range, kept, range.endPosition());
+        if (isWhole || kept > first)
         {
-            // This recording has stopped and a later one continues the stream.
-            archive.purgeRecording(recording.id);
-        }
-        else if (kept > first)
-        {
-            final long files = archive.purgeSegments(recording.id, kept);
-            LOG.info("purged {} event segments; the recording now starts at position {}", files, kept);
+            try (AeronArchive archive = archiveConnector.get())
+            {
+                if (isWhole)
+                {
+                    archive.purgeRecording(id);
+                }
+                else
+                {
+                    final long files = archive.purgeSegments(id, kept);
+                    LOG.info("purged {} event segments; the recording now starts at position {}", files, kept);
+                }
+            }
         }
     }
 

@@ -10,7 +10,11 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.sbe.archive.EventFileName;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.testing.Await;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -21,10 +25,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,6 +55,10 @@ class EventPurgerTest
     private AeronArchive archive;
     private ExclusivePublication publication;
     private long recordingId = AeronArchive.NULL_POSITION;
+    private long eventSeq;
+    private long chainHash;
+    private final EventArchiveStatus status = new EventArchiveStatus();
+    private long unneeded;
 
     @BeforeEach
     void record()
@@ -109,7 +123,14 @@ class EventPurgerTest
         final UnsafeBuffer event = new UnsafeBuffer(new byte[EVENT_LENGTH]);
         while (publication.position() < position)
         {
-            publication.offer(event);
+            event.putLong(MessageHeaderDecoder.ENCODED_LENGTH, eventSeq + 1);
+            final long hash = EventChain.next(chainHash, event, 0, EVENT_LENGTH);
+            event.putLong(EVENT_LENGTH - EventChain.HASH_LENGTH, hash);
+            if (publication.offer(event) > 0)
+            {
+                eventSeq++;
+                chainHash = hash;
+            }
         }
         Await.until("recorded", () -> archive.getRecordingPosition(recordingId) >= publication.position());
         for (long at = 0; at + FILE_LENGTH <= position; at += FILE_LENGTH)
@@ -128,6 +149,109 @@ class EventPurgerTest
         new EventPurger(
             folder.resolve("archive").toFile(), () -> AeronArchive.connect(client()), () -> unneededPosition,
             retention).purge();
+    }
+
+    private EventArchiver archiver(final EventArchive store)
+    {
+        return new EventArchiver(store, new EventPurger(folder.resolve("archive").toFile(),
+            () -> AeronArchive.connect(client()), () -> unneeded, Duration.ZERO), () -> publication.position(), status);
+    }
+
+    private EventArchive mountedStore() throws IOException
+    {
+        Files.createFile(Files.createDirectories(folder.resolve("store")).resolve(EventArchive.MARKER));
+        return new EventArchive(folder.resolve("store"));
+    }
+
+    @Test
+    void shouldDeleteOnlyWhatItHasJustReadBackFromTheEventArchive() throws IOException
+    {
+        fill(3L * FILE_LENGTH + 1);
+        final EventArchive store = new EventArchive(Files.createDirectories(folder.resolve("store")));
+        final EventArchiver archiver = archiver(store);
+        unneeded = publication.position();
+        archiver.runRound();
+        assertEquals(0, archive.getStartPosition(recordingId), "the store is not mounted");
+        assertEquals(0, store.dir().toFile().list().length);
+
+        mountedStore();
+        unneeded = 0;
+        archiver.runRound();
+        assertEquals(3L * FILE_LENGTH, status.position());
+        final List<Path> files = store.files();
+        assertEquals(3, files.size());
+
+        final byte[] vanished = Files.readAllBytes(files.get(0));
+        Files.delete(files.get(0));
+        Files.write(files.get(1), new byte[]{1}, StandardOpenOption.APPEND);
+        unneeded = publication.position();
+        archiver.runRound();
+        assertTrue(file(recordingId, FILE_LENGTH).exists(), "its copy is damaged");
+        assertArrayEquals(vanished, Files.readAllBytes(files.get(0)));
+
+        Files.delete(files.get(1));
+        archiver.runRound();
+        assertEquals(3L * FILE_LENGTH, archive.getStartPosition(recordingId));
+        assertEquals(eventSeq, store.read(store.history(0, 3, chainHash).getLast()).lastSeq());
+    }
+
+    @Test
+    void shouldKeepEventsThatAreCorruptOnItsOwnDisk() throws IOException
+    {
+        fill(FILE_LENGTH + 1);
+        try (RandomAccessFile segment = new RandomAccessFile(file(recordingId, 0), "rw"))
+        {
+            segment.seek(2_000);
+            segment.write(1);
+        }
+        final EventArchive store = mountedStore();
+        unneeded = publication.position();
+
+        archiver(store).runRound();
+
+        assertEquals(List.of(), store.files());
+        assertEquals(0, archive.getStartPosition(recordingId));
+    }
+
+    @Test
+    void shouldStopAndKeepItsEventsWhileTheStoreHangs() throws Exception
+    {
+        fill(FILE_LENGTH + 1);
+        final EventArchive store = mountedStore();
+        archiver(store).runRound();
+        // Opening a named pipe blocks until its other end is opened.
+        final Path pipe = store.files().get(0);
+        Files.delete(pipe);
+        assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
+        unneeded = publication.position();
+
+        try (EventArchiver archiver = archiver(store))
+        {
+            archiver.start();
+            Await.until("the metric shows the stall", () -> status.stalledSeconds() >= 1);
+        }
+
+        assertEquals(0, archive.getStartPosition(recordingId));
+        new RandomAccessFile(pipe.toFile(), "rw").close();
+    }
+
+    @Test
+    void shouldArchiveARecordingThatEndsWithinATermBeforeItDeletesIt() throws IOException
+    {
+        fill(FILE_LENGTH + FILE_LENGTH / 2);
+        final long former = recordingId;
+        final long formerLastSeq = eventSeq;
+        unneeded = publication.position();
+        publication.close();
+        Await.until("stopped", () -> AeronArchive.NULL_POSITION != archive.getStopPosition(former));
+        recordingId = record(unneeded);
+        final EventArchive store = mountedStore();
+
+        archiver(store).runRound();
+
+        assertFalse(file(former, FILE_LENGTH).exists());
+        assertEquals(formerLastSeq,
+            store.read(EventFileName.parse(store.files().get(1).getFileName().toString())).lastSeq());
     }
 
     @Test

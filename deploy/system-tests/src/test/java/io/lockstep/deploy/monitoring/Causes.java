@@ -106,6 +106,9 @@ final class Causes
                 exchange.restart(follower(),
                     Wrong.configuration("snapshot.interval.minutes=1\nsnapshot.mode=pause\n")), this::mend,
                 "LockstepSnapshotOld"),
+            cause("the store of a node's event archive is not mounted", () ->
+                exchange.restart(follower(), Wrong.configuration("events.archive.dir=not-mounted\n")), this::mend,
+                "LockstepEventArchiveStalled"),
             cause("a node may make no files for a snapshot", this::lockArchive, this::unlockArchive,
                 "LockstepSnapshotFailed"));
     }

@@ -1,0 +1,169 @@
+package io.lockstep.node.storage;
+
+import io.lockstep.sbe.archive.EventArchive;
+import org.agrona.collections.Long2LongHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/**
+ * Copies each complete term of the event stream into the event archive, and lets the {@link EventPurger} delete only
+ * what it has just read back from there. Only this class's thread touches the store, and it holds no Aeron client while
+ * it does, so a store that hangs holds up nothing else.
+ */
+public final class EventArchiver implements AutoCloseable
+{
+    private static final Logger LOG = LoggerFactory.getLogger(EventArchiver.class);
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(2);
+
+    private final Thread thread = new Thread(this::run, "event-archiver");
+    /** By recording id: the position below which it is copied. */
+    private final Long2LongHashMap copied = new Long2LongHashMap(0);
+    private final EventArchive archive;
+    private final EventPurger purger;
+    private final LongSupplier eventPosition;
+    private final EventArchiveStatus status;
+    private String lastFailure;
+    private volatile boolean isClosed;
+
+    /** @param eventPosition supplies the stream position after the node's last event. */
+    public EventArchiver(
+        final EventArchive archive,
+        final EventPurger purger,
+        final LongSupplier eventPosition,
+        final EventArchiveStatus status)
+    {
+        this.archive = archive;
+        this.purger = purger;
+        this.eventPosition = eventPosition;
+        this.status = status;
+        thread.setDaemon(true);
+    }
+
+    public void start()
+    {
+        thread.start();
+    }
+
+    private void run()
+    {
+        while (!isClosed)
+        {
+            runRound();
+            LockSupport.parkNanos(INTERVAL_NS);
+        }
+    }
+
+    void runRound()
+    {
+        try
+        {
+            archive.requireMounted();
+            if (eventPosition.getAsLong() > TermCopier.endOfTerm(status.position()))
+            {
+                copy(purger.ranges());
+            }
+            purger.purge(this::confirm);
+            status.onRoundDone();
+            if (null != lastFailure)
+            {
+                LOG.info("the event archive works again");
+                lastFailure = null;
+            }
+        }
+        catch (final IOException | RuntimeException | OutOfMemoryError ex)
+        {
+            status.onRoundFailed();
+            // The name of a temporary file differs in each round.
+            final String failure = ex.toString().replaceAll("\\.[-0-9a-f]+\\.tmp", "");
+            if (!isClosed && !Objects.equals(lastFailure, failure))
+            {
+                LOG.warn("no events are deleted until the event archive works again: {}", failure);
+            }
+            lastFailure = failure;
+        }
+    }
+
+    private void copy(final List<RecordedRange> ranges) throws IOException
+    {
+        if (ranges.stream().noneMatch(RecordedRange::isActive))
+        {
+            // The node is starting, and may yet extend any of them.
+            return;
+        }
+        for (final RecordedRange range : ranges)
+        {
+            final TermCopier copier = copierOf(range);
+            long position = Math.max(range.startPosition(), copied.get(range.recordingId()));
+            while (range.isActive() ? copier.isComplete(position) : position < range.endPosition())
+            {
+                copy(copier, position, false);
+                position = TermCopier.endOfTerm(position);
+                copied.put(range.recordingId(), position);
+                if (range.isActive())
+                {
+                    status.onPosition(position);
+                }
+            }
+            if (range.isActive())
+            {
+                status.onPosition(position);
+            }
+        }
+    }
+
+    /** Days may have passed since the copy, so each file is read again. One that has vanished is written again. */
+    private boolean confirm(final RecordedRange range, final long from, final long to) throws IOException
+    {
+        final TermCopier copier = copierOf(range);
+        if (range.isActive() && !copier.isComplete(to - 1))
+        {
+            return false;
+        }
+        final long end = Math.min(to, range.endPosition());
+        for (long position = Math.max(from, range.startPosition()); position < end;
+            position = TermCopier.endOfTerm(position))
+        {
+            copy(copier, position, true);
+        }
+        return true;
+    }
+
+    private void copy(final TermCopier copier, final long position, final boolean isReadBack) throws IOException
+    {
+        copier.copy(position, isReadBack);
+        if (isClosed)
+        {
+            throw new IOException("the node is stopping");
+        }
+        status.onFile();
+    }
+
+    private TermCopier copierOf(final RecordedRange range)
+    {
+        return new TermCopier(archive, range, purger.recordingsDir());
+    }
+
+    /** Waits briefly, because an archive client that outlives the media driver terminates the process. */
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        LockSupport.unpark(thread);
+        try
+        {
+            thread.join(CLOSE_TIMEOUT_MS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

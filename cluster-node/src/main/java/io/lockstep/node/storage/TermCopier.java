@@ -1,0 +1,89 @@
+package io.lockstep.node.storage;
+
+import io.lockstep.aeronpatch.SegmentFiles;
+import io.lockstep.aeronpatch.SegmentFrameReader;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.sbe.archive.EventFile;
+import io.lockstep.sbe.archive.EventFileName;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Copies the terms of one recording into the event archive. Every method blocks for as long as the store does. */
+final class TermCopier
+{
+    private final EventArchive archive;
+    private final RecordedRange range;
+    private final SegmentFiles segments;
+
+    TermCopier(final EventArchive archive, final RecordedRange range, final Path recordingsDir)
+    {
+        this.archive = archive;
+        this.range = range;
+        segments = new SegmentFiles(
+            recordingsDir, range.recordingId(), range.startPosition(), range.segmentLength(), EventStream.TERM_LENGTH);
+    }
+
+    static long endOfTerm(final long position)
+    {
+        return (position | EventStream.TERM_LENGTH - 1) + 1;
+    }
+
+    /** Whether the recording has the first event of the term after this position. The term's file ends with it. */
+    boolean isComplete(final long position)
+    {
+        return range.endPosition() > endOfTerm(position);
+    }
+
+    /**
+     * Writes the file with the events from a position to the end of its term, unless the archive has it.
+     *
+     * @param from the start of a term or of the recording.
+     * @param isReadBack whether a file that exists is verified too.
+     */
+    void copy(final long from, final boolean isReadBack) throws IOException
+    {
+        final long[] first = boundary(from);
+        if (null == first)
+        {
+            return;
+        }
+        final long[] last = isComplete(from) ? boundary(endOfTerm(from)) : null;
+        final EventFileName name =
+            null == last ? null : new EventFileName(from / EventStream.TERM_LENGTH, first[0], first[1], last[1]);
+        if (null == name || !Files.exists(archive.path(name)))
+        {
+            archive.write(collect(from));
+        }
+        else if (isReadBack)
+        {
+            archive.confirm(name);
+        }
+    }
+
+    /** Returns the eventSeq and the hash of the event at a position, or null if padding is there. */
+    private long[] boundary(final long position) throws IOException
+    {
+        final long[] event = new long[2];
+        SegmentFrameReader.read(segments, position, position + 1, (buffer, offset, length) ->
+        {
+            event[0] = EventFile.eventSeqOf(buffer, offset);
+            event[1] = EventFile.hashOf(buffer, offset, length);
+        });
+        return 0 == event[0] ? null : event;
+    }
+
+    private EventFile collect(final long from) throws IOException
+    {
+        final EventFile.Builder builder = new EventFile.Builder(from);
+        final long end = endOfTerm(from);
+        SegmentFrameReader.read(segments, from, Math.min(end, range.endPosition()), builder::add);
+        if (isComplete(from))
+        {
+            SegmentFrameReader.read(segments, end, end + 1, builder::add);
+        }
+        return builder.build(segments.file(segments.beginOfFile(from)));
+    }
+}
