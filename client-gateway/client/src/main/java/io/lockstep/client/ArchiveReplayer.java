@@ -8,6 +8,7 @@ import io.aeron.archive.client.ControlResponsePoller;
 import io.aeron.archive.client.RecordingDescriptorPoller;
 import io.aeron.archive.codecs.ControlResponseCode;
 import io.lockstep.sbe.EventStream;
+import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NoOpLock;
 
@@ -35,7 +36,7 @@ final class ArchiveReplayer implements AutoCloseable
 
     private final EventTail.Context context;
     private final Aeron aeron;
-    private final long startPosition;
+    private long startPosition;
     private Step step = Step.CONNECT;
     private long stepDeadlineNs;
     private AeronArchive.AsyncConnect asyncConnect;
@@ -50,6 +51,10 @@ final class ArchiveReplayer implements AutoCloseable
     private long recordingId = NULL_ID;
     private long candidateStopPosition;
     private long latestPosition = NULL_ID;
+    /** The active recording, if it starts after the checkpoint. */
+    private long laterRecordingId = NULL_ID;
+    private long laterStartPosition;
+    private boolean isAhead;
     private boolean hasOtherGeometry;
     private long progressNs;
     private long stallDeadlineNs;
@@ -84,6 +89,21 @@ final class ArchiveReplayer implements AutoCloseable
     boolean isFollowing()
     {
         return Step.FOLLOW == step;
+    }
+
+    /**
+     * Whether the node has deleted the events after the checkpoint, so that the replay starts at a later term. The
+     * event archive must then supply the events up to its first one.
+     */
+    boolean isAhead()
+    {
+        return isAhead;
+    }
+
+    /** The position at which the replay starts. */
+    long startPosition()
+    {
+        return startPosition;
     }
 
     Image image()
@@ -244,6 +264,13 @@ final class ArchiveReplayer implements AutoCloseable
         {
             return workCount;
         }
+        if (NULL_ID != laterRecordingId && null != context.eventArchive())
+        {
+            isAhead = true;
+            recordingId = laterRecordingId;
+            candidateStopPosition = AeronArchive.NULL_POSITION;
+            startPosition = BitUtil.align(laterStartPosition, (long)EventStream.TERM_LENGTH);
+        }
         if (NULL_ID == recordingId)
         {
             throw noRecording();
@@ -289,6 +316,11 @@ final class ArchiveReplayer implements AutoCloseable
         if (AeronArchive.NULL_POSITION == answer)
         {
             throw new NodeFailoverException(NodeFailureReason.STOPPED, "the recording is not active");
+        }
+        if (isAhead && answer <= startPosition)
+        {
+            throw new NodeFailoverException(
+                NodeFailureReason.REJECTED, "its recording starts at " + laterStartPosition);
         }
         if (answer < startPosition)
         {
@@ -392,6 +424,11 @@ final class ArchiveReplayer implements AutoCloseable
         if (recordingStart > startPosition)
         {
             latestPosition = recordingStart;
+            if (AeronArchive.NULL_POSITION == recordingStop)
+            {
+                laterRecordingId = id;
+                laterStartPosition = recordingStart;
+            }
         }
         else if (NULL_ID == recordingId || AeronArchive.NULL_POSITION == recordingStop ||
             AeronArchive.NULL_POSITION != candidateStopPosition && recordingStop > candidateStopPosition)

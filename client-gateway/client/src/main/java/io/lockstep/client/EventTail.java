@@ -3,12 +3,18 @@ package io.lockstep.client;
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
+import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.sbe.archive.EventFile;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -21,8 +27,12 @@ import java.util.stream.IntStream;
  * node is unreachable, stopped, stalled or behind, the tail fails over to the next node at the same checkpoint. It
  * never skips an event: if no node can continue, it halts.
  * <p>
- * <b>Threading:</b> the tail has no thread. One thread owns it and calls {@link #poll(int)} in its duty cycle. Events
- * are verified in place, without copying, and nothing is allocated while the tail follows a node.
+ * Events that a node has deleted are read from the {@linkplain Context#eventArchive(Path) event archive}, with the same
+ * checks.
+ * <p>
+ * <b>Threading:</b> one thread owns the tail and calls {@link #poll(int)} in its duty cycle. Events are verified in
+ * place, without copying, and nothing is allocated while the tail follows a node. The tail starts a thread only to read
+ * the event archive's files.
  */
 public final class EventTail implements AutoCloseable
 {
@@ -35,6 +45,8 @@ public final class EventTail implements AutoCloseable
     private final NodeSelector selector;
     private State state = State.CONNECTING;
     private ArchiveReplayer node;
+    private ArchivedEventCursor archived;
+    private ExecutorService fileLoader;
     private long followingSinceNs;
     private String problem;
     private Throwable handlerFailure;
@@ -97,16 +109,18 @@ public final class EventTail implements AutoCloseable
         }
 
         final long nowNs = context.nanoClock().nanoTime();
-        if (null == node && !selector.isDue(nowNs))
+        final boolean isBetweenNodes = null == node && null == archived;
+        if (isBetweenNodes && !selector.isDue(nowNs))
         {
             return 0;
         }
         // Outside the try block: failing over to another node does not help if the media driver is unreachable.
-        final Aeron aeron = null == node ? connection.aeron() : null;
+        final Aeron aeron = isBetweenNodes ? connection.aeron() : null;
         int workCount;
         try
         {
-            workCount = null == node ? attempt(aeron, nowNs) : pollNode(nowNs, fragmentLimit);
+            workCount = isBetweenNodes ? attempt(aeron, nowNs) :
+                null == archived ? pollNode(nowNs, fragmentLimit) : pollArchived(nowNs, fragmentLimit);
         }
         catch (final NodeFailoverException ex)
         {
@@ -170,8 +184,19 @@ public final class EventTail implements AutoCloseable
     public void close()
     {
         state = State.CLOSED;
-        CloseHelper.quietCloseAll(node, connection);
+        leaveNode();
+        CloseHelper.quietClose(connection);
+        if (null != fileLoader)
+        {
+            fileLoader.shutdown();
+        }
+    }
+
+    private void leaveNode()
+    {
+        CloseHelper.quietCloseAll(node, archived);
         node = null;
+        archived = null;
     }
 
     private int attempt(final Aeron aeron, final long nowNs)
@@ -198,6 +223,10 @@ public final class EventTail implements AutoCloseable
             return workCount;
         }
 
+        if (node.isAhead())
+        {
+            return pollAnchor(nowNs);
+        }
         final int received = node.image().controlledPoll(fragmentHandler, fragmentLimit);
         connection.onReceived(received);
         if (null != problem)
@@ -218,13 +247,84 @@ public final class EventTail implements AutoCloseable
         return workCount;
     }
 
+    /** Waits for the first event that the node has. Its hash selects the current history among the archive's files. */
+    private int pollAnchor(final long nowNs)
+    {
+        final long endPosition = node.startPosition();
+        node.image().poll((buffer, offset, length, header) -> archived = new ArchivedEventCursor(
+            new EventArchive(context.eventArchive), fileLoader(), verifier.position(), endPosition,
+            EventFile.hashOf(buffer, offset, length), nowNs), 1);
+        if (null == archived)
+        {
+            return node.pollFollowing(nowNs, endPosition, 0);
+        }
+        CloseHelper.quietClose(node);
+        node = null;
+        return 1;
+    }
+
+    /** One thread serves all attempts, so a store that hangs costs no more than that thread. */
+    private ExecutorService fileLoader()
+    {
+        if (null == fileLoader)
+        {
+            fileLoader = Executors.newSingleThreadExecutor((task) ->
+            {
+                final Thread thread = new Thread(task, "lockstep-tail-files");
+                thread.setDaemon(true);
+                return thread;
+            });
+        }
+        return fileLoader;
+    }
+
+    private int pollArchived(final long nowNs, final int fragmentLimit)
+    {
+        final ArchivedEventCursor cursor = archived;
+        int count = 0;
+        // The handler may close the tail.
+        while (count < fragmentLimit && null == handlerFailure && null != archived)
+        {
+            final EventFile file = cursor.seek(verifier.position(), nowNs);
+            if (null == file)
+            {
+                break;
+            }
+            if (deliver(file.buffer(), file.offset(), file.length(), file.position(), FrameDescriptor.UNFRAGMENTED))
+            {
+                count++;
+                selector.onProgress(nowNs);
+            }
+            if (null != problem)
+            {
+                final String detail = cursor.path() + " does not continue the stream: " + problem;
+                problem = null;
+                throw new NodeFailoverException(NodeFailureReason.BROKEN, detail);
+            }
+            if (null != archived && cursor.isDone(verifier.position()))
+            {
+                leaveNode();
+                state = State.CONNECTING;
+            }
+        }
+        return count;
+    }
+
     private ControlledFragmentHandler.Action onFragment(
         final DirectBuffer buffer, final int offset, final int length, final Header header)
     {
-        problem = verifier.verify(buffer, offset, length, header.position(), header.flags());
+        return deliver(buffer, offset, length, header.position(), header.flags()) ?
+            ControlledFragmentHandler.Action.CONTINUE : ControlledFragmentHandler.Action.ABORT;
+    }
+
+    /** Returns false if the event fails a check, or the handler throws. */
+    private boolean deliver(
+        final DirectBuffer buffer, final int offset, final int length, final long endPosition, final byte flags)
+    {
+        problem = verifier.verify(buffer, offset, length, endPosition, flags);
         if (null != problem)
         {
-            return ControlledFragmentHandler.Action.ABORT;
+            return false;
         }
         try
         {
@@ -235,11 +335,11 @@ public final class EventTail implements AutoCloseable
         {
             // Aeron would swallow the exception, so save it and rethrow it from poll().
             handlerFailure = ex;
-            return ControlledFragmentHandler.Action.ABORT;
+            return false;
         }
         verifier.accept();
         selector.onEvent();
-        return ControlledFragmentHandler.Action.CONTINUE;
+        return true;
     }
 
     private void rethrowHandlerFailure()
@@ -254,8 +354,7 @@ public final class EventTail implements AutoCloseable
 
     private void failOver(final long nowNs, final NodeFailureReason failureReason, final String detail)
     {
-        CloseHelper.quietClose(node);
-        node = null;
+        leaveNode();
         state = State.CONNECTING;
         selector.onFailure(failureReason, detail);
         context.errorHandler().onError(new AeronException(
@@ -282,6 +381,7 @@ public final class EventTail implements AutoCloseable
     public static final class Context extends ConnectionContext<Context>
     {
         private String archives;
+        private Path eventArchive;
         private int[] nodeOrder = {};
         private String responseHost = "127.0.0.1";
         private int controlStreamId = 10;
@@ -310,6 +410,21 @@ public final class EventTail implements AutoCloseable
         String archives()
         {
             return archives;
+        }
+
+        /**
+         * Sets the folder of the event archive, which has the events that the nodes have deleted. The default, null,
+         * means that only the nodes are read.
+         */
+        public Context eventArchive(final Path eventArchive)
+        {
+            this.eventArchive = eventArchive;
+            return this;
+        }
+
+        Path eventArchive()
+        {
+            return eventArchive;
         }
 
         /**

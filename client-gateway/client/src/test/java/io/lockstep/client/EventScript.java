@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventFile;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.event.BalanceChangedEncoder;
 import io.lockstep.sbe.event.EventHeaderEncoder;
@@ -11,8 +12,10 @@ import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.io.IOException;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -24,6 +27,7 @@ final class EventScript
     private final long chainId;
     private final List<UnsafeBuffer> events = new ArrayList<>();
     private final List<Long> endPositions = new ArrayList<>();
+    private long leadershipTermId;
 
     /** Events 1 to count: GenesisRecorded, then a mix of short and long ones. */
     EventScript(final long chainId, final int count)
@@ -82,6 +86,34 @@ final class EventScript
             script.append(events.get(i));
         }
         return script;
+    }
+
+    /** A history that has the first events of this one, and then others. */
+    EventScript fork(final int sharedCount)
+    {
+        final EventScript script = head(sharedCount);
+        script.leadershipTermId = 1;
+        for (int seq = sharedCount + 1; seq <= size(); seq++)
+        {
+            script.append(script.encode(seq));
+        }
+        return script;
+    }
+
+    /** The index of the first event of a term. */
+    int firstOfTerm(final int term)
+    {
+        final int index = Collections.binarySearch(endPositions, (long)term * EventStream.TERM_LENGTH + 1);
+        return -index - 1;
+    }
+
+    /** The file that a node archives for a term. */
+    EventFile file(final int term) throws IOException
+    {
+        final EventFile.Builder builder = new EventFile.Builder((long)term * EventStream.TERM_LENGTH);
+        events.subList(firstOfTerm(term), firstOfTerm(term + 1) + 1)
+            .forEach((event) -> builder.add(event, 0, event.capacity()));
+        return builder.build("the script");
     }
 
     /** The same events with one left out. */
@@ -160,7 +192,8 @@ final class EventScript
             encoder.stateHash(-seq);
             eventHeader = encoder.eventHeader();
         }
-        eventHeader.eventSeq(seq).logPosition(seq * 64).clusterTimeNs(seq).leadershipTermId(0).lastOfCommand((short)1);
+        eventHeader.eventSeq(seq).logPosition(seq * 64).clusterTimeNs(seq).leadershipTermId(leadershipTermId)
+            .lastOfCommand((short)1);
         final int hashOffset = buffer.capacity() - EventChain.HASH_LENGTH;
         final long previous = 1 == seq ? chainId : chainHash((int)seq - 2);
         buffer.putLong(

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventArchive;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterAll;
@@ -14,7 +15,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -405,6 +409,77 @@ class EventTailTest
             () -> EventTail.launch(context(Checkpoint.START).nodeOrder(1, 1)));
         assertThrows(IllegalArgumentException.class,
             () -> EventTail.launch(context(Checkpoint.START).archives("nohost")));
+    }
+
+    @Test
+    void shouldReadDeletedEventsOfTheCurrentHistoryFromTheEventArchive() throws IOException
+    {
+        final EventArchive archive = archiveTwoTerms();
+        final EventScript lost = expected.fork(100);
+        archive.write(lost.file(0));
+        archive.write(lost.file(1));
+
+        for (final int eventSeq : new int[]{0, 5_000, expected.firstOfTerm(1), expected.firstOfTerm(2)})
+        {
+            deliveredCount = eventSeq;
+            tail = EventTail.launch(context(expected.checkpoint(eventSeq)).eventArchive(archive.dir()));
+            pollAcrossArchive(expected.firstOfTerm(2) + 50);
+            assertEquals(expected.checkpoint(expected.firstOfTerm(2) + 50), tail.checkpoint());
+            tail.close();
+        }
+
+        assertHaltsOn(archive, lost.checkpoint(200), archive.path(expected.file(0).name()) + " does not continue");
+    }
+
+    @Test
+    void shouldNameAnArchiveFileThatCannotBeUsed() throws IOException
+    {
+        final EventArchive archive = archiveTwoTerms();
+        final Path file = archive.path(expected.file(0).name());
+        final byte[] bytes = Files.readAllBytes(file);
+
+        Files.write(file, EventScript.flip(bytes.length - 100).apply(bytes));
+        assertHaltsOn(archive, Checkpoint.START, file + " is truncated or changed");
+
+        Files.delete(file);
+        archive.write(expected.fork(100).file(0));
+        assertHaltsOn(archive, Checkpoint.START, ".events is missing; 000000000-1-");
+
+        Files.delete(archive.dir().resolve(EventArchive.MARKER));
+        assertHaltsOn(archive, Checkpoint.START, "mount the store");
+        assertEquals(0, deliveredCount);
+    }
+
+    /** Starts a node that has deleted two terms, and has 50 events of the third. */
+    private EventArchive archiveTwoTerms() throws IOException
+    {
+        expected = new EventScript(0x5EED, 160_000);
+        final EventArchive archive = new EventArchive(Files.createDirectories(folder.toPath().resolve("events")));
+        Files.createFile(archive.dir().resolve(EventArchive.MARKER));
+        archive.write(expected.file(0));
+        archive.write(expected.file(1));
+        final ArchiveNode node = node();
+        node.record(2L * EventStream.TERM_LENGTH);
+        node.append(expected, expected.firstOfTerm(2), expected.firstOfTerm(2) + 50);
+        return archive;
+    }
+
+    private void pollAcrossArchive(final int eventSeq)
+    {
+        Await.until(() -> "event " + eventSeq + ", at " + deliveredCount + ": " + problems, () ->
+        {
+            tail.poll(100_000);
+            return deliveredCount >= eventSeq;
+        });
+    }
+
+    private void assertHaltsOn(final EventArchive archive, final Checkpoint checkpoint, final String part)
+    {
+        CloseHelper.close(tail);
+        tail = EventTail.launch(context(checkpoint).eventArchive(archive.dir()));
+        final String message =
+            assertThrows(TailHaltedException.class, () -> pollAcrossArchive(Integer.MAX_VALUE)).getMessage();
+        assertTrue(message.contains(part), message);
     }
 
     private ArchiveNode node()

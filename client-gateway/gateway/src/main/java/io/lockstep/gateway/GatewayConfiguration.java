@@ -121,6 +121,8 @@ public final class GatewayConfiguration
     private static final Setting<Path> MODEL_FILE = KEYS.addOptional("model.file", Rule.path(),
         "api.keys.file with .model at its end",
         "file that persists the read model, so that a restart need not replay all events");
+    private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
+        "folder of the event archive, from which the gateway reads the events that nodes have deleted");
 
     /** The idle strategy of the cluster agent's thread. */
     public enum Idle
@@ -291,6 +293,12 @@ public final class GatewayConfiguration
     Path keyFile()
     {
         return values.get(KEY_FILE);
+    }
+
+    /** Returns the folder of the event archive, or null. */
+    Path eventArchive()
+    {
+        return values.get(EVENT_ARCHIVE);
     }
 
     String egressHost()

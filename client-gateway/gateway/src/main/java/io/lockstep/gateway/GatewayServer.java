@@ -105,7 +105,7 @@ public final class GatewayServer implements AutoCloseable
                 new ClusterConnection.Settings(
                     configuration.ingress(), configuration.archives(), configuration.keyFile(),
                     configuration.egressHost(), configuration.aeronDirectory(), configuration.replyTimeoutMs(),
-                    configuration.maxInFlight(), configuration.modelFile()),
+                    configuration.maxInFlight(), configuration.modelFile(), configuration.eventArchive()),
                 agent, (waking) -> idleStrategyOf(configuration, waking));
             final ListenKeyRegistry listenKeys = new ListenKeyRegistry(SystemEpochClock.INSTANCE);
             final ApiRequestFilter gate = GatewayRoutes.create(

@@ -77,6 +77,7 @@ public final class ClusterConnection implements AutoCloseable
                 agent.feed(), loader, new ModelSaver(settings.modelFile()),
                 (checkpoint, handler) -> new EventTailFeed(EventTail.launch(new EventTail.Context()
                     .archives(settings.archives())
+                    .eventArchive(settings.eventArchive())
                     .responseHost(settings.egressHost())
                     .aeronDirectoryName(driver.aeronDirectoryName())
                     .key(key)
@@ -106,6 +107,7 @@ public final class ClusterConnection implements AutoCloseable
      * @param egressHost an address of this process that the nodes can reach.
      * @param aeronDirectory of the media driver; empty to generate a new one.
      * @param modelFile persists the read model for the next start.
+     * @param eventArchive the folder with the events that the nodes have deleted, or null.
      */
     public record Settings(
         String ingress,
@@ -115,7 +117,8 @@ public final class ClusterConnection implements AutoCloseable
         String aeronDirectory,
         long replyTimeoutMs,
         int maxInFlight,
-        Path modelFile)
+        Path modelFile,
+        Path eventArchive)
     {
     }
 
