@@ -65,8 +65,9 @@ public final class SettlementBridge implements AutoCloseable
         final List<SinkStatus> statuses =
             Stream.generate(SinkStatus::new).limit(1L + configuration.cqlRanges()).toList();
         final LeaderView leader = new LeaderView();
-        source = new ClusterEventSource(configuration.clusterArchives(), configuration.clusterEgressHost(),
-            configuration.clusterKeyFile(), configuration.aeronDir(), leader::isPresent);
+        source = new ClusterEventSource(configuration.clusterArchives(), configuration.eventArchive(),
+            configuration.clusterEgressHost(), configuration.clusterKeyFile(), configuration.aeronDir(),
+            leader::isPresent);
         tail = new JournalingAgent(source, journal, statuses);
         acks = new AckSender(configuration, statuses, tail);
         leader.acks = acks;

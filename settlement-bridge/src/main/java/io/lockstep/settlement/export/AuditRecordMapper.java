@@ -25,8 +25,9 @@ final class AuditRecordMapper implements RecordMapper
     private static final JsonFactory JSON = new JsonFactory();
 
     private final MarketFormatter markets = new MarketFormatter();
-    private StringWriter text;
-    private JsonGenerator out;
+    // Checkpoints are taken between commands, when no record is open.
+    private transient StringWriter text;
+    private transient JsonGenerator out;
     private int orderEvents;
 
     @Override

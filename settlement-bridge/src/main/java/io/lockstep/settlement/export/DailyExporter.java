@@ -1,6 +1,7 @@
 package io.lockstep.settlement.export;
 
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
+import io.lockstep.settlement.checkpoint.CheckpointFolder;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +9,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 
 /** Exports the records of a range of days, one file per day. Single-threaded. */
-final class DailyExporter implements EventReplayer.Reader, AutoCloseable
+final class DailyExporter implements EventReplayer.ResumableReader, AutoCloseable
 {
     /** The kinds of export. */
     enum Kind
@@ -33,12 +34,15 @@ final class DailyExporter implements EventReplayer.Reader, AutoCloseable
     }
 
     private final RecordMapper records;
-    private final DailyFileWriter files;
-    private final LocalDate from;
-    private final LocalDate to;
-    private final long lastSeq;
+    // A checkpoint holds what the events determine, and not the arguments of one run.
+    private final transient Kind kind;
+    private final transient DailyFileWriter files;
+    private final transient LocalDate from;
+    private final transient LocalDate to;
+    private final transient long lastSeq;
     private DailyFileWriter.Place last = new DailyFileWriter.Place(0, 0, 0);
     private LocalDate today = LocalDate.MIN;
+    private transient boolean isComplete;
 
     /**
      * @param from first day, inclusive.
@@ -60,10 +64,35 @@ final class DailyExporter implements EventReplayer.Reader, AutoCloseable
             case ORDER_BOOK -> new OrderRecordMapper((markets) -> new Auth118Encoder(options, markets));
             case CHANGES -> new AuditRecordMapper();
         };
+        this.kind = kind;
         this.files = new DailyFileWriter(directory, kind, options);
         this.from = from;
         this.to = to;
         this.lastSeq = lastSeq;
+    }
+
+    @Override
+    public String kind()
+    {
+        return kind.word;
+    }
+
+    @Override
+    public Object state()
+    {
+        return this;
+    }
+
+    @Override
+    public long eventSeq()
+    {
+        return last.eventSeq();
+    }
+
+    @Override
+    public boolean canBeginAfter(final CheckpointFolder.Mark mark)
+    {
+        return DailyFileWriter.dayOf(mark.timeNs()).isBefore(from) && mark.last().eventSeq() < lastSeq;
     }
 
     @Override
@@ -75,14 +104,14 @@ final class DailyExporter implements EventReplayer.Reader, AutoCloseable
             final LocalDate day = DailyFileWriter.dayOf(timeNs);
             if (day.isAfter(today))
             {
-                final LocalDate before = today;
-                today = day;
                 files.end(last);
-                quietDays(before, day);
-                if (today.isAfter(to))
+                quietDays(today, day);
+                if (day.isAfter(to))
                 {
+                    isComplete = true;
                     return false;
                 }
+                today = day;
                 if (!today.isBefore(from))
                 {
                     files.begin(today, last);
@@ -139,7 +168,10 @@ final class DailyExporter implements EventReplayer.Reader, AutoCloseable
     void finish(final LocalDate now) throws IOException
     {
         files.end(last);
-        quietDays(today, now.plusDays(1));
+        if (!isComplete)
+        {
+            quietDays(today, now.plusDays(1));
+        }
     }
 
     @Override

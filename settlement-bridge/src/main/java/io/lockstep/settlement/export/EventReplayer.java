@@ -3,18 +3,22 @@ package io.lockstep.settlement.export;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
+import io.lockstep.client.event.EventView;
+import io.lockstep.settlement.checkpoint.CheckpointFolder;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.source.ChainProbe;
 import io.lockstep.settlement.source.ClusterEventSource;
 import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.MediaDriverLauncher;
 import io.lockstep.settlement.verify.NodeArchiveReader;
 import org.agrona.CloseHelper;
 
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
-/** Replays all recorded events from the nodes' archives, from event 1, verifying the hash chain. Single-threaded. */
+/** Replays the recorded events from the event archive and the nodes, verifying the hash chain. Single-threaded. */
 public final class EventReplayer implements AutoCloseable
 {
     private static final String LOG_CONFIGURATION = "logback.configurationFile";
@@ -28,6 +32,8 @@ public final class EventReplayer implements AutoCloseable
     private final MediaDriver driver;
     private long lastSeq;
     private long position;
+    private CheckpointFolder.Mark mark = new CheckpointFolder.Mark(0, Checkpoint.START, 0);
+    private boolean isAtCommandEnd;
     private boolean isWanted = true;
 
     /** Receives the replayed events. */
@@ -39,6 +45,22 @@ public final class EventReplayer implements AutoCloseable
          * @return false to stop the replay.
          */
         boolean onEvent(RecordedEvent event, long endPosition);
+    }
+
+    /** A reader whose state a checkpoint can hold. */
+    public interface ResumableReader extends Reader
+    {
+        /** Begins the names of the checkpoint files. */
+        String kind();
+
+        /** The object that holds all that the reader has learnt from the events. */
+        Object state();
+
+        /** The last event that is part of the state. */
+        long eventSeq();
+
+        /** Whether the reader's result needs only the state after this event, and later events. */
+        boolean canBeginAfter(CheckpointFolder.Mark mark);
     }
 
     public EventReplayer(final SettlementConfiguration configuration)
@@ -61,7 +83,59 @@ public final class EventReplayer implements AutoCloseable
      */
     public void read(final Reader reader) throws Exception
     {
+        read(reader, end());
+    }
+
+    /**
+     * As {@link #read(Reader)}, but from the newest usable checkpoint. Leaves a checkpoint of the last event.
+     *
+     * @param checkpointDir null to read from event 1, and leave none.
+     */
+    public void read(final ResumableReader reader, final Path checkpointDir) throws Exception
+    {
         final long end = end();
+        if (null == checkpointDir)
+        {
+            read(reader, end);
+            return;
+        }
+        final CheckpointFolder folder =
+            new CheckpointFolder(checkpointDir, reader.kind(), configuration.clusterKeyFile());
+        // Only a later event can prove a checkpoint.
+        final CheckpointFolder.Found found = folder.newest(
+            (saved) -> saved.last().position() < end && reader.canBeginAfter(saved),
+            (saved) -> ChainProbe.mismatch(source(), saved.last()));
+        if (null != found)
+        {
+            folder.restore(found, reader.state());
+            mark = found.mark();
+        }
+        read((event, endPosition) ->
+        {
+            final boolean wantsMore = reader.onEvent(event, endPosition);
+            if (reader.eventSeq() == event.view().header().eventSeq())
+            {
+                onApplied(event, endPosition);
+            }
+            return wantsMore;
+        }, end);
+        if (isAtCommandEnd)
+        {
+            folder.save(mark, reader.state());
+        }
+    }
+
+    private void onApplied(final RecordedEvent event, final long endPosition)
+    {
+        final EventView view = event.view();
+        final long eventSeq = view.header().eventSeq();
+        mark = new CheckpointFolder.Mark(1 == eventSeq ? view.genesis().chainId() : mark.chainId(),
+            new Checkpoint(eventSeq, endPosition, event.chainHash()), view.header().clusterTimeNs());
+        isAtCommandEnd = 0 != view.header().lastOfCommand();
+    }
+
+    private void read(final Reader reader, final long end) throws Exception
+    {
         final RecordedEvent event = new RecordedEvent();
         final EventHandler handler = (buffer, offset, length, eventSeq, endPosition, chainHash) ->
         {
@@ -72,12 +146,18 @@ public final class EventReplayer implements AutoCloseable
                 position = endPosition;
             }
         };
-        try (EventSource.Tail tail = new ClusterEventSource(configuration.clusterArchives(),
-            configuration.clusterEgressHost(), configuration.clusterKeyFile(), aeronDir, () -> false)
-            .open(0, Checkpoint.START, handler))
+        lastSeq = mark.last().eventSeq();
+        position = mark.last().position();
+        try (EventSource.Tail tail = source().open(0, mark.last(), handler))
         {
             poll(tail, end);
         }
+    }
+
+    private EventSource source()
+    {
+        return new ClusterEventSource(configuration.clusterArchives(), configuration.eventArchive(),
+            configuration.clusterEgressHost(), configuration.clusterKeyFile(), aeronDir, () -> false);
     }
 
     private void poll(final EventSource.Tail tail, final long end) throws TimeoutException
@@ -96,7 +176,8 @@ public final class EventReplayer implements AutoCloseable
             if (nowNs - heardNs > SILENCE_NS)
             {
                 throw new TimeoutException(
-                    "replay timed out after event " + lastSeq + ", at position " + position + " of " + end);
+                    "replay timed out after event " + lastSeq + ", at position " + position + " of " + end +
+                    tail.lastProblem());
             }
             if (nowNs - reportedNs > PROGRESS_NS)
             {

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.export;
 
+import io.lockstep.settlement.checkpoint.CheckpointFolder;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
@@ -24,10 +25,10 @@ public final class ExportTool
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_USAGE = 2;
     private static final String USAGE = """
-        Usage: ExportTool trades|order-records|order-book|changes CONFIG.properties DIR FROM TO
+        Usage: ExportTool [--checkpoints DIR] trades|order-records|order-book|changes CONFIG.properties DIR FROM TO
                    [MIC [LEI [CODE=DTI,...]]]
                  write a file for each day from FROM to TO, such as 2026-12-31; days are in UTC
-               ExportTool check CONFIG.properties FILE.proof
+               ExportTool [--checkpoints DIR] check CONFIG.properties FILE.proof
                  regenerate the file from the recorded events, and compare""";
 
     private ExportTool()
@@ -59,6 +60,13 @@ public final class ExportTool
 
     private static int run(final String... args) throws Exception
     {
+        return args.length > 2 && CheckpointFolder.OPTION.equals(args[0]) ?
+            run(Path.of(args[1]), Arrays.copyOfRange(args, 2, args.length)) : run(null, args);
+    }
+
+    /** @param checkpointDir null for none. */
+    private static int run(final Path checkpointDir, final String[] args) throws Exception
+    {
         final DailyExporter.Kind kind = 0 == args.length ? null : kind(args[0]);
         if (null != kind && args.length >= 5 && args.length <= 8)
         {
@@ -76,12 +84,13 @@ public final class ExportTool
             }
             final ExportOptions options = ExportOptions.of(args.length > 5 ? mic(args[5]) : "XXXX",
                 args.length > 6 ? args[6] : "", args.length > 7 ? args[7] : "", ExportOptions.FORMAT);
-            export(configuration, kind, Path.of(args[2]), options, from, to, Long.MAX_VALUE);
+            export(configuration, checkpointDir,
+                new DailyExporter(kind, Path.of(args[2]), options, from, to, Long.MAX_VALUE));
             return 0;
         }
         if (3 == args.length && "check".equals(args[0]))
         {
-            return check(SettlementConfiguration.load(Path.of(args[1])), Path.of(args[2]));
+            return check(SettlementConfiguration.load(Path.of(args[1])), checkpointDir, Path.of(args[2]));
         }
         System.err.println(USAGE);
         return EXIT_USAGE;
@@ -115,23 +124,18 @@ public final class ExportTool
     }
 
     private static void export(
-        final SettlementConfiguration configuration,
-        final DailyExporter.Kind kind,
-        final Path directory,
-        final ExportOptions options,
-        final LocalDate from,
-        final LocalDate to,
-        final long lastSeq) throws Exception
+        final SettlementConfiguration configuration, final Path checkpointDir, final DailyExporter export)
+        throws Exception
     {
-        try (DailyExporter export = new DailyExporter(kind, directory, options, from, to, lastSeq);
-            EventReplayer history = new EventReplayer(configuration))
+        try (export; EventReplayer history = new EventReplayer(configuration))
         {
-            history.read(export);
+            history.read(export, checkpointDir);
             export.finish(LocalDate.now(ZoneOffset.UTC));
         }
     }
 
-    private static int check(final SettlementConfiguration configuration, final Path proof) throws Exception
+    private static int check(final SettlementConfiguration configuration, final Path checkpointDir, final Path proof)
+        throws Exception
     {
         final Properties stated = read(proof);
         final String name = stated.getProperty("file", "");
@@ -143,8 +147,8 @@ public final class ExportTool
         final Path again = Files.createTempDirectory("lockstep-export-");
         try
         {
-            export(configuration, kind, again, ExportOptions.of(stated), day, day,
-                Long.parseLong(stated.getProperty("events.last")));
+            export(configuration, checkpointDir, new DailyExporter(
+                kind, again, ExportOptions.of(stated), day, day, Long.parseLong(stated.getProperty("events.last"))));
             return compare(proof, again.resolve(proof.getFileName())) &
                 compare(proof.resolveSibling(name), again.resolve(name)) ? 0 : EXIT_FAILED;
         }

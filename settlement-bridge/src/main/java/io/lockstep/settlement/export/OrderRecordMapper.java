@@ -33,7 +33,8 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
     private final Long2LongHashMap movedNs = new Long2LongHashMap(OrderState.NONE);
     /** By id of an open iceberg: when it last replenished its displayed quantity. */
     private final Long2LongHashMap replenishedNs = new Long2LongHashMap(OrderState.NONE);
-    private final OrderRecordEncoder encoder;
+    /** It has the options of one run and no state, so a checkpoint leaves it out. */
+    private final transient OrderRecordEncoder encoder;
     private EventView event;
     private Consumer<String> target;
     private int recordInEvent;

@@ -3,8 +3,8 @@ package io.lockstep.settlement.export;
 import java.util.function.Consumer;
 
 /**
- * Converts events to export records. It receives every event from event 1, because an order's later events do not
- * repeat its terms.
+ * Converts events to export records. It needs every event from event 1, or a checkpoint of its fields, because an
+ * order's later events do not repeat its terms.
  */
 interface RecordMapper
 {

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.liabilities;
 
+import io.lockstep.settlement.checkpoint.CheckpointFolder;
 import io.lockstep.settlement.export.EventReplayer;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -9,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,7 +22,7 @@ public final class LiabilityTool
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_USAGE = 2;
     private static final String USAGE = """
-        Usage: LiabilityTool prove CONFIG.properties DIR [--at-event N]
+        Usage: LiabilityTool [--checkpoints DIR] prove CONFIG.properties DIR [--at-event N]
                  write the proof of liabilities after event N (default: the latest) into DIR
                LiabilityTool balance DIR ACCOUNT FILE
                  write the account's inclusion proof to FILE
@@ -56,10 +58,17 @@ public final class LiabilityTool
 
     static int run(final String... args) throws Exception
     {
+        return args.length > 2 && CheckpointFolder.OPTION.equals(args[0]) ?
+            run(Path.of(args[1]), Arrays.copyOfRange(args, 2, args.length)) : run(null, args);
+    }
+
+    /** @param checkpointDir null for none. */
+    private static int run(final Path checkpointDir, final String[] args) throws Exception
+    {
         final String command = 0 == args.length ? "" : args[0];
         if ("prove".equals(command) && (3 == args.length || 5 == args.length && "--at-event".equals(args[3])))
         {
-            prove(SettlementConfiguration.load(Path.of(args[1])), Path.of(args[2]),
+            prove(SettlementConfiguration.load(Path.of(args[1])), checkpointDir, Path.of(args[2]),
                 3 == args.length ? Long.MAX_VALUE : number("--at-event", args[4]));
             return 0;
         }
@@ -85,17 +94,14 @@ public final class LiabilityTool
         return Long.parseLong(text);
     }
 
-    private static void prove(final SettlementConfiguration configuration, final Path directory, final long lastSeq)
+    private static void prove(
+        final SettlementConfiguration configuration, final Path checkpointDir, final Path directory, final long lastSeq)
         throws Exception
     {
         final BalanceTracker book = new BalanceTracker();
         try (EventReplayer history = new EventReplayer(configuration))
         {
-            history.read((event, endPosition) ->
-            {
-                book.onEvent(event);
-                return book.eventSeq() < lastSeq || !book.isCommandOver();
-            });
+            history.read(new BalanceReader(book, lastSeq), checkpointDir);
         }
         if (Long.MAX_VALUE != lastSeq && book.eventSeq() < lastSeq)
         {

@@ -48,6 +48,8 @@ public final class SettlementConfiguration
         "cluster.egress.host", Rule.host(), "127.0.0.1", "address of this machine that the nodes can reach");
     private static final Setting<Path> CLUSTER_KEY_FILE = KEYS.addRequired(
         "cluster.key.file", Rule.path(), "one line <principalId>:<base64 secret>, of a principal with role BRIDGE");
+    private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
+        "folder of the event archive, from which the bridge and its tools read the events that nodes have deleted");
     private static final Setting<Path> OPERATIONS_KEY_FILE = KEYS.addOptional(
         "operations.key.file", Rule.path(), "none",
         "key file of a principal with role CASHIER; if set, the bridge submits balance.operations to the exchange");
@@ -229,6 +231,12 @@ public final class SettlementConfiguration
     public Path clusterKeyFile()
     {
         return values.get(CLUSTER_KEY_FILE);
+    }
+
+    /** Returns the folder of the event archive, or null. */
+    public Path eventArchive()
+    {
+        return values.get(EVENT_ARCHIVE);
     }
 
     /** Returns the cashier's key file, or null if the bridge does not consume balance.operations. */

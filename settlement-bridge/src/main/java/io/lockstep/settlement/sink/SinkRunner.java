@@ -1,6 +1,5 @@
 package io.lockstep.settlement.sink;
 
-import io.lockstep.client.Checkpoint;
 import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.UnknownEventException;
@@ -314,8 +313,8 @@ public final class SinkRunner extends StoppableLoop
     }
 
     /**
-     * Returns the start position. A reset reads from event 1, because the chain hash of its target event is unknown,
-     * and writes only the events after the target.
+     * Returns the start position. The chain hash of a reset's target event is unknown, so it reads from an earlier
+     * checkpoint, or from event 1, and writes only the events after the target.
      */
     private SinkPosition afterReset(final SinkPosition held)
     {
@@ -333,7 +332,7 @@ public final class SinkRunner extends StoppableLoop
             return held;
         }
         resetUntil = held.eventSeq();
-        return new SinkPosition(held.chainId(), Checkpoint.START);
+        return new SinkPosition(held.chainId(), recording.checkpointUpTo(resetAfter));
     }
 
     private void reopenLater(final Exception ex)

@@ -5,19 +5,27 @@ import io.lockstep.client.EventHandler;
 import io.lockstep.client.EventTail;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.sbe.archive.EventFile;
+import io.lockstep.sbe.archive.EventFileName;
 import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
-/** An {@link EventSource} that reads the event stream from the nodes' Aeron archives. */
+/** An {@link EventSource} that reads the event stream from the event archive and the nodes. */
 public final class ClusterEventSource implements EventSource
 {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterEventSource.class);
+    private static final int MAX_PROBES = 3;
 
     private final String archives;
+    private final Path eventArchive;
     private final String egressHost;
     private final Path keyFile;
     private final String aeronDir;
@@ -25,17 +33,20 @@ public final class ClusterEventSource implements EventSource
 
     /**
      * @param archives the nodes' archive endpoints.
+     * @param eventArchive the folder with the events that the nodes have deleted, or null.
      * @param egressHost address of this process, to which the nodes send.
      * @param leaderPresent whether the cluster has a leader; without one, a lagging node may just be starting.
      */
     public ClusterEventSource(
         final String archives,
+        final Path eventArchive,
         final String egressHost,
         final Path keyFile,
         final String aeronDir,
         final BooleanSupplier leaderPresent)
     {
         this.archives = archives;
+        this.eventArchive = eventArchive;
         this.egressHost = egressHost;
         this.keyFile = keyFile;
         this.aeronDir = aeronDir;
@@ -48,18 +59,56 @@ public final class ClusterEventSource implements EventSource
         return WakeupGroup.of(aeronDir).newAgent((streamId) -> EventStream.STREAM_ID == streamId);
     }
 
+    /** The first event of an archive file is such a checkpoint, unless the file is of a lost history. */
+    @Override
+    public Checkpoint checkpointUpTo(final long eventSeq)
+    {
+        if (null == eventArchive)
+        {
+            return Checkpoint.START;
+        }
+        final EventArchive archive = new EventArchive(eventArchive);
+        try
+        {
+            for (final EventFileName name : archive.files().stream()
+                .map((file) -> EventFileName.parse(file.getFileName().toString()))
+                .filter((name) -> null != name && name.firstSeq() <= eventSeq)
+                .sorted(Comparator.comparingLong(EventFileName::firstSeq).reversed()).limit(MAX_PROBES).toList())
+            {
+                final EventFile file = archive.read(name);
+                file.next();
+                final Checkpoint first = new Checkpoint(name.firstSeq(), file.position(), name.firstHash());
+                if (null == ChainProbe.mismatch(this, first))
+                {
+                    return first;
+                }
+            }
+        }
+        catch (final IOException ex)
+        {
+            LOG.warn("the event archive has no checkpoint for event {}: {}", eventSeq, ex.toString());
+        }
+        return Checkpoint.START;
+    }
+
     @Override
     public Tail open(final long chainId, final Checkpoint checkpoint, final EventHandler handler)
     {
+        final AtomicReference<String> problem = new AtomicReference<>("");
         final EventTail tail = EventTail.launch(new EventTail.Context()
             .archives(archives)
+            .eventArchive(eventArchive)
             .responseHost(egressHost)
             .keyFile(keyFile)
             .aeronDirectoryName(aeronDir)
             .checkpoint(checkpoint)
             .chainId(chainId)
             .leaderPresent(leaderPresent)
-            .errorHandler((ex) -> LOG.warn("tail: {}", ex.toString()))
+            .errorHandler((ex) ->
+            {
+                problem.set("; last, the tail " + String.valueOf(ex.getMessage()).replaceFirst("^WARN - ", ""));
+                LOG.warn("tail: {}", ex.toString());
+            })
             .handler(handler));
         return new Tail()
         {
@@ -73,6 +122,12 @@ public final class ClusterEventSource implements EventSource
             public int currentNode()
             {
                 return tail.currentNode();
+            }
+
+            @Override
+            public String lastProblem()
+            {
+                return problem.get();
             }
 
             @Override

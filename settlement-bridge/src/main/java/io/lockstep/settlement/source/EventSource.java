@@ -17,6 +17,12 @@ public interface EventSource
      */
     Tail open(long chainId, Checkpoint checkpoint, EventHandler handler) throws Exception;
 
+    /** Returns a checkpoint of the current history at or shortly before an event, if one is known. It may block. */
+    default Checkpoint checkpointUpTo(final long eventSeq)
+    {
+        return Checkpoint.START;
+    }
+
     /** Returns a new idle strategy, for the lifetime of one thread that polls this source. */
     default IdleStrategy newIdleStrategy()
     {
@@ -31,6 +37,12 @@ public interface EventSource
 
         /** Returns the id of the node that is being read. */
         int currentNode();
+
+        /** Returns the suffix of a timeout's message that says why the tail last left a node, or an empty string. */
+        default String lastProblem()
+        {
+            return "";
+        }
 
         @Override
         void close();

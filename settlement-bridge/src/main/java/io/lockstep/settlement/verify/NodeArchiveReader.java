@@ -20,27 +20,47 @@ public final class NodeArchiveReader implements NodeEventSource
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final String endpoint;
+    private final Path eventArchive;
     private final String egressHost;
     private final Path keyFile;
     private final String aeronDir;
 
+    /** Reads only what the node itself has. */
     public NodeArchiveReader(final String endpoint, final String egressHost, final Path keyFile, final String aeronDir)
     {
+        this(endpoint, null, egressHost, keyFile, aeronDir);
+    }
+
+    /** @param eventArchive the folder with the events that the node has deleted, or null. */
+    NodeArchiveReader(
+        final String endpoint,
+        final Path eventArchive,
+        final String egressHost,
+        final Path keyFile,
+        final String aeronDir)
+    {
+        this.eventArchive = eventArchive;
         this.endpoint = endpoint;
         this.egressHost = egressHost;
         this.keyFile = keyFile;
         this.aeronDir = aeronDir;
     }
 
-    @Override
-    public long recordedPosition() throws TimeoutException
+    /** Connects to the node's Aeron archive. The caller closes the connection. */
+    public AeronArchive connect()
     {
-        try (AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
+        return AeronArchive.connect(new AeronArchive.Context()
             .aeronDirectoryName(aeronDir)
             .controlRequestChannel("aeron:udp?endpoint=" + endpoint)
             .controlResponseChannel("aeron:udp?endpoint=" + egressHost + ":0")
             .messageTimeoutNs(ANSWER_TIMEOUT_NS)
-            .credentialsSupplier(PrincipalKey.read(keyFile))))
+            .credentialsSupplier(PrincipalKey.read(keyFile)));
+    }
+
+    @Override
+    public long recordedPosition() throws TimeoutException
+    {
+        try (AeronArchive archive = connect())
         {
             final LongArrayList recordings = new LongArrayList();
             archive.listRecordingsForUri(0, MAX_RECORDINGS, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID,
@@ -65,7 +85,7 @@ public final class NodeArchiveReader implements NodeEventSource
     @Override
     public EventSource.Tail open(final Checkpoint checkpoint, final EventHandler handler)
     {
-        return new ClusterEventSource(endpoint, egressHost, keyFile, aeronDir, () -> false)
+        return new ClusterEventSource(endpoint, eventArchive, egressHost, keyFile, aeronDir, () -> false)
             .open(0, checkpoint, handler);
     }
 }

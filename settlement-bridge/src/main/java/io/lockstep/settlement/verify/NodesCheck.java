@@ -1,8 +1,13 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
+import io.lockstep.settlement.checkpoint.CheckpointFolder;
+import io.lockstep.settlement.source.ChainProbe;
 import io.lockstep.settlement.source.EventSource;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,6 +39,11 @@ final class NodesCheck
     private final long rangeBytes;
     private final long lastSeq;
     private final Consumer<String> progress;
+    private CheckpointFolder checkpoints;
+    /** The checkpoint at which the check has begun, or null. */
+    private CheckpointFolder.Found resumed;
+    private long firstWantedSeq;
+    private boolean isAtCommandEnd;
     private long end;
     private long position;
     private EventModel model = new EventModel();
@@ -76,6 +86,31 @@ final class NodesCheck
         }
         this.leftOut = new TreeSet<>(leftOut);
         this.silenceNs = silenceNs;
+    }
+
+    /** Lets the first range begin after the newest usable checkpoint that precedes an event. */
+    void useCheckpoints(final CheckpointFolder folder, final long beforeSeq)
+    {
+        checkpoints = folder;
+        firstWantedSeq = beforeSeq;
+    }
+
+    /** Returns the first event that is read. Valid after {@link #next()}. */
+    long firstSeq()
+    {
+        return null == resumed ? 1 : resumed.mark().last().eventSeq() + 1;
+    }
+
+    /** Saves the model after the last range, if that ends a command. It drops the range's expected rows. */
+    void saveCheckpoint() throws IOException
+    {
+        if (null != checkpoints && isAtCommandEnd)
+        {
+            final CheckpointFolder.Mark mark =
+                new CheckpointFolder.Mark(truth.chainId(), truth.checkpoint(), model.timeNs(truth.size()));
+            model.beginRange();
+            checkpoints.save(mark, model);
+        }
     }
 
     /** Reads and compares the next range of events. Returns whether another range follows. */
@@ -127,15 +162,46 @@ final class NodesCheck
             }
         });
         end = ends.values().stream().mapToLong(Long::longValue).max().orElse(0);
-        ends.keySet().stream().sorted(Comparator.comparing(ends::get).reversed())
-            .forEach((id) -> streams.put(id, new StreamCheck("node " + id)));
+        final List<Integer> ids = ends.keySet().stream().sorted(Comparator.comparing(ends::get).reversed()).toList();
+        resumed = null == checkpoints || ids.isEmpty() ? null : findCheckpoint(nodes.get(ids.get(0)));
+        final CheckpointFolder.Mark mark =
+            null == resumed ? new CheckpointFolder.Mark(0, Checkpoint.START, 0) : resumed.mark();
+        position = mark.last().position();
+        ids.forEach((id) -> streams.put(id, new StreamCheck("node " + id, mark.chainId(), mark.last())));
+    }
+
+    private CheckpointFolder.Found findCheckpoint(final NodeEventSource node)
+    {
+        try
+        {
+            // Only a later event can prove a checkpoint.
+            return checkpoints.newest(
+                (mark) -> mark.last().position() < end && mark.last().eventSeq() < firstWantedSeq,
+                (mark) -> ChainProbe.mismatch((chainId, from, handler) -> node.open(from, handler), mark.last()));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private EventModel firstModel()
+    {
+        try
+        {
+            return null == resumed ? new EventModel() : checkpoints.restore(resumed, new EventModel());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     private void read(final int id, final StreamCheck stream, final long mark)
     {
         final NodeEventSource node = nodes.get(id);
         final boolean isFirst = null == truth;
-        final EventModel ownModel = isFirst ? new EventModel() : stream == truth ? model : null;
+        final EventModel ownModel = isFirst ? firstModel() : stream == truth ? model : null;
         final boolean[] isDone = {false};
         try (EventSource.Tail tail = node.open(stream.checkpoint(),
             (buffer, offset, length, eventSeq, endPosition, chainHash) ->
@@ -146,6 +212,7 @@ final class NodesCheck
                     if (null != ownModel)
                     {
                         ownModel.onEvent(buffer, offset);
+                        isAtCommandEnd = 0 != view.wrap(buffer, offset).header().lastOfCommand();
                     }
                     // A range ends at a command boundary, so that no transfer is half applied.
                     isDone[0] = stream.position() >= end || (stream.position() >= mark || stream.size() >= lastSeq) &&
@@ -155,6 +222,10 @@ final class NodesCheck
             }))
         {
             pollUntil(tail, () -> isDone[0] ? Long.MAX_VALUE : stream.position(), Long.MAX_VALUE);
+            if (!isDone[0] && !tail.lastProblem().isEmpty())
+            {
+                agree.fail("node " + id + " delivers nothing after event " + stream.size() + tail.lastProblem());
+            }
         }
         catch (final Exception ex)
         {

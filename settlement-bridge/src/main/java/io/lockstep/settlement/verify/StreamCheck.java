@@ -11,7 +11,7 @@ import org.agrona.collections.LongArrayList;
 import java.nio.ByteOrder;
 
 /**
- * Checks one copy of the event stream from event 1: gapless sequence numbers, correct positions and an unbroken hash
+ * Checks one copy of the event stream: gapless sequence numbers, correct positions and an unbroken hash
  * chain. It keeps the hashes of the current range, because an equal hash means equal bytes up to and including that
  * event. Single-threaded.
  */
@@ -34,6 +34,17 @@ public final class StreamCheck
         this.name = name;
         sequence = new Check(name + " sequence");
         chain = new Check(name + " chain");
+    }
+
+    /** Continues a copy whose events up to the checkpoint were checked earlier. */
+    StreamCheck(final String name, final long chainId, final Checkpoint last)
+    {
+        this(name);
+        this.chainId = chainId;
+        sizeBefore = last.eventSeq();
+        position = last.position();
+        hash = last.chainHash();
+        hashBefore = hash;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.lockstep.settlement.verify;
 
 import io.aeron.driver.MediaDriver;
+import io.lockstep.settlement.checkpoint.CheckpointFolder;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.source.MediaDriverLauncher;
@@ -42,7 +43,8 @@ public final class Verify
         stores = new StoreVerifier(configuration, result);
         nodes = new NodesCheck(Arrays.stream(configuration.clusterArchives().split(","))
             .map((archive) -> new NodeArchiveReader(
-                archive.strip(), configuration.clusterEgressHost(), configuration.clusterKeyFile(), aeronDir)).toList(),
+                archive.strip(), configuration.eventArchive(), configuration.clusterEgressHost(),
+                configuration.clusterKeyFile(), aeronDir)).toList(),
             commandLine.leftOut(), NODE_SILENCE_NS, EventRangeSizer.rangeBytes(Runtime.getRuntime().maxMemory()),
             commandLine.lastSeq(), this::printProgress);
     }
@@ -118,8 +120,13 @@ public final class Verify
         stageStartedMs = nowMs;
     }
 
-    private void run()
+    private void run() throws IOException
     {
+        if (null != commandLine.checkpointDir())
+        {
+            nodes.useCheckpoints(new CheckpointFolder(commandLine.checkpointDir(), "verify",
+                commandLine.configuration().clusterKeyFile()), commandLine.checkpointBeforeSeq());
+        }
         boolean hasMore = true;
         while (hasMore)
         {
@@ -155,6 +162,11 @@ public final class Verify
             phantoms.require(stores.newestSeq() <= recorded,
                 () -> "a store holds event " + stores.newestSeq() + ", the cluster has recorded " + recorded);
             result.add(List.of(phantoms));
+        }
+        // A later run skips these events, so each of them must have been compared.
+        if (result.isOk() && firstSeq == nodes.firstSeq() && commandLine.leftOut().isEmpty())
+        {
+            nodes.saveCheckpoint();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.settlement.checkpoint.CheckpointFolder;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.ConfigurationLoader;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -18,15 +19,24 @@ import java.util.TreeSet;
  * @param firstSeq first event to compare with the stores.
  * @param lastSeq reading stops at the end of this event's command.
  * @param metricsFile where to write the result, or null.
+ * @param checkpointDir where checkpoints are read and written, or null.
+ * @param checkpointBeforeSeq only a checkpoint before this event may be used.
  */
 record VerifyCommandLine(
-    SettlementConfiguration configuration, Set<Integer> leftOut, long firstSeq, long lastSeq, Path metricsFile)
+    SettlementConfiguration configuration,
+    Set<Integer> leftOut,
+    long firstSeq,
+    long lastSeq,
+    Path metricsFile,
+    Path checkpointDir,
+    long checkpointBeforeSeq)
 {
     private static final String WITHOUT_NODE = "--without-node";
     private static final String FROM_EVENT = "--from-event";
     private static final String TO_EVENT = "--to-event";
     private static final String METRICS_FILE = "--metrics-file";
-    private static final List<String> OPTIONS = List.of(WITHOUT_NODE, FROM_EVENT, TO_EVENT, METRICS_FILE);
+    private static final List<String> OPTIONS =
+        List.of(WITHOUT_NODE, FROM_EVENT, TO_EVENT, METRICS_FILE, CheckpointFolder.OPTION);
     static final int EXIT_USAGE = 2;
 
     /** Parses the arguments. Exits the process after --help or a usage error. */
@@ -47,6 +57,7 @@ record VerifyCommandLine(
               --without-node ID[,ID...]   exclude these nodes; the report names them
               --from-event N              compare the stores only from event N on
               --to-event N                stop after event N
+              --checkpoints DIR           begin at the newest checkpoint in DIR, and leave one there
               --metrics-file FILE         write the result in the Prometheus text format""",
             List.of(args).subList(next, args.length).toArray(String[]::new));
         try
@@ -65,6 +76,7 @@ record VerifyCommandLine(
     {
         final String leftOut = options.get(WITHOUT_NODE);
         final String metricsFile = options.get(METRICS_FILE);
+        final String checkpointDir = options.get(CheckpointFolder.OPTION);
         final long firstSeq = event(FROM_EVENT, options.getOrDefault(FROM_EVENT, "1"));
         final long lastSeq = event(TO_EVENT, options.getOrDefault(TO_EVENT, Long.toString(Long.MAX_VALUE)));
         if (lastSeq < firstSeq)
@@ -73,7 +85,9 @@ record VerifyCommandLine(
         }
         return new VerifyCommandLine(configuration,
             null == leftOut ? Set.of() : nodes(leftOut, configuration.clusterArchives().split(",").length),
-            firstSeq, lastSeq, null == metricsFile ? null : Path.of(metricsFile));
+            firstSeq, lastSeq, null == metricsFile ? null : Path.of(metricsFile),
+            null == checkpointDir ? null : Path.of(checkpointDir),
+            options.containsKey(FROM_EVENT) ? firstSeq : lastSeq);
     }
 
     /** Parses an option's value as an eventSeq. */

@@ -4,13 +4,19 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.service.RandomExchange;
 import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.checkpoint.Checkpoints;
 import io.lockstep.settlement.source.SettlementEvent;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The events of the real core, for random commands, pass the verifier, and so do the rows written for them. */
 class CoreEventsVerificationTest
@@ -27,6 +33,34 @@ class CoreEventsVerificationTest
 
         assertEquals(List.of(), VerifiedStream.lines(VerifiedStream.failed(verified.model().checks())));
         assertEquals(List.of(), VerifiedStream.lines(verified.failed(new MemoryTables(events))));
+    }
+
+    @Test
+    void shouldVerifyTheSameAfterACheckpoint(@TempDir final Path dir) throws IOException
+    {
+        final List<SettlementEvent> events = events(new RandomExchange(3, COMMANDS, 0, FeatureLevel.LATEST));
+        StreamCheck stream = new StreamCheck("stream");
+        EventModel model = new EventModel();
+        int commands = 0;
+        for (final SettlementEvent event : events)
+        {
+            stream.onEvent(event.buffer(), 0, event.bytes().length, event.position());
+            model.onEvent(event.buffer(), 0);
+            if (0 != new EventView().wrap(event.buffer(), 0).header().lastOfCommand() && 0 == ++commands % 1_100)
+            {
+                model.beginRange();
+                model = Checkpoints.copy(dir, model, new EventModel());
+                stream = new StreamCheck("stream", stream.chainId(), stream.checkpoint());
+            }
+        }
+
+        assertTrue(stream.firstSeq() > 1);
+        assertEquals(VerifiedStream.of(events).model().checks().stream().map(Check::count).toList(),
+            model.checks().stream().map(Check::count).toList());
+        assertEquals(List.of(), VerifiedStream.lines(VerifiedStream.failed(model.checks())));
+        assertEquals(List.of(), VerifiedStream.lines(VerifiedStream.failed(stream.checks())));
+        assertEquals(
+            List.of(), VerifiedStream.lines(new VerifiedStream(stream, model).failed(new MemoryTables(events))));
     }
 
     private static List<SettlementEvent> events(final RandomExchange exchange)

@@ -1,0 +1,99 @@
+package io.lockstep.settlement.archive;
+
+import io.aeron.Subscription;
+import io.aeron.archive.client.AeronArchive;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventFile;
+import org.agrona.collections.LongArrayList;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Reads the first events of terms from a node's active recording. Calls block. Single-threaded. */
+final class NodeTermReader implements ArchiveCheck.NodeTerms
+{
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final AeronArchive node;
+    private final String egressHost;
+    private final long recordingId;
+    private final long startPosition;
+    private final long endPosition;
+
+    /** @throws IOException if the node has no first event of a term. */
+    NodeTermReader(final AeronArchive node, final String egressHost) throws IOException
+    {
+        this.node = node;
+        this.egressHost = egressHost;
+        final LongArrayList active = new LongArrayList();
+        node.listRecordingsForUri(0, Integer.MAX_VALUE, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID,
+            (controlSessionId, correlationId, id, startTimestamp, stopTimestamp, start, stop, initialTermId,
+                segmentFileLength, termBufferLength, mtuLength, sessionId, streamId, strippedChannel, originalChannel,
+                sourceIdentity) ->
+            {
+                if (AeronArchive.NULL_POSITION == stop)
+                {
+                    active.addLong(id);
+                }
+            });
+        if (active.isEmpty())
+        {
+            throw new IOException("it is not recording events");
+        }
+        recordingId = active.getLong(0);
+        startPosition = node.getStartPosition(recordingId);
+        endPosition = node.getMaxRecordedPosition(recordingId);
+        if (firstTerm() > lastTerm())
+        {
+            throw new IOException("its recording has no first event of a term yet");
+        }
+    }
+
+    @Override
+    public long firstTerm()
+    {
+        return (startPosition + EventStream.TERM_LENGTH - 1) / EventStream.TERM_LENGTH;
+    }
+
+    @Override
+    public long lastTerm()
+    {
+        return Math.floorDiv(endPosition - 1, EventStream.TERM_LENGTH);
+    }
+
+    @Override
+    public long firstHash(final long term) throws IOException
+    {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        final LongArrayList hashes = new LongArrayList();
+        try (Subscription subscription = node.context().aeron().addSubscription(
+            "aeron:udp?endpoint=" + egressHost + ":0|rejoin=false", EventStream.STREAM_ID))
+        {
+            while (null == subscription.tryResolveChannelEndpointPort())
+            {
+                idle(deadlineNs);
+            }
+            final long position = term * EventStream.TERM_LENGTH;
+            node.startReplay(recordingId, position, Math.min(EventStream.MTU_LENGTH, endPosition - position),
+                subscription.tryResolveChannelEndpointPort(), EventStream.STREAM_ID);
+            while (0 == subscription.poll(
+                (buffer, offset, length, header) -> hashes.addLong(EventFile.hashOf(buffer, offset, length)), 1))
+            {
+                idle(deadlineNs);
+            }
+        }
+        return hashes.getLong(0);
+    }
+
+    private void idle(final long deadlineNs) throws IOException
+    {
+        node.checkForErrorResponse();
+        if (System.nanoTime() - deadlineNs > 0)
+        {
+            throw new IOException("its replay timed out");
+        }
+        LockSupport.parkNanos(IDLE_NS);
+    }
+}

@@ -1,0 +1,2 @@
+/** The command that checks the event archive. */
+package io.lockstep.settlement.archive;

@@ -1,0 +1,218 @@
+package io.lockstep.settlement.checkpoint;
+
+import io.lockstep.client.Checkpoint;
+
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+
+/**
+ * The checkpoints of one tool. A checkpoint holds the tool's whole state after an event. It is used only if this build
+ * has written it with this key, and if the recorded events continue its hash chain. Any other is named and passed over,
+ * so a checkpoint can cost time, but never change a result. Single-threaded.
+ * <pre>
+ * | build | chainId | eventSeq | position | chainHash | timeNs | deflated state | HMAC-SHA256 of kind and all before |
+ * </pre>
+ */
+public final class CheckpointFolder
+{
+    /** The command-line option that names the folder. */
+    public static final String OPTION = "--checkpoints";
+
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final int MAC_LENGTH = 32;
+    private static final int CHUNK_LENGTH = 64 * 1024;
+
+    private final Path dir;
+    private final String kind;
+    private final SecretKeySpec key;
+    private final long build;
+
+    /**
+     * The event after which a checkpoint was taken.
+     *
+     * @param timeNs the event's cluster time.
+     */
+    public record Mark(long chainId, Checkpoint last, long timeNs)
+    {
+    }
+
+    /** A checkpoint that has passed all checks. */
+    public record Found(Path file, Mark mark)
+    {
+    }
+
+    /**
+     * @param kind begins the names of the tool's files.
+     * @param keyFile its content is the key of the HMAC.
+     */
+    public CheckpointFolder(final Path dir, final String kind, final Path keyFile) throws IOException
+    {
+        this.dir = Files.createDirectories(dir);
+        this.kind = kind;
+        key = new SecretKeySpec(Files.readAllBytes(keyFile), ALGORITHM);
+        build = BuildDigest.compute();
+    }
+
+    /**
+     * Returns the newest usable checkpoint, or null.
+     *
+     * @param isEarlyEnough whether the run needs no event up to the mark.
+     * @param mismatch returns null if the recorded events continue from the mark, and otherwise why they do not.
+     */
+    public Found newest(final Predicate<Mark> isEarlyEnough, final Function<Mark, String> mismatch) throws IOException
+    {
+        for (final Path file : newestFirst())
+        {
+            String problem;
+            try (DataInputStream in = open(file))
+            {
+                final long writtenBy = in.readLong();
+                final Mark mark = readMark(in);
+                if (!isEarlyEnough.test(mark))
+                {
+                    continue;
+                }
+                problem = !isAuthentic(file) ? "it is truncated, changed, or made with another key" :
+                    build != writtenBy ? "another release has written it" : mismatch.apply(mark);
+                if (null == problem)
+                {
+                    System.err.println("beginning after event " + mark.last().eventSeq() + ", from " + file);
+                    return new Found(file, mark);
+                }
+            }
+            catch (final IOException | IllegalArgumentException ex)
+            {
+                problem = "it is unreadable: " + ex;
+            }
+            System.err.println("passing over " + file + ": " + problem);
+        }
+        return null;
+    }
+
+    private List<Path> newestFirst() throws IOException
+    {
+        try (Stream<Path> files = Files.list(dir))
+        {
+            return files.filter((file) -> file.getFileName().toString().matches(kind + "-\\d{19}-\\w+\\.checkpoint"))
+                .sorted(Comparator.reverseOrder()).toList();
+        }
+    }
+
+    private static DataInputStream open(final Path file) throws IOException
+    {
+        return new DataInputStream(new BufferedInputStream(Files.newInputStream(file), CHUNK_LENGTH));
+    }
+
+    private static Mark readMark(final DataInputStream in) throws IOException
+    {
+        return new Mark(in.readLong(), new Checkpoint(in.readLong(), in.readLong(), in.readLong()), in.readLong());
+    }
+
+    private boolean isAuthentic(final Path file) throws IOException
+    {
+        try (InputStream in = Files.newInputStream(file))
+        {
+            return MessageDigest.isEqual(mac(in, Files.size(file) - MAC_LENGTH), in.readNBytes(MAC_LENGTH));
+        }
+    }
+
+    private byte[] mac(final InputStream in, final long length) throws IOException
+    {
+        try
+        {
+            final Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(key);
+            mac.update(kind.getBytes(StandardCharsets.US_ASCII));
+            for (long left = length; left > 0; left -= CHUNK_LENGTH)
+            {
+                mac.update(in.readNBytes((int)Math.min(left, CHUNK_LENGTH)));
+            }
+            return mac.doFinal();
+        }
+        catch (final GeneralSecurityException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+
+    /** Loads a checkpoint into a newly constructed model, and returns the model. */
+    public <T> T restore(final Found found, final T model) throws IOException
+    {
+        try (DataInputStream in = open(found.file()))
+        {
+            in.readLong();
+            readMark(in);
+            try (DataInputStream state = new DataInputStream(new BufferedInputStream(new InflaterInputStream(in))))
+            {
+                new StateReader(state).readInto(model);
+            }
+            return model;
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw new IOException(found.file() + " cannot be loaded", ex);
+        }
+    }
+
+    /** Adds a checkpoint, readable by its owner only. It needs no fsync, because a torn file is passed over. */
+    public void save(final Mark mark, final Object model) throws IOException
+    {
+        final Checkpoint last = mark.last();
+        final String eventSeq = Long.toString(last.eventSeq());
+        final Path file = dir.resolve(kind + '-' + "0".repeat(19 - eventSeq.length()) + eventSeq + '-' +
+            Long.toHexString(last.chainHash()) + ".checkpoint");
+        final Path temporary = Files.createTempFile(dir, kind, ".tmp");
+        try
+        {
+            try (OutputStream out = Files.newOutputStream(temporary))
+            {
+                final DataOutputStream header = new DataOutputStream(out);
+                for (final long word : new long[]{
+                    build, mark.chainId(), last.eventSeq(), last.position(), last.chainHash(), mark.timeNs()})
+                {
+                    header.writeLong(word);
+                }
+                try (DataOutputStream state = new DataOutputStream(
+                    new BufferedOutputStream(new DeflaterOutputStream(new BufferedOutputStream(out)))))
+                {
+                    new StateWriter(state).write(model);
+                }
+            }
+            try (InputStream in = Files.newInputStream(temporary))
+            {
+                Files.write(temporary, mac(in, Files.size(temporary)), StandardOpenOption.APPEND);
+            }
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            System.err.println("wrote " + file);
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw new IOException(file + " cannot be written", ex);
+        }
+        finally
+        {
+            Files.deleteIfExists(temporary);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.lockstep.settlement.checkpoint;
+
+import io.lockstep.client.Checkpoint;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+class CheckpointFolderTest
+{
+    @TempDir
+    private Path dir;
+    private CheckpointFolder folder;
+
+    @BeforeEach
+    void saveTwo() throws IOException
+    {
+        folder = open("verify", "secret");
+        folder.save(mark(9), new ArrayList<>(List.of(9L)));
+        folder.save(mark(10), new ArrayList<>(List.of(10L)));
+    }
+
+    private CheckpointFolder open(final String kind, final String key) throws IOException
+    {
+        return new CheckpointFolder(dir, kind, Files.writeString(dir.resolve("key"), key));
+    }
+
+    private static CheckpointFolder.Mark mark(final long eventSeq)
+    {
+        return new CheckpointFolder.Mark(7, new Checkpoint(eventSeq, 32 * eventSeq, -eventSeq), 1_000 + eventSeq);
+    }
+
+    private static CheckpointFolder.Found newest(final CheckpointFolder of) throws IOException
+    {
+        return of.newest((mark) -> true, (mark) -> null);
+    }
+
+    @Test
+    void shouldBeginAtTheNewestThatIsEarlyEnoughAndOfTheCurrentHistory() throws IOException
+    {
+        assertEquals(List.of(10L), folder.restore(newest(folder), new ArrayList<Long>()));
+        assertEquals(mark(9), folder.newest((mark) -> mark.last().eventSeq() < 10, (mark) -> null).mark());
+        assertEquals(mark(9), folder.newest((mark) -> true, (mark) -> mark(10).equals(mark) ? "lost" : null).mark());
+    }
+
+    @Test
+    void shouldPassOverAFileWithAnyByteChangedOrCutOff() throws IOException
+    {
+        final Path file = newest(folder).file();
+        final byte[] bytes = Files.readAllBytes(file);
+        for (int i = 0; i < bytes.length; i++)
+        {
+            Files.write(file, Arrays.copyOf(bytes, i));
+            assertEquals(mark(9), newest(folder).mark(), "cut at " + i);
+
+            final byte[] changed = bytes.clone();
+            changed[i] ^= 1;
+            Files.write(file, changed);
+            assertEquals(mark(9), newest(folder).mark(), "changed at " + i);
+        }
+    }
+
+    @Test
+    void shouldPassOverTheFilesOfAnotherKeyOrTool() throws IOException
+    {
+        assertNull(newest(open("verify", "another secret")));
+
+        final Path file = newest(folder).file();
+        Files.copy(file, dir.resolve(file.getFileName().toString().replace("verify", "trades")));
+        assertNull(newest(open("trades", "secret")));
+    }
+
+    @Test
+    void shouldRefuseAStateThatItCouldNotRestore() throws IOException
+    {
+        assertThrows(IllegalArgumentException.class, () -> folder.save(mark(11), List.of(new StringBuilder())));
+
+        assertEquals(mark(10), newest(folder).mark());
+    }
+}
