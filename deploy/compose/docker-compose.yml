@@ -38,6 +38,7 @@ services:
     volumes:
       - ./config/node0.properties:/etc/lockstep/node.properties:ro
       - node0:/var/lib/lockstep
+      - ${LOCKSTEP_EVENT_ARCHIVE:-event-archive}:/var/lib/lockstep-archive
 
   node1:
     <<: *node
@@ -46,6 +47,7 @@ services:
     volumes:
       - ./config/node1.properties:/etc/lockstep/node.properties:ro
       - node1:/var/lib/lockstep
+      - ${LOCKSTEP_EVENT_ARCHIVE:-event-archive}:/var/lib/lockstep-archive
 
   node2:
     <<: *node
@@ -54,6 +56,7 @@ services:
     volumes:
       - ./config/node2.properties:/etc/lockstep/node.properties:ro
       - node2:/var/lib/lockstep
+      - ${LOCKSTEP_EVENT_ARCHIVE:-event-archive}:/var/lib/lockstep-archive
 
   gateway:
     <<: *process
@@ -72,6 +75,7 @@ services:
     volumes:
       - ./config/gateway.properties:/etc/lockstep/gateway.properties:ro
       - gateway:/var/lib/lockstep
+      - ${LOCKSTEP_EVENT_ARCHIVE:-event-archive}:/var/lib/lockstep-archive:ro
     healthcheck:
       test: ["CMD", "/opt/lockstep/bin/ready", "3001"]
       interval: 5s
@@ -91,6 +95,7 @@ services:
     volumes:
       - ./config/bridge.properties:/etc/lockstep/bridge.properties:ro
       - bridge:/var/lib/lockstep
+      - ${LOCKSTEP_EVENT_ARCHIVE:-event-archive}:/var/lib/lockstep-archive:ro
     healthcheck:
       test: ["CMD", "/opt/lockstep/bin/ready", "3011"]
       interval: 5s
@@ -161,6 +166,7 @@ volumes:
   node2: {}
   gateway: {}
   bridge: {}
+  event-archive: {}
   kafka: {}
   scylla: {}
 

@@ -6,6 +6,8 @@
 image: lockstep:0.1.0
 # The Secret with the keys, see README.md.
 keys: lockstep-keys
+# An existing ReadWriteMany claim for the event archive, see docs/operating/archive.md. Empty: no archive.
+eventArchive: ""
 clusterDomain: cluster.local
 
 node:

@@ -71,7 +71,14 @@ spec:
     - {name: data, mountPath: /var/lib/lockstep}
     - {name: shm, mountPath: /dev/shm}
     - {name: tmp, mountPath: /tmp}
+    {{- if .root.Values.eventArchive }}
+    - {name: event-archive, mountPath: /var/lib/lockstep-archive, readOnly: {{ ne .process "node" }}}
+    {{- end }}
   volumes:
+  {{- with .root.Values.eventArchive }}
+  - name: event-archive
+    persistentVolumeClaim: {claimName: {{ . | quote }}}
+  {{- end }}
   - name: settings
     configMap: {name: {{ .root.Release.Name }}}
   - name: keys

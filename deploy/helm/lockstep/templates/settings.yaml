@@ -18,6 +18,9 @@ data:
     http.host=0.0.0.0
     http.port=20006
     principals.file=/dev/shm/principals
+    {{- if .Values.eventArchive }}
+    events.archive.dir=/var/lib/lockstep-archive
+    {{- end }}
     {{- include "lockstep.settings" .Values.node.settings | trim | nindent 4 }}
   # start.sh adds cluster.egress.host.
   gateway.properties: |
@@ -30,6 +33,9 @@ data:
     api.keys.file=/var/lib/lockstep/api-keys.properties
     model.file=/var/lib/lockstep/gateway.model
     operations.processes={{ include "lockstep.endpoints" (list . "node" 3 20006) }},{{ include "lockstep.endpoints" (list . "bridge" .Values.bridge.replicas 3011) }}
+    {{- if .Values.eventArchive }}
+    events.archive.dir=/var/lib/lockstep-archive
+    {{- end }}
     {{- include "lockstep.settings" .Values.gateway.settings | trim | nindent 4 }}
   bridge.properties: |
     http.host=0.0.0.0
@@ -40,4 +46,7 @@ data:
     aeron.dir=/dev/shm/lockstep-bridge
     journal.dir=/var/lib/lockstep/journal
     operations.key.file=/run/secrets/admin-key
+    {{- if .Values.eventArchive }}
+    events.archive.dir=/var/lib/lockstep-archive
+    {{- end }}
     {{- include "lockstep.settings" .Values.bridge.settings | trim | nindent 4 }}

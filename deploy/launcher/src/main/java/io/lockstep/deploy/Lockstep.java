@@ -1,5 +1,6 @@
 package io.lockstep.deploy;
 
+import io.lockstep.deploy.command.ArchiveCommand;
 import io.lockstep.deploy.command.BackupCommand;
 import io.lockstep.deploy.command.BadDayCommand;
 import io.lockstep.deploy.command.BenchCommand;
@@ -30,12 +31,13 @@ import io.lockstep.deploy.command.UpCommand;
 import io.lockstep.deploy.command.VerifyBalanceCommand;
 import io.lockstep.deploy.command.VerifyCommand;
 import io.lockstep.tools.ToolException;
-import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+
+import java.util.Locale;
 
 /** Entry point of {@code deploy/lockstep COMMAND}. Exit codes: 0 success, 1 failure, 2 usage error. */
 @Command(
@@ -56,7 +58,7 @@ import picocli.CommandLine.Spec;
         "Exit codes: 0 success, 1 failure, 2 usage error. Each command has its own --help."},
     subcommands = {
         UpCommand.class, StatusCommand.class, DemoCommand.class, DownCommand.class, CqlCommand.class,
-        TopicCommand.class, VerifyCommand.class, CheckStoresCommand.class, RunCommand.class,
+        TopicCommand.class, VerifyCommand.class, ArchiveCommand.class, CheckStoresCommand.class, RunCommand.class,
         LoadCommand.class, PlayCommand.class, LogsCommand.class, NodeCommand.class,
         SettlementCommand.class, ChaosCommand.class, ExportCommand.class, ProveLiabilitiesCommand.class,
         ProveBalanceCommand.class, VerifyBalanceCommand.class, SnapshotCommand.class, BackupCommand.class,

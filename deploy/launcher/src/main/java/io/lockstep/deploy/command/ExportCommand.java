@@ -2,14 +2,15 @@ package io.lockstep.deploy.command;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
-import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
 
 /**
  * The {@code export} command: runs the bridge's export tool, which writes a file per day, and returns its exit code.
@@ -29,6 +30,9 @@ public final class ExportCommand extends BridgeToolCommand
 {
     @Mixin
     private InstanceOption instanceOption;
+
+    @Mixin
+    private CheckpointsOption checkpoints;
 
     @Parameters(index = "0", paramLabel = "WHAT",
         description = "trades: CSV. order-records: JSON Lines. order-book: the order records as an ISO 20022 " +
@@ -74,14 +78,14 @@ public final class ExportCommand extends BridgeToolCommand
             {
                 throw new CommandFailure("check: FILE is missing; pass a .proof file");
             }
-            return run(tool, what, configuration(instance), proof.toAbsolutePath().toString());
+            return run(tool, checkpoints.before(what, configuration(instance), proof.toAbsolutePath().toString()));
         }
         if (!what.matches("trades|order-records|order-book|changes"))
         {
             throw new CommandFailure("WHAT: must be trades, order-records, order-book, changes or check, not " + what);
         }
         final LocalDate first = null == from ? LocalDate.now(ZoneOffset.UTC) : from;
-        return run(tool, what, configuration(instance), out.toAbsolutePath().toString(), first.toString(),
-            (null == to ? first : to).toString(), mic, lei, String.join(",", dtis));
+        return run(tool, checkpoints.before(what, configuration(instance), out.toAbsolutePath().toString(),
+            first.toString(), (null == to ? first : to).toString(), mic, lei, String.join(",", dtis)));
     }
 }

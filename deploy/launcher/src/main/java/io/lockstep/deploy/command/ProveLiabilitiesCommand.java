@@ -1,9 +1,10 @@
 package io.lockstep.deploy.command;
 
-import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
 
 /** The {@code prove-liabilities} command: builds the Merkle sum tree of all customer balances. */
 @Command(
@@ -15,6 +16,9 @@ public final class ProveLiabilitiesCommand extends BridgeToolCommand
 {
     @Mixin
     private InstanceOption instanceOption;
+
+    @Mixin
+    private CheckpointsOption checkpoints;
 
     @Option(names = "--at-event", paramLabel = "N", description = "Use the balances after this eventSeq. Default: now")
     private Long lastEventSeq;
@@ -32,7 +36,8 @@ public final class ProveLiabilitiesCommand extends BridgeToolCommand
     {
         final String configuration = configuration(instanceOption.instance());
         final String directory = out.toAbsolutePath().toString();
-        return null == lastEventSeq ? run(ProveBalanceCommand.TOOL, "prove", configuration, directory) :
-            run(ProveBalanceCommand.TOOL, "prove", configuration, directory, "--at-event", lastEventSeq.toString());
+        return run(ProveBalanceCommand.TOOL, null == lastEventSeq ?
+            checkpoints.before("prove", configuration, directory) :
+            checkpoints.before("prove", configuration, directory, "--at-event", lastEventSeq.toString()));
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.instance.EventArchiveLink;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.instance.InstanceSettings;
@@ -20,6 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -70,6 +72,11 @@ public final class UpCommand implements Callable<Integer>
             "money. The setting persists across restarts.")
     private Boolean isTesting;
 
+    @Option(names = "--event-archive", paramLabel = "FOLDER",
+        description = "Copy the recorded events into this folder, so that the nodes can delete them with no " +
+            "function lost. The setting persists across restarts.")
+    private Path eventArchive;
+
     @Option(names = "--no-stores",
         description = "Do not start Cassandra, Kafka and the bridge. A later up starts them, and they catch up from " +
             "the first event.")
@@ -104,7 +111,12 @@ public final class UpCommand implements Callable<Integer>
         return InstanceLock.whileHeld(instance, () ->
         {
             final boolean changesTesting = changesTesting(instance, exchange);
+            final Path newArchive = newEventArchive(instance, exchange);
             exchange.setUp(wanted(instance, exchange));
+            if (null != newArchive)
+            {
+                new EventArchiveLink(instance).set(newArchive);
+            }
             if (changesTesting)
             {
                 instance.setForTesting(isTesting);
@@ -113,6 +125,22 @@ public final class UpCommand implements Callable<Integer>
             report(instance, exchange, AbortShutdownHook.during(exchange::abort, () -> exchange.up(names)));
             return 0;
         });
+    }
+
+    /** Returns null for the folder that is set already: its store may be unmounted, and must not get a new marker. */
+    private Path newEventArchive(final Instance instance, final LocalExchange exchange)
+    {
+        final Path folder = null == eventArchive ? null : eventArchive.toAbsolutePath().normalize();
+        if (null == folder || folder.equals(new EventArchiveLink(instance).folder()))
+        {
+            return null;
+        }
+        if (instance.exists() && !exchange.runningNames().isEmpty())
+        {
+            throw new CommandFailure("--event-archive: the exchange in " + instance.dir() +
+                " is running; first stop it with: " + instance.command("down"));
+        }
+        return folder;
     }
 
     private boolean changesTesting(final Instance instance, final LocalExchange exchange)

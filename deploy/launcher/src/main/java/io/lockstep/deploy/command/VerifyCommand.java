@@ -5,6 +5,10 @@ import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,9 +16,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
  * The {@code verify} command: runs the verifier on the nodes' events, Kafka and the database, and returns its exit
@@ -33,6 +34,9 @@ public final class VerifyCommand implements Callable<Integer>
     @Mixin
     private InstanceOption instanceOption;
 
+    @Mixin
+    private CheckpointsOption checkpoints;
+
     @Option(
         names = "--without-node", paramLabel = "ID", split = ",",
         description = "Exclude these nodes, such as one that is known to be down, and note it in the result. " +
@@ -40,7 +44,8 @@ public final class VerifyCommand implements Callable<Integer>
     private List<Integer> leftOut = List.of();
 
     @Option(names = "--from-event", paramLabel = "N",
-        description = "Check the stores from this eventSeq on. The nodes are still read from their first event.")
+        description = "Check the stores from this eventSeq on. The events are still read from the first, or from a " +
+            "checkpoint.")
     private Long firstEventSeq;
 
     @Option(names = "--to-event", paramLabel = "N", description = "Stop after this eventSeq.")
@@ -81,7 +86,7 @@ public final class VerifyCommand implements Callable<Integer>
         add(options, "--from-event", firstEventSeq);
         add(options, "--to-event", lastEventSeq);
         add(options, "--metrics-file", null == metricsFile ? null : metricsFile.toAbsolutePath());
-        return options.toArray(String[]::new);
+        return checkpoints.before(options.toArray(String[]::new));
     }
 
     private static void add(final List<String> options, final String name, final Object value)

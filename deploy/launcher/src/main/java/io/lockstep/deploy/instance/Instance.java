@@ -3,6 +3,7 @@ package io.lockstep.deploy.instance;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.ShellQuoter;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ public final class Instance
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "sandbox", "settings", "shm",
-        TESTING_MARKER, "tmp", "unfinished");
+        EventArchiveLink.FILE, TESTING_MARKER, "tmp", "unfinished");
 
     private final Path dir;
     private final String dirOption;

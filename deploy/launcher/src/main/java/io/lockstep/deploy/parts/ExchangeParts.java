@@ -1,10 +1,12 @@
 package io.lockstep.deploy.parts;
 
+import io.lockstep.deploy.instance.EventArchiveLink;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -283,7 +285,7 @@ public final class ExchangeParts
             %s""".formatted(node, settings.ports().clusterMembers(), instance.data(Instance.node(node)),
             instance.aeronDir(Instance.node(node)), settings.profile(), tuning.idle(), tuning.groupCommitMs(),
             settings.ports().nodeHost(node), settings.ports().nodeHttp(node), instance.principalsFile(),
-            settings.ports().nodes().size() - 1, tuning.moreKeys());
+            settings.ports().nodes().size() - 1, tuning.moreKeys() + new EventArchiveLink(instance).setting());
     }
 
     static String renderGateway(final Instance instance, final InstanceSettings settings)
@@ -368,6 +370,7 @@ public final class ExchangeParts
             cluster.archives=%s
             cluster.egress.host=127.0.0.1
             cluster.key.file=%s
-            """.formatted(ports.clusterIngress(), ports.clusterArchives(), instance.clusterKeyFile(principal));
+            %s""".formatted(ports.clusterIngress(), ports.clusterArchives(), instance.clusterKeyFile(principal),
+            new EventArchiveLink(instance).setting());
     }
 }
