@@ -137,6 +137,15 @@ groups:
       summary: verify last finished {{ $value | humanizeDuration }} ago.
       description: Missing or corrupt data in a store would go unnoticed. Find out why the scheduler does not run it, or why it does not finish.
       runbook: docs/reference/alerts.md#lockstepverifyold
+  - alert: LockstepExchangeClosed
+    expr: max(lockstep_exchange_closed) > 0
+    for: 0m
+    labels:
+      severity: warning
+    annotations:
+      summary: The exchange is closed.
+      description: Orders and withdrawals are rejected. 1 means that an operator closed it, 2 that it was restored, and 3 that another site was promoted. After a restore, apply the corrections. Then run "lockstep open". Never open a site that was superseded.
+      runbook: docs/reference/alerts.md#lockstepexchangeclosed
   - alert: LockstepBackupOld
     expr: time() - lockstep_backup_time_seconds > 2 * 86400
     for: 0m
