@@ -1,6 +1,7 @@
 package io.lockstep.core;
 
 import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.scenario.EventText;
@@ -26,7 +27,9 @@ class MoneyCommandHandlerTest
     private final CommandOutcome outcome = new CommandOutcome();
     private final MoneyCommand money = new MoneyCommand();
     private final WithdrawalCompletion completion = new WithdrawalCompletion();
-    private final MoneyCommandHandler treasury = new MoneyCommandHandler(state, events, outcome);
+    private final Requester requester = new Requester();
+    private final MoneyCommandHandler treasury =
+        new MoneyCommandHandler(state, requester, new ApprovalGate(state, requester, events), events, outcome);
 
     @BeforeEach
     void setUp()

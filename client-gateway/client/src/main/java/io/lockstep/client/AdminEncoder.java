@@ -307,7 +307,7 @@ final class AdminEncoder
 
     private static void threshold(final String field, final long amount)
     {
-        if (ExchangeCommands.NO_THRESHOLD != amount)
+        if (ControlCommands.NO_THRESHOLD != amount)
         {
             Arguments.range(field, amount, 0, Long.MAX_VALUE);
         }

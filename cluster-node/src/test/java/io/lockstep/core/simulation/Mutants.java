@@ -53,7 +53,7 @@ final class Mutants
         add("withdrawal completed twice", "MoneyCommandHandler.java",
             "        withdrawals.remove(pending);\n", "");
         add("suspended account may transfer", "MoneyCommandHandler.java",
-            ".status() && !isAdjustment", ".status() && BalanceReason.WITHDRAWAL == reason");
+            ".status() && !isExempt", ".status() && BalanceReason.WITHDRAWAL == reason");
         add("transfer forgotten a nanosecond early", "TransferLog.java",
             "oldestTimeNs < nowNs - ExchangeLimits", "oldestTimeNs <= nowNs - ExchangeLimits");
         add("new hold forgets the old one", "ubs/UBSCore.java",
