@@ -1,9 +1,6 @@
 package io.lockstep.node;
 
-import io.aeron.archive.Archive;
-import io.aeron.driver.MediaDriver;
 import io.lockstep.node.storage.NodeRebuilder;
-import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -77,22 +74,10 @@ public final class NodeBackup
                 throw new ConfigurationException("folder must be empty: " + folder);
             }
         }
-        final NodeConfiguration backup = asMember(node, folder);
-        final NodeContexts contexts = new NodeContexts(
-            backup, node.readPrincipals(), new AgentThreadTracker(),
-            (ex) -> NodeLog.LOG.warn("error during backup: {}", ex.getMessage()), () ->
-            {
-            });
-        final MediaDriver mediaDriver = MediaDriver.launch(contexts.mediaDriver());
-        Archive archive = null;
-        try
+        try (DetachedArchive archive = new DetachedArchive(
+            asMember(node, folder), (ex) -> NodeLog.LOG.warn("error during backup: {}", ex.getMessage())))
         {
-            archive = Archive.launch(contexts.archive());
-            NodeRebuilder.copy(contexts);
-        }
-        finally
-        {
-            CloseHelper.quietCloseAll(archive, mediaDriver);
+            NodeRebuilder.copy(archive.storage());
         }
     }
 

@@ -197,7 +197,7 @@ public record NodeConfiguration(
             return endpoint(2);
         }
 
-        String consensusEndpoint()
+        public String consensusEndpoint()
         {
             return endpoint(3);
         }

@@ -374,7 +374,7 @@ final class NodeContexts implements StorageContext
         return DriverConnector.connect(remoteArchive(endpoint));
     }
 
-    private AeronArchive.Context remoteArchive(final String endpoint)
+    AeronArchive.Context remoteArchive(final String endpoint)
     {
         return new AeronArchive.Context()
             .aeronDirectoryName(configuration.aeronDirectoryName())

@@ -1,8 +1,6 @@
 package io.lockstep.node;
 
-import ch.qos.logback.classic.LoggerContext;
 import org.agrona.concurrent.ShutdownSignalBarrier;
-import org.slf4j.LoggerFactory;
 
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,7 +11,6 @@ final class NodeProcess
     private static final int CLEAN = 0;
     private static final int FAILED = 1;
     private static final int UNUSABLE_CONFIGURATION = 2;
-    private static final String LOG_CONFIGURATION = "logback.configurationFile";
 
     private NodeProcess()
     {
@@ -21,23 +18,7 @@ final class NodeProcess
 
     static void run(final String[] args)
     {
-        if (null == System.getProperty(LOG_CONFIGURATION))
-        {
-            System.setProperty(LOG_CONFIGURATION, "io/lockstep/node/logback.xml");
-        }
-        // Register the barrier first, so that a signal always leads to the shutdown below. The barrier is never closed,
-        // and the process ends with halt(), because a JVM that exits normally after a signal cannot choose its exit
-        // code.
-        final AtomicBoolean isStopping = new AtomicBoolean();
-        final ShutdownSignalBarrier barrier = new ShutdownSignalBarrier(() -> isStopping.set(true));
-        final int exitCode = exitCode(args, barrier, isStopping);
-        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context)
-        {
-            context.stop();
-        }
-        System.out.flush();
-        System.err.flush();
-        Runtime.getRuntime().halt(exitCode);
+        ProcessBootstrap.run((barrier, isStopping) -> exitCode(args, barrier, isStopping));
     }
 
     private static int exitCode(

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A stateless HTTP client for the status server of another node. */
-final class PeerHttpClient
+public final class PeerHttpClient
 {
     private static final int TIMEOUT_MS = 1_000;
 
@@ -18,7 +18,7 @@ final class PeerHttpClient
     }
 
     /** Returns the body of a {@link StatusServer} page; empty if the node does not answer or has no such page. */
-    static String get(final NodeConfiguration.Member member, final String path)
+    public static String get(final NodeConfiguration.Member member, final String path)
     {
         try (InputStream body = open(member, path))
         {

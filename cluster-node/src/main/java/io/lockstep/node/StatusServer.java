@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
 /**
  * Serves {@code /livez}, {@code /readyz}, {@code /status}, {@code /metrics} and the pages for peers, on its own thread.
  */
-final class StatusServer implements AutoCloseable
+public final class StatusServer implements AutoCloseable
 {
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
@@ -179,7 +179,8 @@ final class StatusServer implements AutoCloseable
             ",\"errors\":" + status.errorCount() + "}\n";
     }
 
-    static void respond(
+    /** Sends a whole response, and closes the exchange. */
+    public static void respond(
         final HttpExchange exchange, final int code, final String type, final String text) throws IOException
     {
         try (exchange)

@@ -10,6 +10,7 @@ import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestStandby;
 import io.lockstep.testing.TestTrading;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -79,7 +81,7 @@ class PurgeTest
     @Test
     void shouldDeleteOldEventsAndFillAnEmptyNodeWithTheRest()
     {
-        try (TestCluster cluster = TestCluster.prepare(NODES))
+        try (TestCluster cluster = TestCluster.prepare(NODES); TestStandby standby = new TestStandby(cluster))
         {
             cluster.deleteUnneededEvents();
             for (int i = 0; i < NODES; i++)
@@ -93,10 +95,9 @@ class PurgeTest
             fillEvents(new TestTrading(cluster.connect(TestPrincipals.GATEWAY)));
             final TestClient bridge = cluster.connect(TestPrincipals.BRIDGE);
             assertSameChain(cluster, trading);
-            for (int i = 0; i < 2; i++)
-            {
-                takeSnapshot(cluster, client);
-            }
+            takeSnapshot(cluster, client);
+            standby.copySnapshot(client);
+            final List<String> segments = standby.segments();
             assertEquals(0, cluster.firstEventPosition(0), "the bridge has stored none");
 
             acknowledge(bridge, cluster.node(0).status());
@@ -105,6 +106,14 @@ class PurgeTest
                 final int nodeId = i;
                 Await.until("node " + i + " deletes events", () -> cluster.firstEventPosition(nodeId) > 0);
             }
+            // Only the events have a second segment.
+            final String firstEvents = segments.stream().filter((name) -> !name.endsWith("-0.rec")).findAny()
+                .orElseThrow().replaceFirst("-.*", "-0.rec");
+            assertTrue(segments.contains(firstEvents), segments.toString());
+            standby.copySnapshot(cluster.connect(TestPrincipals.GATEWAY));
+            Await.until("the standby deletes events", () -> !standby.segments().contains(firstEvents));
+            standby.stop();
+
             final int emptied = (cluster.awaitReady() + 1) % NODES;
             cluster.stop(emptied);
             cluster.wipe(emptied);

@@ -208,6 +208,13 @@ public final class Principals
         return new ChallengeResponse(id, get(id).secret());
     }
 
+    /** The credentials of a principal; null if there is none with this id and role. */
+    public ChallengeResponse credentials(final String id, final Role role)
+    {
+        final Entry entry = get(id);
+        return null != entry && entry.principal().has(role) ? new ChallengeResponse(id, entry.secret()) : null;
+    }
+
     /** Returns null for an unknown id. */
     Entry get(final String id)
     {

@@ -1,0 +1,63 @@
+package io.lockstep.node.standby;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * One answer of a node's {@code /status}. The node made it between the two times, which are those of
+ * {@link System#nanoTime()}.
+ *
+ * @param snapshotPosition the log position of the node's latest snapshot; -1 for none.
+ * @param restoreId empty if the cluster was never restored.
+ */
+record NodeReport(
+    int nodeId,
+    long requestedNs,
+    long receivedNs,
+    boolean isReady,
+    boolean isLeader,
+    long termId,
+    long commitPosition,
+    long eventPosition,
+    long snapshotPosition,
+    boolean isSuperseded,
+    String restoreId)
+{
+    private static final Pattern FIELD = Pattern.compile("\"(\\w+)\":\"?([^\",}]*)");
+
+    /** Returns null if the text is not a node's status. */
+    static NodeReport parse(final int nodeId, final String json, final long requestedNs, final long receivedNs)
+    {
+        final Map<String, String> fields = new HashMap<>();
+        FIELD.matcher(json).results().forEach((field) -> fields.put(field.group(1), field.group(2)));
+        try
+        {
+            return new NodeReport(
+                nodeId,
+                requestedNs,
+                receivedNs,
+                Boolean.parseBoolean(fields.get("ready")),
+                "LEADER".equals(fields.get("role")),
+                Long.parseLong(fields.get("leadershipTermId")),
+                Long.parseLong(fields.get("commitPosition")),
+                Long.parseLong(fields.get("eventPosition")),
+                Long.parseLong(fields.get("snapshotLogPosition")),
+                "SUPERSEDED".equals(fields.get("closure")),
+                fields.getOrDefault("restoreId", ""));
+        }
+        catch (final NumberFormatException ex)
+        {
+            return null;
+        }
+    }
+
+    /** The report of the ready leader of the latest term; null if there is none. */
+    static NodeReport leader(final List<NodeReport> reports)
+    {
+        final long termId = reports.stream().mapToLong(NodeReport::termId).max().orElse(0);
+        return reports.stream().filter((report) -> report.isReady && report.isLeader && termId == report.termId)
+            .findAny().orElse(null);
+    }
+}

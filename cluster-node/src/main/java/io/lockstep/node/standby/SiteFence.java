@@ -1,0 +1,176 @@
+package io.lockstep.node.standby;
+
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.client.EgressListener;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.lockstep.sbe.client.AttributedCommandEncoder;
+import io.lockstep.sbe.client.CloseExchangeEncoder;
+import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.common.RejectCode;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Closes the old cluster as superseded whenever it has a leader and is not closed for that reason. It runs on a thread
+ * of its own, because connecting to a failing cluster takes seconds.
+ */
+final class SiteFence implements AutoCloseable
+{
+    private static final Logger LOG = LoggerFactory.getLogger(SiteFence.class);
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CORRELATION_ID = 1;
+
+    private final Thread thread = new Thread(this::run, "site-fence");
+    private final StandbyConfiguration configuration;
+    private final StandbyFolder folder;
+    private final SiteMonitor site;
+    private volatile boolean isClosed;
+
+    SiteFence(final StandbyConfiguration configuration, final StandbyFolder folder, final SiteMonitor site)
+    {
+        this.configuration = configuration;
+        this.folder = folder;
+        this.site = site;
+    }
+
+    /** Starts fencing, unless it has started. */
+    void start()
+    {
+        if (Thread.State.NEW == thread.getState())
+        {
+            thread.start();
+        }
+    }
+
+    /** The nodes that answer, without those of the promoted cluster, which may have taken over the old host names. */
+    List<NodeReport> oldNodes()
+    {
+        try
+        {
+            final String successor = folder.successor();
+            return site.reports().stream().filter((node) -> !node.restoreId().equals(successor)).toList();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private void run()
+    {
+        while (!isClosed)
+        {
+            long pauseNs = INTERVAL_NS;
+            try
+            {
+                final NodeReport leader = NodeReport.leader(oldNodes());
+                if (null != leader && !leader.isSuperseded())
+                {
+                    pauseNs = RETRY_NS;
+                    report(closeCluster(leader.nodeId()));
+                }
+            }
+            catch (final RuntimeException ex)
+            {
+                LOG.error("cannot close the old cluster; retrying: {}", ex.getMessage());
+                pauseNs = RETRY_NS;
+            }
+            LockSupport.parkNanos(pauseNs);
+        }
+    }
+
+    private static void report(final RejectCode code)
+    {
+        if (RejectCode.NONE == code)
+        {
+            LOG.warn("the old cluster was running, and is now closed as superseded");
+        }
+        else
+        {
+            LOG.error("the old cluster rejects its closure with {}, and trades on; stop its nodes. A closure needs " +
+                "feature level 7", code);
+        }
+    }
+
+    private RejectCode closeCluster(final int leaderId)
+    {
+        final RejectCode[] result = new RejectCode[1];
+        final EgressListener listener = (sessionId, timestamp, buffer, offset, length, header) ->
+        {
+            final MessageHeaderDecoder message = new MessageHeaderDecoder().wrap(buffer, offset);
+            if (CommandResultDecoder.TEMPLATE_ID == message.templateId())
+            {
+                result[0] = new CommandResultDecoder().wrapAndApplyHeader(buffer, offset, message).code();
+            }
+        };
+        try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
+            .aeronDirectoryName(configuration.aeronDirectoryName() + "-fence")
+            .threadingMode(ThreadingMode.SHARED)
+            .dirDeleteOnStart(true)
+            .dirDeleteOnShutdown(true));
+            AeronCluster cluster = AeronCluster.connect(new AeronCluster.Context()
+                .aeronDirectoryName(driver.aeronDirectoryName())
+                .ingressChannel("aeron:udp?term-length=128k")
+                .ingressEndpoints(leaderId + "=" + configuration.nodes().get(leaderId).ingressEndpoint())
+                .egressChannel("aeron:udp?term-length=128k|endpoint=" + configuration.self().host() + ":0")
+                .credentialsSupplier(configuration.fenceCredentials())
+                .errorHandler((ex) -> LOG.warn("{}", ex.toString()))
+                .egressListener(listener)
+                .messageTimeoutNs(TIMEOUT_NS)))
+        {
+            final MutableDirectBuffer command = new ExpandableArrayBuffer();
+            final int length = encode(command);
+            final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+            final IdleStrategy idleStrategy = new SleepingMillisIdleStrategy(1);
+            for (boolean isSent = false; null == result[0]; idleStrategy.idle(cluster.pollEgress()))
+            {
+                isSent = isSent || cluster.offer(command, 0, length) > 0;
+                if (System.nanoTime() - deadlineNs > 0)
+                {
+                    throw new IllegalStateException("no reply from node " + leaderId);
+                }
+            }
+            return result[0];
+        }
+    }
+
+    private static int encode(final MutableDirectBuffer buffer)
+    {
+        final MessageHeaderEncoder header = new MessageHeaderEncoder();
+        final int offset = new AttributedCommandEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(CORRELATION_ID).requestedBy("standby").reason("another site was promoted").limit();
+        return new CloseExchangeEncoder().wrapAndApplyHeader(buffer, offset, header)
+            .correlationId(CORRELATION_ID).idFloor(0).reason(ClosureReason.SUPERSEDED).limit();
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        LockSupport.unpark(thread);
+        try
+        {
+            thread.join();
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

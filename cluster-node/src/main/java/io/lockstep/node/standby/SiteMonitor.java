@@ -1,0 +1,67 @@
+package io.lockstep.node.standby;
+
+import io.lockstep.node.NodeConfiguration.Member;
+import io.lockstep.node.PeerHttpClient;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/** Polls the status of each node on a thread of its own, so that a silent node delays no other. Thread-safe. */
+final class SiteMonitor implements AutoCloseable
+{
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** Null for a node that did not answer its last poll. */
+    private final AtomicReferenceArray<NodeReport> reports;
+    private final AtomicLongArray polledNs;
+    private volatile boolean isClosed;
+
+    SiteMonitor(final List<Member> nodes)
+    {
+        reports = new AtomicReferenceArray<>(nodes.size());
+        polledNs = new AtomicLongArray(nodes.size());
+        for (int id = 0; id < nodes.size(); id++)
+        {
+            final int nodeId = id;
+            polledNs.set(id, System.nanoTime());
+            final Thread thread = new Thread(() -> poll(nodeId, nodes.get(nodeId)), "site-monitor-" + id);
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    private void poll(final int nodeId, final Member node)
+    {
+        while (!isClosed)
+        {
+            final long requestedNs = System.nanoTime();
+            final String status = PeerHttpClient.get(node, "/status");
+            reports.set(nodeId, NodeReport.parse(nodeId, status, requestedNs, System.nanoTime()));
+            polledNs.set(nodeId, requestedNs);
+            LockSupport.parkNanos(INTERVAL_NS);
+        }
+    }
+
+    /** The latest report of each node that answers. */
+    List<NodeReport> reports()
+    {
+        return IntStream.range(0, reports.length()).mapToObj(reports::get).filter(Objects::nonNull).toList();
+    }
+
+    /** Whether each node has had a chance to answer after this time. */
+    boolean hasPolledSince(final long timeNs)
+    {
+        return IntStream.range(0, polledNs.length()).allMatch((id) -> polledNs.get(id) - timeNs > 0);
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+    }
+}

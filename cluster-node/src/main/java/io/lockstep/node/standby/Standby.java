@@ -1,0 +1,256 @@
+package io.lockstep.node.standby;
+
+import io.aeron.Aeron;
+import io.lockstep.node.storage.DataDirLock;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A standby: follows the cluster until it is promoted, and fences that cluster from then on. One thread does the
+ * following; any thread may read the state.
+ */
+public final class Standby implements AutoCloseable
+{
+    private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
+    /** How long a promotion waits for an old cluster that answers, but neither closes nor sends its log. */
+    private static final long HANDOVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+
+    private final Thread thread = new Thread(this::run, "standby");
+    private final StandbyConfiguration configuration;
+    private final StandbyFolder folder;
+    private final DataDirLock lock;
+    private final LagTracker lag;
+    private final SiteMonitor site;
+    private final SiteFence fence;
+    private StandbyStatusServer statusServer;
+    private ReplicaFollower follower;
+    private boolean isSeeding;
+    private volatile StandbyState state = StandbyState.CUT_OFF;
+    private volatile int sourceId = Aeron.NULL_VALUE;
+    private volatile long snapshotPosition = Aeron.NULL_VALUE;
+    private volatile boolean isClosed;
+
+    /**
+     * Starts a standby.
+     *
+     * @throws IllegalStateException if another one runs on the same data directory.
+     */
+    public Standby(final StandbyConfiguration configuration) throws IOException
+    {
+        this.configuration = configuration;
+        folder = new StandbyFolder(configuration.dataDir());
+        lock = new DataDirLock(configuration.dataDir());
+        site = new SiteMonitor(configuration.nodes());
+        fence = new SiteFence(configuration, folder, site);
+        lag = new LagTracker(System.nanoTime() -
+            TimeUnit.MILLISECONDS.toNanos(Math.max(0, System.currentTimeMillis() - folder.replicaTimeMs())));
+        try
+        {
+            folder.recover();
+            isSeeding = !folder.hasReplica();
+            statusServer = new StandbyStatusServer(configuration, this::status);
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            close();
+            throw ex;
+        }
+        thread.start();
+    }
+
+    public StandbyStatus status()
+    {
+        final boolean isPromoted = StandbyState.PROMOTED == state;
+        return new StandbyStatus(state, folder.hasReplica(), sourceId, lag.position(), snapshotPosition, lag.lagBytes(),
+            lag.lagMs(), isPromoted ? fence.oldNodes() : site.reports());
+    }
+
+    public int httpPort()
+    {
+        return statusServer.port();
+    }
+
+    /** Whether the standby has stopped on its own. */
+    public boolean hasFailed()
+    {
+        return !isClosed && !thread.isAlive();
+    }
+
+    private void run()
+    {
+        while (!isClosed && StandbyState.PROMOTED != state)
+        {
+            try
+            {
+                if (folder.isPromotionRequested())
+                {
+                    promote();
+                }
+                else
+                {
+                    follow();
+                }
+            }
+            catch (final IOException | RuntimeException ex)
+            {
+                LOG.error("the copy has failed; reopening it", ex);
+                enter(StandbyState.CUT_OFF);
+                closeFollower();
+                LockSupport.parkNanos(RETRY_NS);
+            }
+        }
+        closeFollower();
+        while (!isClosed)
+        {
+            LockSupport.park();
+        }
+    }
+
+    private void follow() throws IOException
+    {
+        if (null == follower)
+        {
+            openFollower();
+        }
+        final List<NodeReport> reports = site.reports();
+        final NodeReport leader = NodeReport.leader(reports);
+        follower.poll(reports);
+        final boolean isFollowed = null != leader && follower.isSameHistory(leader);
+        sourceId = follower.sourceId();
+        if (isFollowed)
+        {
+            lag.onLeaderReport(leader);
+        }
+        if (!isSeeding)
+        {
+            lag.onCopied(follower.logPosition());
+            snapshotPosition = follower.snapshotPosition();
+        }
+        enter(null != leader && !isFollowed ? StandbyState.DIVERGED : isSeeding ? StandbyState.SEEDING :
+            isFollowed && Aeron.NULL_VALUE != sourceId ? StandbyState.FOLLOWING : StandbyState.CUT_OFF);
+        if (follower.isOutrun())
+        {
+            LOG.warn("the nodes have deleted what follows the copy; making a new one beside it");
+            closeFollower();
+            IoUtil.delete(folder.seed().toFile(), false);
+            isSeeding = true;
+        }
+        else if (isSeeding && follower.isComplete())
+        {
+            closeFollower();
+            folder.adoptSeed();
+            isSeeding = false;
+        }
+        else
+        {
+            LockSupport.parkNanos(INTERVAL_NS);
+        }
+    }
+
+    private void openFollower() throws IOException
+    {
+        follower = new ReplicaFollower(configuration, isSeeding ? folder.seed() : folder.replica());
+    }
+
+    private void closeFollower()
+    {
+        CloseHelper.quietClose(follower);
+        follower = null;
+        sourceId = Aeron.NULL_VALUE;
+    }
+
+    private void promote() throws IOException
+    {
+        fence.start();
+        if (null == folder.promotionSummary())
+        {
+            final String handover = awaitHandover();
+            if (isClosed)
+            {
+                return;
+            }
+            if (isSeeding || null == follower)
+            {
+                closeFollower();
+                isSeeding = false;
+                openFollower();
+            }
+            lag.onCopied(follower.seal());
+            closeFollower();
+            IoUtil.delete(folder.seed().toFile(), false);
+            final String summary = handover + "; the copy ends at log position " + lag.position();
+            LOG.warn("promoted: {}", summary);
+            folder.markPromoted(summary);
+        }
+        enter(StandbyState.PROMOTED);
+    }
+
+    /** If the old cluster answers, follows it until it is closed and the copy holds its log. Returns what happened. */
+    private String awaitHandover() throws IOException
+    {
+        final long startNs = System.nanoTime();
+        long deadlineNs = startNs + HANDOVER_TIMEOUT_NS;
+        NodeReport closed = null;
+        while (!isClosed && System.nanoTime() - deadlineNs < 0)
+        {
+            final long position = lag.position();
+            follow();
+            final NodeReport leader = NodeReport.leader(site.reports());
+            closed = null == closed && null != leader && leader.isSuperseded() ? leader : closed;
+            if (null != closed && lag.holds(closed.receivedNs()))
+            {
+                return "the old cluster is closed, and the copy holds its log up to the closure";
+            }
+            // A majority that answers is about to elect a leader.
+            if (site.hasPolledSince(startNs) && 2 * site.reports().size() <= configuration.nodes().size())
+            {
+                break;
+            }
+            deadlineNs = null != closed && position != lag.position() ?
+                System.nanoTime() + HANDOVER_TIMEOUT_NS : deadlineNs;
+        }
+        final String age = String.format(Locale.ROOT, ", and the copy was last known to be complete %.1f s ago",
+            lag.lagMs() / 1e3);
+        if (null != closed)
+        {
+            return "the old cluster is closed" + age;
+        }
+        return (null == NodeReport.leader(site.reports()) ? "no leader of the old cluster answers" :
+            "WARNING: the old cluster is running and could not be closed") + age;
+    }
+
+    private void enter(final StandbyState next)
+    {
+        if (next != state)
+        {
+            LOG.info("state: {}", next);
+            state = next;
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        LockSupport.unpark(thread);
+        try
+        {
+            thread.join();
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        CloseHelper.quietCloseAll(statusServer, fence, site, lock);
+    }
+}

@@ -1,0 +1,135 @@
+package io.lockstep.node.standby;
+
+import io.lockstep.node.BackupPreparer;
+import io.lockstep.node.ConfigurationException;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Promotes a standby: has it close the old cluster and make its copy final. If none runs, it runs one meanwhile. */
+public final class StandbyPromoter
+{
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private StandbyPromoter()
+    {
+    }
+
+    /**
+     * Exits with 0 on success, 1 on failure and 2 on a usage error.
+     *
+     * @param args the standby's configuration file, and optionally the folder to prepare for the new nodes.
+     */
+    public static void main(final String[] args)
+    {
+        System.setProperty("logback.configurationFile", "io/lockstep/node/logback-tool.xml");
+        if (args.length < 1 || args.length > 2)
+        {
+            System.err.println("Usage: StandbyPromoter CONFIG.properties [FOLDER]\n" +
+                "Ends the standby's following for good, and closes the old cluster if it answers.\n" +
+                "FOLDER becomes the data.dir of a cluster that starts closed.");
+            System.exit(2);
+        }
+        try
+        {
+            final StandbyConfiguration configuration = StandbyConfiguration.read(Path.of(args[0]));
+            if (1 == args.length)
+            {
+                promote(configuration, System.out::println);
+            }
+            else
+            {
+                promoteInto(configuration, Path.of(args[1]), System.out::println);
+            }
+            System.exit(0);
+        }
+        catch (final ConfigurationException ex)
+        {
+            System.err.println(ex.getMessage());
+            System.exit(2);
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            System.err.println("the promotion failed, and can be repeated: " + ex);
+            System.exit(1);
+        }
+    }
+
+    /**
+     * Promotes the standby, and prepares the data of the new nodes as a restore does.
+     *
+     * @param target must not exist.
+     */
+    public static void promoteInto(
+        final StandbyConfiguration configuration, final Path target, final Consumer<String> progress) throws IOException
+    {
+        // A promotion cannot be undone, so a mistaken target must stop it first.
+        if (Files.exists(target) || !Files.isWritable(target.toAbsolutePath().getParent()))
+        {
+            throw new ConfigurationException(target + " must be new, and in a writable directory");
+        }
+        final String restoreId = BackupPreparer.prepare(promote(configuration, progress), target, progress).id();
+        new StandbyFolder(configuration.dataDir()).markSuccessor(restoreId);
+    }
+
+    /**
+     * Promotes the standby, unless it is promoted.
+     *
+     * @return the folder of the final copy, which is a node's data directory.
+     * @throws ConfigurationException if the standby has no complete copy; nothing has changed then.
+     */
+    public static Path promote(final StandbyConfiguration configuration, final Consumer<String> progress)
+        throws IOException
+    {
+        final StandbyFolder folder = new StandbyFolder(configuration.dataDir());
+        if (!folder.hasReplica())
+        {
+            throw new ConfigurationException(
+                "data.dir: the standby has no complete copy in " + folder.dir() + ", so it cannot be promoted");
+        }
+        folder.requestPromotion();
+        Standby own = null;
+        try
+        {
+            long reportNs = System.nanoTime() + REPORT_INTERVAL_NS;
+            while (null == folder.promotionSummary())
+            {
+                own = null == own ? startUnlessRunning(configuration, progress) : own;
+                if (System.nanoTime() - reportNs > 0)
+                {
+                    progress.accept("waiting for the standby to close the old cluster and end its copy; see its log");
+                    reportNs += REPORT_INTERVAL_NS;
+                }
+                LockSupport.parkNanos(POLL_INTERVAL_NS);
+            }
+        }
+        finally
+        {
+            CloseHelper.close(own);
+        }
+        progress.accept(folder.promotionSummary());
+        return folder.replica();
+    }
+
+    private static Standby startUnlessRunning(final StandbyConfiguration configuration, final Consumer<String> progress)
+        throws IOException
+    {
+        try
+        {
+            final Standby standby = new Standby(configuration);
+            progress.accept("the standby is not running; it watches the old site only once it is started again");
+            return standby;
+        }
+        catch (final IllegalStateException ex)
+        {
+            // The running standby holds the data directory's lock, and sees the request.
+            return null;
+        }
+    }
+}

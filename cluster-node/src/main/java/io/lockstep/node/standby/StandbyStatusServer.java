@@ -1,0 +1,103 @@
+package io.lockstep.node.standby;
+
+import com.sun.net.httpserver.HttpServer;
+import io.lockstep.metrics.Metric;
+import io.lockstep.metrics.MetricList;
+import io.lockstep.metrics.ProcessMetrics;
+import io.lockstep.metrics.Scrape;
+import io.lockstep.node.StatusServer;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** Serves a standby's {@code /livez}, {@code /readyz}, {@code /status} and {@code /metrics}. */
+final class StandbyStatusServer implements AutoCloseable
+{
+    /** All metrics of a standby. */
+    static final MetricList METRICS = new MetricList();
+
+    private static final int OK = 200;
+    private static final int UNAVAILABLE = 503;
+    private static final Metric STATE = METRICS.gauge("lockstep_standby_state",
+        "1 for the current state: SEEDING, FOLLOWING, CUT_OFF, DIVERGED or PROMOTED.", "state");
+    private static final Metric LAG_SECONDS = METRICS.gauge("lockstep_standby_lag_seconds",
+        "Time since the copy was last known to hold the whole committed log. It is measured four times a second, " +
+        "and also grows while no leader answers. Absent after a promotion.");
+    private static final Metric LAG_BYTES = METRICS.gauge("lockstep_standby_lag_bytes",
+        "Log between the end of the copy and the last known commit position. Absent after a promotion.");
+    private static final Metric REPLAY_BYTES = METRICS.gauge("lockstep_standby_replay_bytes",
+        "Log after the copy's latest snapshot, which a promotion must replay. Absent after a promotion.");
+    private static final Metric OLD_NODES = METRICS.gauge("lockstep_standby_old_site_nodes",
+        "After a promotion: nodes of the old site that answer, by whether they are closed as superseded.", "closed");
+
+    static
+    {
+        METRICS.addAll(ProcessMetrics.all());
+    }
+
+    private final ProcessMetrics process;
+    private final HttpServer server;
+
+    StandbyStatusServer(final StandbyConfiguration configuration, final Supplier<StandbyStatus> status)
+    {
+        process = new ProcessMetrics(Map.of("data.dir", configuration.dataDir()));
+        try
+        {
+            server = HttpServer.create(new InetSocketAddress(configuration.httpHost(), configuration.httpPort()), 0);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(
+                "http.port: cannot listen on " + configuration.httpHost() + ":" + configuration.httpPort(), ex);
+        }
+        server.createContext("/livez", (exchange) -> StatusServer.respond(exchange, OK, "text/plain", "alive\n"));
+        server.createContext("/readyz", (exchange) ->
+        {
+            final String reason = status.get().notReadyReason();
+            StatusServer.respond(
+                exchange, null == reason ? OK : UNAVAILABLE, "text/plain", Objects.toString(reason, "ready") + "\n");
+        });
+        server.createContext("/status", (exchange) ->
+            StatusServer.respond(exchange, OK, "application/json", status.get().json()));
+        server.createContext("/metrics", (exchange) ->
+            StatusServer.respond(exchange, OK, Scrape.CONTENT_TYPE, metrics(status.get())));
+        server.start();
+    }
+
+    private String metrics(final StandbyStatus status)
+    {
+        final Scrape scrape = new Scrape(METRICS);
+        for (final StandbyState state : StandbyState.values())
+        {
+            scrape.add(STATE, state == status.state(), state.name());
+        }
+        if (StandbyState.PROMOTED == status.state())
+        {
+            scrape.add(OLD_NODES, status.openNodes(), "false")
+                .add(OLD_NODES, status.nodes() - status.openNodes(), "true");
+        }
+        else
+        {
+            scrape.add(LAG_SECONDS, status.lagMs() / 1e3)
+                .add(LAG_BYTES, status.lagBytes())
+                .add(REPLAY_BYTES, status.logPosition() - Math.max(0, status.snapshotPosition()));
+        }
+        process.addTo(scrape);
+        return scrape.text();
+    }
+
+    int port()
+    {
+        return server.getAddress().getPort();
+    }
+
+    @Override
+    public void close()
+    {
+        server.stop(0);
+    }
+}

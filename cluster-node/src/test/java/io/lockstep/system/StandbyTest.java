@@ -1,0 +1,208 @@
+package io.lockstep.system;
+
+import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.metrics.testing.Scraped;
+import io.lockstep.node.BackupPreparer;
+import io.lockstep.node.standby.StandbyPromoter;
+import io.lockstep.node.standby.StandbyState;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestClient;
+import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestStandby;
+import io.lockstep.testing.TestTrading;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A standby follows a cluster through failures, a new cluster starts from its copy, and the old one is closed. */
+@Tag("system")
+@Timeout(300)
+class StandbyTest
+{
+    private static final int NODES = 3;
+    private static final long PRICE = 5_000_000;
+    private static final long QUANTITY = 10_000;
+    private static final int MESSAGE_BYTES = 16_000;
+    /** More than a segment of the log. */
+    private static final int MESSAGES = 4_300;
+
+    @Test
+    void shouldFollowThroughFailuresAndHandOverToANewSite() throws Exception
+    {
+        try (TestCluster old = TestCluster.launch(NODES); TestStandby standby = new TestStandby(old))
+        {
+            final TestClient client = old.connect(TestPrincipals.GATEWAY);
+            final TestTrading trading = new TestTrading(client);
+            trading.setUp();
+            trading.limit(1001, Side.SELL, PRICE, QUANTITY, "before the snapshot");
+            standby.awaitLog();
+            standby.copySnapshot(client);
+
+            final int source = standby.status().sourceId();
+            old.kill(source);
+            trading.limit(1001, Side.SELL, PRICE, QUANTITY, "without the source");
+            standby.awaitLog();
+            standby.stop();
+            trading.limit(1002, Side.BUY, PRICE, QUANTITY, "without the standby");
+            standby.start();
+            standby.awaitLog();
+            assertEquals(1, Scraped.from(standby.metricsUrl()).value("lockstep_standby_state{state=\"FOLLOWING\"}"));
+
+            final List<String> lines = new ArrayList<>();
+            final Path replica = StandbyPromoter.promote(standby.configuration(), lines::add);
+
+            assertTrue(lines.get(lines.size() - 1).contains("holds its log up to the closure"), lines.toString());
+            final List<byte[]> events = old.recordedEvents(old.awaitReady());
+            assertEquals(RejectCode.EXCHANGE_CLOSED, trading.withdraw(1002, TestTrading.USDT, 1, "after"));
+            assertStartsWithAllEvents(replica, events);
+        }
+    }
+
+    @Test
+    void shouldCloseTheOldSiteWhenItComesBack() throws Exception
+    {
+        try (TestCluster old = TestCluster.launch(1); TestStandby standby = new TestStandby(old))
+        {
+            final TestTrading trading = new TestTrading(old.connect(TestPrincipals.GATEWAY));
+            trading.setUp();
+            standby.awaitLog();
+            // No backup response names the first of these two terms.
+            standby.stop();
+            for (int i = 0; i < 2; i++)
+            {
+                old.stop(0);
+                old.start(0);
+                old.awaitReady();
+            }
+            standby.start();
+            standby.awaitLog();
+            old.kill(0);
+            standby.await("the lag grows", (status) -> StandbyState.CUT_OFF == status.state() && status.lagMs() > 500);
+            standby.stop();
+
+            final Path replica = StandbyPromoter.promote(standby.configuration(), System.out::println);
+
+            assertEquals(UncommittedLogTruncator.terms(old.dataDir(0).resolve("cluster").toFile()),
+                UncommittedLogTruncator.terms(replica.resolve("cluster").toFile()));
+            standby.start();
+            old.start(0);
+            standby.await("the old site is closed", (status) -> 1 == status.nodes() && 0 == status.openNodes());
+            assertEquals(
+                1, Scraped.from(standby.metricsUrl()).value("lockstep_standby_old_site_nodes{closed=\"true\"}"));
+            assertEquals(RejectCode.EXCHANGE_CLOSED,
+                new TestTrading(old.connect(TestPrincipals.GATEWAY)).withdraw(1002, TestTrading.USDT, 1, "after"));
+
+            // The new cluster takes over the old one's addresses.
+            old.kill(0);
+            old.wipe(0);
+            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), System.out::println);
+            old.start(0);
+            old.awaitReady();
+            standby.stop();
+            standby.start();
+            standby.await("promoted", (status) -> StandbyState.PROMOTED == status.state());
+            new TestTrading(old.connect(TestPrincipals.GATEWAY)).stateHash();
+            assertEquals(0, standby.status().nodes(), "nodes that count as the old site's");
+        }
+    }
+
+    @Test
+    void shouldPurgeItsLogAndCopyAnewWhenTheNodesHavePurgedTheirs() throws Exception
+    {
+        try (TestCluster old = TestCluster.launch(1); TestStandby standby = new TestStandby(old))
+        {
+            final TestClient client = old.connect(TestPrincipals.GATEWAY);
+            final TestTrading trading = new TestTrading(client);
+            trading.setUp();
+            standby.awaitLog();
+            fillLog(client, trading);
+            standby.copySnapshot(client);
+            standby.copySnapshot(client);
+            Await.until("the standby purges its log", () -> !standby.segments().contains("0-0.rec"));
+            assertTrue(standby.segments().contains("0-67108864.rec"), standby.segments().toString());
+
+            standby.stop();
+            fillLog(client, trading);
+            for (int i = 0; i < 2; i++)
+            {
+                final long before = old.node(0).snapshotCount();
+                Await.until("a snapshot is accepted", client::requestSnapshot);
+                Await.until("snapshot", () -> old.node(0).snapshotCount() > before);
+            }
+            Await.until("the node purges its log", () -> Stream.of(old.dataDir(0).resolve("archive").toFile().list())
+                .noneMatch((name) -> name.endsWith("-67108864.rec")));
+            standby.start();
+            new TestTrading(old.connect(TestPrincipals.GATEWAY)).limit(1001, Side.SELL, PRICE, QUANTITY, "last");
+            standby.awaitLog();
+
+            final List<byte[]> events = old.recordedEvents(0);
+            old.kill(0);
+            assertStartsWithAllEvents(StandbyPromoter.promote(standby.configuration(), System.out::println), events);
+        }
+    }
+
+    @Test
+    void shouldKeepItsCopyWhenTheClusterHasLostItsLog()
+    {
+        try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
+        {
+            new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
+            standby.awaitLog();
+            cluster.stop(0);
+            cluster.wipe(0);
+            cluster.start(0);
+            standby.await("the standby notices", (status) -> StandbyState.DIVERGED == status.state());
+            final long position = standby.status().logPosition();
+
+            final TestTrading trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
+            trading.setUp();
+            for (int i = 0; cluster.node(0).status().logPosition() <= position; i++)
+            {
+                trading.limit(1001, Side.SELL, PRICE, QUANTITY, "other" + i);
+            }
+            standby.stop();
+            standby.start();
+
+            standby.await("the standby remembers", (status) -> StandbyState.DIVERGED == status.state());
+            assertEquals(position, standby.status().logPosition());
+        }
+    }
+
+    /** Starts one node at other addresses. */
+    private static void assertStartsWithAllEvents(final Path replica, final List<byte[]> events) throws IOException
+    {
+        try (TestCluster next = TestCluster.prepare(1))
+        {
+            BackupPreparer.prepare(replica, next.dataDir(0), System.out::println);
+            next.start(0);
+            next.awaitReady();
+            next.awaitEvent(events.size());
+            assertArrayEquals(events.toArray(), next.recordedEvents(0).subList(0, events.size()).toArray());
+        }
+    }
+
+    private static void fillLog(final TestClient client, final TestTrading trading)
+    {
+        final UnsafeBuffer garbage = new UnsafeBuffer(new byte[MESSAGE_BYTES]);
+        garbage.setMemory(0, MESSAGE_BYTES, (byte)0x55);
+        for (int i = 0; i < MESSAGES; i++)
+        {
+            client.send(garbage, MESSAGE_BYTES);
+        }
+        trading.stateHash();
+    }
+}
