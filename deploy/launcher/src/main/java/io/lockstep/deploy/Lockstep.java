@@ -20,6 +20,7 @@ import io.lockstep.deploy.command.PlayCommand;
 import io.lockstep.deploy.command.ProveBalanceCommand;
 import io.lockstep.deploy.command.ProveLiabilitiesCommand;
 import io.lockstep.deploy.command.ReplayCommand;
+import io.lockstep.deploy.command.ResumeCommand;
 import io.lockstep.deploy.command.RunCommand;
 import io.lockstep.deploy.command.SettlementCommand;
 import io.lockstep.deploy.command.SmokeCommand;
@@ -63,7 +64,7 @@ import java.util.Locale;
         SettlementCommand.class, ChaosCommand.class, ExportCommand.class, ProveLiabilitiesCommand.class,
         ProveBalanceCommand.class, VerifyBalanceCommand.class, SnapshotCommand.class, BackupCommand.class,
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,
-        DrillCommand.class, HaltCommand.class,
+        DrillCommand.class, HaltCommand.class, ResumeCommand.class,
         BadDayCommand.class})
 public final class Lockstep implements Runnable
 {

@@ -1,28 +1,46 @@
 package io.lockstep.deploy.command;
 
-import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.command.MarketCommandSender.Attempt;
+import io.lockstep.deploy.command.MarketCommandSender.Result;
 import io.lockstep.deploy.process.CommandFailure;
-import io.lockstep.tools.BlockingClient;
-import io.lockstep.tools.Reply;
-import java.util.Locale;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The {@code halt} command: halts all trading. It connects to the cluster directly, so it works without a gateway. */
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * The {@code halt} command: halts all trading. It tries the nodes and the gateway together, because an overloaded
+ * cluster may open no new session while it still serves the gateway's, and the gateway may be down.
+ */
 @Command(
     name = "halt",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Halt trading in all markets. New orders are rejected, but cancels are still accepted. The " +
-        "exchange records the user and the reason.",
+        "command tries the nodes and the gateway together until one confirms. The exchange records the user or " +
+        "the admin key, and the reason.",
     footer = {"", "Exit codes: 0 trading is halted, 1 it may not be, 2 usage error."})
 public final class HaltCommand implements Callable<Integer>
 {
+    private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long GRACE_SECONDS = 2;
+
+    private final CompletableFuture<Attempt> verdict = new CompletableFuture<>();
+
     @Spec
     private CommandSpec spec;
 
@@ -32,32 +50,94 @@ public final class HaltCommand implements Callable<Integer>
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit trail, at most 128 bytes.")
     private String reason;
 
+    @Option(
+        names = "--timeout", paramLabel = "SECONDS", defaultValue = "300",
+        description = "How long to keep trying. Default: ${DEFAULT-VALUE}")
+    private int timeoutSeconds;
+
     HaltCommand()
     {
     }
 
     @Override
-    public Integer call()
+    public Integer call() throws InterruptedException
     {
-        final String user = System.getProperty("user.name").replaceAll("[^ -~]", "?");
-        final String requestedBy = user.substring(0, Math.min(user.length(), 64));
-        try (BlockingClient client = ClusterClients.connect(instanceOption.instance(), "admin"))
+        if (timeoutSeconds < 1)
         {
-            final long sentNs = System.nanoTime();
-            final Reply reply = client.send((exchange) ->
-                exchange.attributed(requestedBy, reason, (commands) -> commands.haltTrading()));
-            final double tookMs = (System.nanoTime() - sentNs) / (double)TimeUnit.MILLISECONDS.toNanos(1);
-            if (!reply.applied())
-            {
-                throw new CommandFailure("the halt was rejected, so trading may continue: " + reply.code());
-            }
-            spec.commandLine().getOut().println(reply.duplicate() ? "nothing trades" :
-                String.format(Locale.ROOT, "trading is halted in every market, %.1f ms after the command", tookMs));
+            throw new ParameterException(spec.commandLine(), "--timeout must be at least 1, not " + timeoutSeconds);
+        }
+        final MarketCommandSender sender = new MarketCommandSender(
+            instanceOption.instance(), ExchangeCommands::haltTrading, "/api/v1/admin/trading-halt", reason);
+
+        final long beginNs = System.nanoTime();
+        final ExecutorService ways = Executors.newFixedThreadPool(2);
+        try
+        {
+            ways.execute(() -> keepTrying(sender::toNodes));
+            ways.execute(() -> keepTrying(sender::toGateway));
+            report(verdict.get(timeoutSeconds, TimeUnit.SECONDS), System.nanoTime() - beginNs);
+            ways.shutdown();
+            // Only the way to the nodes records the user's name, so it gets a moment to finish.
+            ways.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS);
             return 0;
         }
-        catch (final IllegalArgumentException ex)
+        catch (final TimeoutException | ExecutionException ex)
         {
-            throw new CommandFailure(ex.getMessage(), ex);
+            throw new CommandFailure("neither the nodes nor the gateway confirmed the halt in " + timeoutSeconds +
+                " s, so trading may continue", ex);
         }
+        finally
+        {
+            verdict.cancel(false);
+            ways.shutdownNow();
+            ways.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    /** A halt that arrives twice does no harm, so each way repeats it until either has an answer. */
+    private void keepTrying(final Supplier<Attempt> way)
+    {
+        String lastProblem = "";
+        while (!verdict.isDone())
+        {
+            final Attempt attempt = attempt(way);
+            if (attempt.isApplied() || Result.REJECTED == attempt.result())
+            {
+                verdict.complete(attempt);
+            }
+            else if (!verdict.isDone())
+            {
+                if (!lastProblem.equals(attempt.problem()))
+                {
+                    spec.commandLine().getErr().println(attempt.problem() + "; trying again");
+                }
+                lastProblem = attempt.problem();
+                LockSupport.parkNanos(RETRY_INTERVAL_NS);
+            }
+        }
+    }
+
+    /** An overloaded machine can time out any part of a client, and that must not end its way. */
+    private static Attempt attempt(final Supplier<Attempt> way)
+    {
+        try
+        {
+            return way.get();
+        }
+        catch (final RuntimeException ex)
+        {
+            return new Attempt(Result.UNKNOWN, ex.toString());
+        }
+    }
+
+    private void report(final Attempt attempt, final long tookNs)
+    {
+        if (!attempt.isApplied())
+        {
+            throw new CommandFailure("the halt was rejected, so trading may continue: " + attempt.problem());
+        }
+        spec.commandLine().getOut().println(Result.DUPLICATE == attempt.result() ? "nothing trades" : String.format(
+            Locale.ROOT, "trading is halted in every market, %.1f ms after the command",
+            tookNs / (double)TimeUnit.MILLISECONDS.toNanos(1)));
     }
 }
