@@ -127,7 +127,8 @@ class EventPublisherTest
             assertArrayEquals(event, overOthers.channel.event(i), "template " + templateId);
         }
         assertEquals(
-            IntStream.concat(IntStream.rangeClosed(1, 21), IntStream.of(30, 31, 33, 34, 35, 36, 37)).boxed().toList(),
+            IntStream.concat(IntStream.rangeClosed(1, 21), IntStream.of(30, 31, 33, 34, 35, 36, 37, 44))
+                .boxed().toList(),
             List.copyOf(templateIds), "templates covered");
     }
 

@@ -1,9 +1,12 @@
 package io.lockstep.service;
 
+import io.lockstep.core.command.OrderReference;
+import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InvariantViolation;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -24,6 +27,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -127,6 +131,38 @@ class SnapshotTest
             loader.onFragment(record, 0, record.capacity(), null);
         }
         return after;
+    }
+
+    @Test
+    void shouldKeepAHaltAndTheStepsOfClosedOrders()
+    {
+        before.send(before.limit(1001, Side.SELL, 6_000_007, 13, "off-tick"));
+        final CommandWire wire = new CommandWire();
+        send(before, wire, wire.updateInstrument(new InstrumentUpdate(
+            1, 10, NULL_VALUE, NULL_VALUE, 5, NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE, 50, 0)));
+        before.send(before.setStatus(InstrumentStatus.POST_ONLY));
+        send(before, wire, wire.haltTrading());
+        takeSnapshot();
+
+        final ServiceFixture after = load();
+        after.start(RecordedTail.emptyAt(after.events.eventPosition()));
+        after.logPosition = before.logPosition;
+        final OrderReference query = new OrderReference();
+        query.accountId = 1001;
+        query.instrumentId = 1;
+        query.orderId = NULL_VALUE;
+        query.clientOrderId.set("off-tick");
+        final ExecutionReportDecoder report = new ExecutionReportDecoder()
+            .wrapAndApplyHeader(send(after, wire, wire.queryOrder(query)), 0, new MessageHeaderDecoder());
+        assertEquals("CANCELED 13@6000007", report.orderStatus() + " " + report.quantity() + "@" + report.price());
+        send(after, wire, wire.resumeTrading());
+        assertEquals("POST_ONLY", after.core.referenceData().instrument(1).status().name());
+    }
+
+    private static DirectBuffer send(final ServiceFixture service, final CommandWire wire, final int length)
+    {
+        service.buffer.putBytes(0, wire.buffer, 0, length);
+        return service.send(length);
     }
 
     @Test

@@ -176,7 +176,7 @@ final class Mutants
         add("kill switch without the switch", "AdminCommandHandler.java",
             "cancelled = command.isCancelOrders ?", "cancelled = command.isCancelOrders && isChange ?");
         add("delisting uncrosses", "InstrumentStatusHandler.java",
-            "InstrumentStatus.PRE_OPEN == oldStatus && InstrumentStatus.DELISTED != status",
-            "InstrumentStatus.PRE_OPEN == oldStatus");
+            "InstrumentStatus.PRE_OPEN == instrument.status() && InstrumentStatus.DELISTED != status",
+            "InstrumentStatus.PRE_OPEN == instrument.status()");
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.deploy;
 
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
@@ -52,8 +53,8 @@ class HaltAndResumeTest
             final Instance withoutNodes = seenWith("without-nodes", real.gateway(), unused.nodes());
             run(0, withoutNodes, "halt", "--reason", "by the gateway");
             awaitStatus("HALT");
-            assertFalse(Files.exists(withoutNodes.aeronDir("tool-admin-" + ProcessHandle.current().pid())));
-            run(0, exchange, "halt");
+            assertFalse(Files.exists(ClusterClients.aeronDir(withoutNodes, "admin")));
+            assertTrue(run(0, seenWith("both", real.gateway(), real.nodes()), "halt").contains("nothing trades"));
             run(0, exchange, "resume");
             awaitStatus("TRADING");
 

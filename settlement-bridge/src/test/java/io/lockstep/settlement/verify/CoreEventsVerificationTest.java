@@ -2,10 +2,14 @@ package io.lockstep.settlement.verify;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.InstrumentUpdatedEncoder;
 import io.lockstep.service.RandomExchange;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.checkpoint.Checkpoints;
 import io.lockstep.settlement.source.SettlementEvent;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +65,27 @@ class CoreEventsVerificationTest
         assertEquals(List.of(), VerifiedStream.lines(VerifiedStream.failed(stream.checks())));
         assertEquals(
             List.of(), VerifiedStream.lines(new VerifiedStream(stream, model).failed(new MemoryTables(events))));
+    }
+
+    @Test
+    void shouldFindAnUpdateThatLeavesAnOrderOffItsTick()
+    {
+        final EventStreamFixture stream = new EventStreamFixture().begin().account(1001);
+        stream.transfer(1001, EventStreamFixture.BTC, 1_000_000, "funds");
+        stream.order(1001, Side.SELL, 105, 10);
+        final byte[] update = new byte[MessageHeaderEncoder.ENCODED_LENGTH + InstrumentUpdatedEncoder.BLOCK_LENGTH];
+        new InstrumentUpdatedEncoder().wrapAndApplyHeader(new UnsafeBuffer(update), 0, new MessageHeaderEncoder())
+            .instrumentId(1).tickSize(10).minPrice(10).maxPrice(1_000).lotSize(1)
+            .lastPrice(InstrumentUpdatedEncoder.lastPriceNullValue())
+            .eventHeader().eventSeq(stream.events().size() + 1).lastOfCommand((short)1);
+        final EventModel model = new EventModel();
+        stream.events().forEach((event) -> model.onEvent(event.buffer(), 0));
+        assertEquals(List.of(), VerifiedStream.lines(VerifiedStream.failed(model.checks())));
+
+        model.onEvent(new UnsafeBuffer(update), 0);
+
+        final String failed = VerifiedStream.lines(VerifiedStream.failed(model.checks())).toString();
+        assertTrue(failed.contains("order 1 stays open, but is off the new tick"), failed);
     }
 
     private static List<SettlementEvent> events(final RandomExchange exchange)

@@ -7,9 +7,10 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.BlockingClient;
+import org.agrona.CloseHelper;
+
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
 
 /** Opens blocking SBE sessions with an instance's cluster, each on its own embedded media driver. */
 public final class ClusterClients
@@ -27,9 +28,7 @@ public final class ClusterClients
      */
     public static BlockingClient connect(final Instance instance, final String principal)
     {
-        // The driver's directory is named after the instance, so that stopping the instance also removes a directory
-        // that a killed tool left behind.
-        final Path aeronDir = instance.aeronDir("tool-" + principal + "-" + ProcessHandle.current().pid());
+        final Path aeronDir = aeronDir(instance, principal);
         MediaDriver startedDriver = null;
         try
         {
@@ -54,6 +53,15 @@ public final class ClusterClients
             stop(startedDriver, aeronDir);
             throw new CommandFailure("no session with the cluster as " + principal + ": " + ex.getMessage(), ex);
         }
+    }
+
+    /**
+     * The directory of a session's media driver. It is named after the instance, so that stopping the instance also
+     * removes a directory that a killed tool left behind.
+     */
+    public static Path aeronDir(final Instance instance, final String principal)
+    {
+        return instance.aeronDir("tool-" + principal + "-" + ProcessHandle.current().pid());
     }
 
     private static void stop(final MediaDriver driver, final Path aeronDir)

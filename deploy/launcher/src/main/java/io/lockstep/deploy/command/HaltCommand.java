@@ -15,8 +15,6 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -37,7 +35,7 @@ import java.util.function.Supplier;
 public final class HaltCommand implements Callable<Integer>
 {
     private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long GRACE_SECONDS = 2;
+    private static final long GRACE_MS = 2_000;
 
     private final CompletableFuture<Attempt> verdict = new CompletableFuture<>();
 
@@ -70,15 +68,13 @@ public final class HaltCommand implements Callable<Integer>
             instanceOption.instance(), ExchangeCommands::haltTrading, "/api/v1/admin/trading-halt", reason);
 
         final long beginNs = System.nanoTime();
-        final ExecutorService ways = Executors.newFixedThreadPool(2);
+        final Thread toNodes = start("halt-nodes", sender::toNodes);
+        start("halt-gateway", sender::toGateway);
         try
         {
-            ways.execute(() -> keepTrying(sender::toNodes));
-            ways.execute(() -> keepTrying(sender::toGateway));
             report(verdict.get(timeoutSeconds, TimeUnit.SECONDS), System.nanoTime() - beginNs);
-            ways.shutdown();
             // Only the way to the nodes records the user's name, so it gets a moment to finish.
-            ways.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS);
+            toNodes.join(GRACE_MS);
             return 0;
         }
         catch (final TimeoutException | ExecutionException ex)
@@ -89,9 +85,17 @@ public final class HaltCommand implements Callable<Integer>
         finally
         {
             verdict.cancel(false);
-            ways.shutdownNow();
-            ways.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS);
+            sender.abandon();
         }
+    }
+
+    /** The losing thread is left to the exit of the process, because an interrupt breaks Aeron's own shutdown. */
+    private Thread start(final String name, final Supplier<Attempt> way)
+    {
+        final Thread thread = new Thread(() -> keepTrying(way), name);
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
     }
 
     /** A halt that arrives twice does no harm, so each way repeats it until either has an answer. */

@@ -3,6 +3,7 @@ package io.lockstep.deploy.command;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
+import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.common.RejectCode;
@@ -20,6 +21,7 @@ import java.util.function.ToLongFunction;
  */
 final class MarketCommandSender
 {
+    private static final String PRINCIPAL = "admin";
     private static final int MAX_NAME_LENGTH = 64;
     private static final int MAX_REASON_BYTES = 128;
 
@@ -27,6 +29,7 @@ final class MarketCommandSender
     private final ToLongFunction<ExchangeCommands> command;
     private final String path;
     private final String reason;
+    private volatile boolean isAbandoned;
 
     enum Result
     {
@@ -72,8 +75,12 @@ final class MarketCommandSender
     {
         final String user = System.getProperty("user.name").replaceAll("[^ -~]", "?");
         final String requestedBy = user.substring(0, Math.min(user.length(), MAX_NAME_LENGTH));
-        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
+        try (BlockingClient client = ClusterClients.connect(instance, PRINCIPAL))
         {
+            if (isAbandoned)
+            {
+                return new Attempt(Result.NOT_SENT, "nodes: the session came too late");
+            }
             final Reply reply = client.send((exchange) -> exchange.attributed(requestedBy, reason, command));
             if (reply.applied())
             {
@@ -103,6 +110,13 @@ final class MarketCommandSender
         }
         return RejectCode.UNKNOWN_MESSAGE.name().equals(reply.json().get("reject")) ? levelTooLow() :
             new Attempt(Result.UNKNOWN, "gateway: " + reply.json().getOrDefault("msg", reply.body()));
+    }
+
+    /** Gives up an attempt that still waits for its session, and frees its shared memory. */
+    void abandon()
+    {
+        isAbandoned = true;
+        DirectoryTree.delete(ClusterClients.aeronDir(instance, PRINCIPAL));
     }
 
     private static Attempt applied(final boolean isDuplicate)
