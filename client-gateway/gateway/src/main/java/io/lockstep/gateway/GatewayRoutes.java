@@ -18,6 +18,12 @@ import io.lockstep.gateway.api.admin.AdminResource;
 import io.lockstep.gateway.api.admin.ApiKeyResource;
 import io.lockstep.gateway.api.admin.ApprovalResource;
 import io.lockstep.gateway.api.admin.ClosureResource;
+import io.lockstep.gateway.api.admin.InterventionResource;
+import io.lockstep.gateway.api.backoffice.AuditResource;
+import io.lockstep.gateway.api.backoffice.CustomerHistoryResource;
+import io.lockstep.gateway.api.backoffice.CustomerResource;
+import io.lockstep.gateway.api.backoffice.OrderLifeResource;
+import io.lockstep.gateway.api.backoffice.ReferenceResource;
 import io.lockstep.gateway.api.legacy.LegacyResource;
 import io.lockstep.gateway.api.legacy.TransferResource;
 import io.lockstep.gateway.api.market.CandleResource;
@@ -109,6 +115,12 @@ public final class GatewayRoutes
         new AdminChangeResource(port).addTo(router);
         new ClosureResource(port).addTo(router);
         new ApprovalResource(port, epochMicros).addTo(router);
+        new InterventionResource(port).addTo(router);
+        new CustomerResource(port, keys::find).addTo(router);
+        new CustomerHistoryResource(port, history).addTo(router);
+        new OrderLifeResource(port, history).addTo(router);
+        new ReferenceResource(port).addTo(router);
+        new AuditResource(port, history).addTo(router);
         return new ApiRequestFilter(router, keys, meter, port::isBusy, epochMicros);
     }
 }

@@ -25,6 +25,12 @@ public final class CommandNames
         return BY_TEMPLATE_ID.getOrDefault(templateId, Integer.toString(templateId));
     }
 
+    /** Whether a message has this name. */
+    public static boolean has(final String name)
+    {
+        return BY_TEMPLATE_ID.containsValue(name);
+    }
+
     private static Map<Integer, String> read()
     {
         try (InputStream schema = AttributedCommandDecoder.class.getResourceAsStream("/client-protocol.xml"))

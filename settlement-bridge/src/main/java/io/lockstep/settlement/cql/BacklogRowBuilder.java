@@ -49,6 +49,7 @@ final class BacklogRowBuilder
     {
         final List<Statement<?>> records = new ArrayList<>();
         open(new CoverageTracker(CoverageTracker.HISTORY, range), TableGroup.HISTORY, progress, eventSeq, records);
+        open(new CoverageTracker(CoverageTracker.AUDIT, range), TableGroup.HISTORY, progress, eventSeq, records);
         open(sums, TableGroup.STATISTICS, progress, eventSeq, records);
         if (!groups.contains(TableGroup.HISTORY) || !progress.coverage(CoverageTracker.ORDERS).isEmpty())
         {
@@ -94,7 +95,7 @@ final class BacklogRowBuilder
                 rows.add(row);
             }
             // A shard that never omitted orders or ledger has no row for them; the common row then does not advance.
-            else if (List.of(CoverageTracker.HISTORY, CoverageTracker.SUMS).contains(coverage.id()))
+            else if (!List.of(CoverageTracker.ORDERS, CoverageTracker.LEDGER).contains(coverage.id()))
             {
                 return null;
             }

@@ -13,6 +13,8 @@ public final class CoverageTracker
 {
     /** The tables of {@link HistoryRowBuilder}. */
     static final String HISTORY = CqlSink.MAIN;
+    /** The tables of {@link AuditRowBuilder}. */
+    public static final String AUDIT = "audit";
     /** The tables of {@link RowAggregator}. */
     public static final String SUMS = "sums";
     /**

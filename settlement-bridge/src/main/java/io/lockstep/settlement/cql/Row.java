@@ -1,5 +1,6 @@
 package io.lockstep.settlement.cql;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
@@ -51,8 +52,8 @@ public record Row(Table table, long timestampMicros, Object[] values)
         {
             if (null != value)
             {
-                size += CELL_BYTES +
-                    (value instanceof String text ? MAX_BYTES_PER_CHAR * text.length() : Long.BYTES);
+                size += CELL_BYTES + (value instanceof String text ? MAX_BYTES_PER_CHAR * text.length() :
+                    value instanceof ByteBuffer blob ? blob.remaining() : Long.BYTES);
             }
         }
         return size;

@@ -81,6 +81,7 @@ public final class RowMapper
     private final StatisticsRowBuilder statistics;
     private final MoneyMovementRowBuilder moneyStates;
     private final TradeRowBuilder trades;
+    private final AuditRowBuilder audit;
     private final Set<TableGroup> groups;
     private final boolean hasStatistics;
 
@@ -110,6 +111,7 @@ public final class RowMapper
         rows = new RowBatch(wallClockMs);
         reference = new ReferenceRowBuilder(rows);
         history = new HistoryRowBuilder(rows);
+        audit = new AuditRowBuilder(rows);
         orders = new OrderRowBuilder(rows, history);
         sums = new RowAggregator(store, range);
         statistics = new StatisticsRowBuilder(rows, sums);
@@ -176,6 +178,7 @@ public final class RowMapper
         view.wrap(event.buffer(), 0);
         rows.begin(view.header());
         EventDispatcher.dispatch(view, listener);
+        audit.onEvent(view, event.buffer());
         if (groups.contains(TableGroup.LEDGER))
         {
             LedgerLegs.forEach(view, this::leg);
@@ -408,7 +411,7 @@ public final class RowMapper
             reference.closure(decoder);
         }
 
-        // The remaining events store only their ledger legs, if they have any.
+        // The remaining events store only their ledger legs and audit rows, if they have any.
 
         @Override
         public void onGenesisRecorded(final GenesisRecordedDecoder decoder)

@@ -183,6 +183,7 @@ final class RowStatementBinder
             case "varint" -> TypeCodecs.VARINT.encode(RowAggregator.big(value), ProtocolVersion.DEFAULT);
             case "text" -> TypeCodecs.TEXT.encode((String)value, ProtocolVersion.DEFAULT);
             case "timestamp" -> TypeCodecs.TIMESTAMP.encode((Instant)value, ProtocolVersion.DEFAULT);
+            case "blob" -> TypeCodecs.BLOB.encode((ByteBuffer)value, ProtocolVersion.DEFAULT);
             case "boolean" -> TypeCodecs.BOOLEAN.encodePrimitive((Boolean)value, ProtocolVersion.DEFAULT);
             default -> throw new IllegalArgumentException("no codec for " + type);
         };

@@ -76,6 +76,12 @@ public enum Table
     /** One mutable row per account, client order id and market. */
     ORDERS_BY_CLIENT_ID(2, 3, "user_id:bigint client_order_id:text instrument_id:int order_id:bigint " +
         "event_seq:bigint"),
+    /** One row per audited event, and one more for the account that it concerns. */
+    AUDIT_EVENTS(2, 3, "user_id:bigint bucket:bigint event_seq:bigint command_seq:bigint event:blob " +
+        "created_at:timestamp"),
+    /** One row per rejected command of an account. */
+    REJECTED_COMMANDS(2, 3, "user_id:bigint bucket:bigint event_seq:bigint command:text code:text " +
+        "instrument_id:int asset_id:int order_id:bigint request_id:text created_at:timestamp"),
     /** An index of the non-empty partitions of bucketed tables. */
     FILLED_BUCKETS(3, 4, "of_table:text owner_id:bigint era:bigint bucket:bigint"),
     /** Trade aggregates by market and interval. */
@@ -134,9 +140,9 @@ public enum Table
         return switch (this)
         {
             case SETTLED_TRADES, USER_TRADES, MARKET_TRADES, TRADE_DAYS, ORDER_HISTORY, ORDERS, ORDER_LISTS,
-                ORDERS_BY_CLIENT_ID, TRAILING_STOPS -> RecordKind.TRADING;
-            case BALANCE_LEDGER, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS ->
-                RecordKind.MONEY;
+                ORDERS_BY_CLIENT_ID, TRAILING_STOPS, REJECTED_COMMANDS -> RecordKind.TRADING;
+            case BALANCE_LEDGER, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS,
+                AUDIT_EVENTS -> RecordKind.MONEY;
             case CANDLES, ACCOUNT_STATISTICS -> RecordKind.STATISTICS;
             case ASSETS, INSTRUMENTS, ACCOUNTS, FEES, TRADE_ID_GAPS, BALANCES, FILLED_BUCKETS, HISTORY_PROGRESS,
                 SETTLEMENT_PROGRESS -> RecordKind.STATE;
@@ -153,7 +159,8 @@ public enum Table
                 TableGroup.REFERENCE;
             case BALANCE_LEDGER -> TableGroup.LEDGER;
             case ORDERS, ORDER_HISTORY, USER_TRADES, ORDER_LISTS, TRAILING_STOPS, MARKET_TRADES, MONEY_MOVEMENTS,
-                WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID, FILLED_BUCKETS -> TableGroup.HISTORY;
+                WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID, FILLED_BUCKETS, AUDIT_EVENTS, REJECTED_COMMANDS ->
+                TableGroup.HISTORY;
             case CANDLES, TRADE_DAYS, ACCOUNT_STATISTICS, DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS ->
                 TableGroup.STATISTICS;
         };

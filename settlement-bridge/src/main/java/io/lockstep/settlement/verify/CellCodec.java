@@ -1,5 +1,7 @@
 package io.lockstep.settlement.verify;
 
+import com.datastax.oss.driver.api.core.data.ByteUtils;
+
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -8,8 +10,8 @@ import java.util.Arrays;
 
 /**
  * Normalises, hashes and packs column values for comparison. A normalised value is null, a Long, a String, or a
- * BigInteger beyond 64 bits; a timestamp is a Long of milliseconds. A range of events has millions of rows, so each row
- * is packed into a few dozen bytes.
+ * BigInteger beyond 64 bits; a timestamp is a Long of milliseconds, and a blob is a String of hex digits. A range of
+ * events has millions of rows, so each row is packed into a few dozen bytes.
  */
 final class CellCodec
 {
@@ -34,6 +36,10 @@ final class CellCodec
         if (value instanceof BigInteger big && big.bitLength() >= Long.SIZE)
         {
             return big;
+        }
+        if (value instanceof ByteBuffer blob)
+        {
+            return ByteUtils.toHexString(blob);
         }
         if (value instanceof Number number)
         {

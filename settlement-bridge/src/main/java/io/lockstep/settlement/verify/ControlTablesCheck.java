@@ -28,7 +28,8 @@ final class ControlTablesCheck
 
     private static final Map<String, TableGroup> GROUPS_BY_COVERAGE = Map.of(
         CqlSink.MAIN, TableGroup.HISTORY, CoverageTracker.ORDERS, TableGroup.HISTORY,
-        CoverageTracker.SUMS, TableGroup.STATISTICS, CoverageTracker.LEDGER, TableGroup.LEDGER);
+        CoverageTracker.SUMS, TableGroup.STATISTICS, CoverageTracker.LEDGER, TableGroup.LEDGER,
+        CoverageTracker.AUDIT, TableGroup.HISTORY);
 
     private final Map<String, Check> checks = new LinkedHashMap<>();
     private final Map<String, Set<String>> ids = new HashMap<>();

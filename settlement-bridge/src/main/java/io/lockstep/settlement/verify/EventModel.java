@@ -51,6 +51,7 @@ public final class EventModel
     private final ExpectedTrades tradeRows = new ExpectedTrades(tables);
     private final ExpectedAggregates sums = new ExpectedAggregates(tables);
     private final ExpectedMovements movements = new ExpectedMovements(tables);
+    private final ExpectedAudit auditRows = new ExpectedAudit(tables);
     /** The cluster time of each event in the current range. */
     private final LongArrayList timesNs = new LongArrayList();
     private long lastTradeId;
@@ -69,6 +70,7 @@ public final class EventModel
         money.begin(view);
         keepBooks();
         expectRows();
+        auditRows.onEvent(view, buffer, offset);
         tables.endEvent();
 
         known.require(view.isKnown(), () -> "event " + eventSeq + " is of template " + view.templateId() +

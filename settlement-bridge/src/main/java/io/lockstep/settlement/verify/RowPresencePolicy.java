@@ -25,6 +25,8 @@ final class RowPresencePolicy
     /** Allows for clock skew. */
     private static final long RETENTION_MARGIN_MS = TimeUnit.HOURS.toMillis(1);
     private static final Set<Table> SUMS = Set.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS);
+    private static final Set<String> AUDIT_TABLES =
+        Set.of(Table.AUDIT_EVENTS.cqlName(), Table.REJECTED_COMMANDS.cqlName());
     private static final Coverage COMPLETE = new Coverage(1, Long.MIN_VALUE);
     private static final Coverage UNKNOWN = new Coverage(Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -95,8 +97,11 @@ final class RowPresencePolicy
         final Coverage sums = coverage(CoverageTracker.SUMS);
         return switch (row.table())
         {
-            case MARKET_TRADES, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID, FILLED_BUCKETS ->
+            case MARKET_TRADES, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID ->
                 row.lastSeq() >= coverage(CqlSink.MAIN).sinceSeq;
+            case AUDIT_EVENTS, REJECTED_COMMANDS -> row.lastSeq() >= coverage(CoverageTracker.AUDIT).sinceSeq;
+            case FILLED_BUCKETS -> row.lastSeq() >=
+                coverage(AUDIT_TABLES.contains(row.text("of_table")) ? CoverageTracker.AUDIT : CqlSink.MAIN).sinceSeq;
             case DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS -> row.firstSeq() >= sums.sinceSeq;
             case CANDLES, TRADE_DAYS, ACCOUNT_STATISTICS -> sums.sinceSeq <= 1 || row.beginMs() > sums.sinceMs;
             // The coverage rows of orders and ledger exist only in a store that has ever omitted those tables.

@@ -134,7 +134,7 @@ final class TableCheck
         final long lastId = switch (row.text("of_table"))
         {
             case "market_trades" -> model.lastTradeId();
-            case "money_movements" -> stream.size();
+            case "money_movements", "audit_events", "rejected_commands" -> stream.size();
             case "order_history" -> model.orders().accountSeq(row.number("owner_id")) + ExpectedTables.BUCKET_SIZE;
             default -> Long.MAX_VALUE;
         };

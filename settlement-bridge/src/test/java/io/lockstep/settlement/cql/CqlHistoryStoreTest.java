@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.BatchStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.BatchType;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.lockstep.client.event.EventView;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.model.AccountTrade;
@@ -16,14 +17,19 @@ import io.lockstep.gateway.model.EvictedCandlePage;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.model.OrderChangeRecord;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.RejectedCommand;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.TrailCoverage;
 import io.lockstep.gateway.store.CqlHistoryStore;
+import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.RandomTraffic;
 import io.lockstep.settlement.TestCertificate;
@@ -46,6 +52,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -53,8 +64,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -209,6 +223,64 @@ class CqlHistoryStoreTest
             }
         }
         assertTrue(found > QUERIES, "seed " + seed + " finds only " + found);
+    }
+
+    @Test
+    void shouldHaveTheTrailAndTheRejectsOfAModelThatKeepsAll()
+    {
+        final List<AuditEvent> trail = MODEL.recentEvents().auditEvents().entries();
+        final List<RejectedCommand> rejects = MODEL.recentEvents().rejects().entries();
+        final long accountId = rejects.get(0).accountId();
+        final Set<Long> commands = trail.stream().filter((event) -> accountId == event.accountId())
+            .map(AuditEvent::commandSeq).collect(Collectors.toSet());
+        final Function<AuditEvent, String> text = (event) -> HexFormat.of().formatHex(event.bytes());
+        try (CqlHistoryStore history = open())
+        {
+            assertTrue(history.isThere());
+            assertEquals(new TrailCoverage(1, MODEL.eventSeq()), history.trailCoverage(MODEL.chainId()));
+            assertEquals(
+                rejects.stream().filter((reject) -> accountId == reject.accountId()).toList(),
+                oldestFirst(history.rejects(accountId, MODEL.eventSeq())).toList());
+            assertEquals(
+                trail.stream().map(text).toList(),
+                oldestFirst(history.auditEvents(0, MODEL.eventSeq(), Long.MAX_VALUE)).map(text).toList());
+            assertEquals(
+                trail.stream().filter((event) -> commands.contains(event.commandSeq())).map(text).toList(),
+                oldestFirst(history.auditEvents(accountId, MODEL.eventSeq(), Long.MAX_VALUE)).map(text).toList());
+            final AuditEvent middle = trail.get(trail.size() / 2);
+            final long foundSeq = history.auditEvents(0, MODEL.eventSeq(), middle.timeNs()).next().eventSeq();
+            assertTrue(foundSeq >= middle.eventSeq() && foundSeq <= middle.eventSeq() + 1_100, "event " + foundSeq);
+        }
+    }
+
+    private static <T> Stream<T> oldestFirst(final Iterator<T> newestFirst)
+    {
+        final Deque<T> all = new ArrayDeque<>();
+        newestFirst.forEachRemaining(all::addFirst);
+        return all.stream();
+    }
+
+    @Test
+    void shouldFindAnOrderWithoutItsMarketAndListItsMoves()
+    {
+        final EventView view = new EventView();
+        final Map<Long, List<Long>> pricesByOrder = new TreeMap<>();
+        events.stream().filter((event) -> OrderMovedDecoder.TEMPLATE_ID == view.wrap(event.buffer(), 0).templateId())
+            .forEach((event) -> pricesByOrder.computeIfAbsent(view.moved().orderId(), (id) -> new ArrayList<>())
+            .add(view.moved().price()));
+        assertTrue(pricesByOrder.size() > 10);
+        try (CqlHistoryStore history = open())
+        {
+            assertTrue(history.isThere());
+            pricesByOrder.keySet().stream().limit(10).map(MODEL::order).forEach((order) ->
+            {
+                assertEquals(pricesByOrder.get(order.orderId()), history.changesOf(order, everything()).stream()
+                    .filter((change) -> OrderChangeRecord.Kind.MOVED == change.kind())
+                    .map(OrderChangeRecord::price).toList());
+                assertEquals(order.orderId(), history.order(
+                    order.accountId(), HistoryQuery.EVERYWHERE, order.clientOrderId(), everything()).orderId());
+            });
+        }
     }
 
     /** Every field that an answer can have, except the two on prevented matches, which the store lacks. */

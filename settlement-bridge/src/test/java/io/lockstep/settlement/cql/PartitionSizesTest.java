@@ -48,7 +48,8 @@ class PartitionSizesTest
             // Where one order takes another's place, a report has two rows.
             case ORDER_HISTORY -> new Partition("100,000 reports of an account, with two rows each", 2 * bucket);
             case BALANCE_LEDGER -> new Partition("100,000 changes of a balance", bucket);
-            case MONEY_MOVEMENTS -> new Partition("an account's among 100,000 events", bucket);
+            case AUDIT_EVENTS -> new Partition("the audited among 100,000 events", bucket);
+            case MONEY_MOVEMENTS, REJECTED_COMMANDS -> new Partition("an account's among 100,000 events", bucket);
             case FILLED_BUCKETS -> new Partition("100,000 of the partitions above", bucket);
             case CANDLES -> new Partition("a market's month of minutes", (long)DAYS_IN_MONTH * MINUTES_IN_DAY);
             case TRADE_DAYS -> new Partition("a market's day", TRADES_A_DAY / bucket + 1);

@@ -29,7 +29,7 @@ final class MemoryTables implements StoreCheck.RowSource
         add("settlement_progress", Map.of("id", "main", "chain_id", Long.toUnsignedString(end.chainId()),
             "event_seq", end.eventSeq(), "position", end.checkpoint().position(), "nodes", "n",
             "chain_hash", Long.toUnsignedString(end.checkpoint().chainHash()), "updated_at", Instant.now()));
-        for (final String id : List.of("main", "sums"))
+        for (final String id : List.of("main", "sums", "audit"))
         {
             add("history_progress",
                 Map.of("id", id, "since_seq", 1L, "since_at", time(events.get(0)), "event_seq", end.eventSeq()));

@@ -42,7 +42,7 @@ class TableVerificationTest
     @BeforeEach
     void fill()
     {
-        WorkingOrders.options(stream, ALICE);
+        WorkingOrders.options(stream.reject(ALICE), ALICE);
         renamedOrderId = stream.order(ALICE, Side.BUY, 5_000_000, 10);
         WorkingOrders.rename(stream, renamedOrderId, "renamed");
         for (final BalanceReason end : List.of(BalanceReason.WITHDRAWAL_SETTLE, BalanceReason.WITHDRAWAL_RELEASE))
@@ -162,7 +162,7 @@ class TableVerificationTest
     {
         system.tables = new MemoryTables(stream.events().subList(0, stream.events().size() - 1));
         system.expectOnly("cql settlement_progress", "cql history_progress", "cql balances", "cql balance_ledger",
-            "cql withdrawal_ends", "cql deposits_and_withdrawals");
+            "cql withdrawal_ends", "cql deposits_and_withdrawals", "cql audit_events");
     }
 
     @Test
@@ -206,7 +206,7 @@ class TableVerificationTest
         tables.rows("history_progress").forEach(
             (row) -> row.putAll(Map.of("since_seq", sinceSeq, "since_at", sinceAt)));
         final List<String> partial = List.of("market_trades", "money_movements", "withdrawal_ends",
-            "orders_by_client_id", "deposits_and_withdrawals", "withdrawal_holds");
+            "orders_by_client_id", "deposits_and_withdrawals", "withdrawal_holds", "audit_events", "rejected_commands");
         partial.forEach((table) -> tables.rows(table).removeIf((row) -> (Long)row.get("event_seq") < sinceSeq));
         List.of("candles", "trade_days", "account_statistics").forEach((table) -> tables.rows(table).clear());
         system.expectOnly();

@@ -1,6 +1,7 @@
 package io.lockstep.settlement.verify;
 
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Set;
 
@@ -32,9 +33,19 @@ final class WrongValues
             case "bigint" -> number;
             case "varint" -> BigInteger.valueOf(number);
             case "text" -> value + "x";
+            case "blob" -> null == value ? ByteBuffer.allocate(1) : withLastBitFlipped((ByteBuffer)value);
             case "boolean" -> !Boolean.TRUE.equals(value);
             case "timestamp" -> (null == value ? Instant.EPOCH : (Instant)value).plusMillis(1);
             default -> throw new AssertionError("no wrong value for " + table + "." + column + " of type " + type);
         };
+    }
+
+    private static ByteBuffer withLastBitFlipped(final ByteBuffer blob)
+    {
+        final byte[] bytes = new byte[blob.remaining()];
+        blob.duplicate().get(bytes);
+        bytes[bytes.length - 1] ^= 1;
+
+        return ByteBuffer.wrap(bytes);
     }
 }

@@ -186,6 +186,20 @@ public final class HistoryPager
         askOrElse(call, withoutStore, () -> reader.accept(page.complete(older, instrumentId, chainId, lastTradeId)));
     }
 
+    /** Runs a back-office query on a thread that may block. It must send the response, and not touch the model. */
+    public void lookUp(final HttpCall call, final ReadModel model, final Consumer<StoreLookup> query)
+    {
+        final StoreLookup lookup = new StoreLookup(older, model.chainId());
+        try
+        {
+            executor.execute(() -> call.run(() -> query.accept(lookup)));
+        }
+        catch (final RejectedExecutionException ex)
+        {
+            throw ApiErrors.busy("too many look-ups of older history are under way");
+        }
+    }
+
     /** Whether a store is configured, reachable or not. */
     public boolean hasStore()
     {

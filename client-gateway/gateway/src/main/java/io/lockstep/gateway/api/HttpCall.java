@@ -169,6 +169,12 @@ public final class HttpCall
         run(() -> handler.handle(this).exceptionally(this::onStageFailed));
     }
 
+    /** Follows stages that began after the handler's own had completed. Their exception becomes the error response. */
+    public void continueWith(final CompletableFuture<Void> stages)
+    {
+        stages.exceptionally(this::onStageFailed);
+    }
+
     private Void onStageFailed(final Throwable error)
     {
         try

@@ -37,7 +37,7 @@ public sealed interface ClusterCommand
     }
 
     /** An admin or cashier command. The exchange can record who requested it. */
-    sealed interface Change extends ClusterCommand permits MoveMoney, PlainCommand
+    sealed interface Change extends ClusterCommand permits CancelOrder, MoveMoney, PlainCommand
     {
         /** Attributes the command to an API key, with a reason that may be null. */
         ClusterCommand by(String requestedBy, String reason);
@@ -274,10 +274,30 @@ public sealed interface ClusterCommand
         }
     }
 
-    /** Cancels an order. {@code origClientOrderId} identifies it if {@code orderId} is absent. */
-    record CancelOrder(long accountId, int instrumentId, long orderId, String origClientOrderId, String cancelId)
-        implements ClusterCommand
+    /**
+     * Cancels an order. {@code origClientOrderId} identifies it if {@code orderId} is absent.
+     *
+     * @param requestedBy the API key of the staff member who cancels it; null if its owner does.
+     */
+    record CancelOrder(
+        long accountId,
+        int instrumentId,
+        long orderId,
+        String origClientOrderId,
+        String cancelId,
+        String requestedBy,
+        String reason) implements Change
     {
+        public CancelOrder(
+            final long accountId,
+            final int instrumentId,
+            final long orderId,
+            final String clientOrderId,
+            final String cancelId)
+        {
+            this(accountId, instrumentId, orderId, clientOrderId, cancelId, null, null);
+        }
+
         public CancelOrder(final long accountId, final int instrumentId, final long orderId, final String clientOrderId)
         {
             this(accountId, instrumentId, orderId, clientOrderId, null);
@@ -286,13 +306,23 @@ public sealed interface ClusterCommand
         @Override
         public CancelOrder untagged()
         {
-            return null == cancelId ? null : new CancelOrder(accountId, instrumentId, orderId, origClientOrderId);
+            return null == cancelId ? null :
+                new CancelOrder(accountId, instrumentId, orderId, origClientOrderId, null, requestedBy, reason);
+        }
+
+        @Override
+        public CancelOrder by(final String requester, final String why)
+        {
+            return new CancelOrder(accountId, instrumentId, orderId, origClientOrderId, cancelId, requester, why);
         }
 
         @Override
         public Request request()
         {
-            return (client) -> client.cancelOrder(accountId, instrumentId, orderId, origClientOrderId, cancelId);
+            final Request cancel =
+                (client) -> client.cancelOrder(accountId, instrumentId, orderId, origClientOrderId, cancelId);
+
+            return null == requestedBy ? cancel : cancel.by(requestedBy, reason);
         }
 
         @Override

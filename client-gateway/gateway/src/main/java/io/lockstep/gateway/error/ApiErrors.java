@@ -48,6 +48,14 @@ public final class ApiErrors
         return badRequest(-1130, "Data sent for parameter '" + name + "' is not valid.", name + ": " + rule);
     }
 
+    /** A well-formed id that names nothing. */
+    public static ApiException notFound(final String name, final String rule)
+    {
+        final ApiException invalid = invalid(name, rule);
+
+        return new ApiException(404, invalid.code(), invalid.getMessage(), invalid.detail(), null);
+    }
+
     /** A number does not fit into 64 bits. */
     public static ApiException overflow(final String name, final String rule)
     {

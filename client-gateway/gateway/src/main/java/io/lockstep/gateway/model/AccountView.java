@@ -149,6 +149,23 @@ public final class AccountView
         return found;
     }
 
+    /** Returns a page of open orders. */
+    public HistoryPage<OrderState> openOrderPage(final HistoryQuery query)
+    {
+        final PageCollector<OrderHistoryEntry> collector = new PageCollector<>(query);
+        for (final AccountMarketView market : marketsOf(query))
+        {
+            market.openOrders.forEach((order) -> collector.add(new OrderHistoryEntry(order)));
+        }
+        return collector.page(OrderHistoryEntry::order);
+    }
+
+    /** The number of open orders in all markets. */
+    public int openOrderCount()
+    {
+        return Arrays.stream(markets).mapToInt((market) -> market.openOrders.size()).sum();
+    }
+
     public int openOrderCount(final int instrumentId)
     {
         final int index = indexOfMarket(instrumentId);

@@ -73,6 +73,7 @@ final class EventApplier implements EventListener
         state.eventSeq = header.eventSeq();
         state.clusterTimeNs = header.clusterTimeNs();
         EventDispatcher.dispatch(view, this);
+        state.recentEvents.onEvent(view, buffer, offset);
         if (0 != header.lastOfCommand())
         {
             state.isAtCommandBoundary = true;
@@ -223,6 +224,7 @@ final class EventApplier implements EventListener
             leg(event.accountId(), event.assetId(), event.balance());
             state.accountOf(event.accountId()).money()
                 .changed(state.moneyPools, event, state.eventSeq, state.clusterTimeNs);
+            state.withdrawals.changed(event, state.eventSeq, state.clusterTimeNs);
             if (0 != event.availableDelta())
             {
                 state.listener.onMoney(event.accountId(), event.assetId(), event.availableDelta());
@@ -454,7 +456,7 @@ final class EventApplier implements EventListener
         }
     }
 
-    // The other events change nothing that the gateway reads.
+    // The other events change nothing in the model, other than its recent events.
 
     @Override
     public void onCommandRejected(final CommandRejectedDecoder event)

@@ -19,6 +19,8 @@ public final class HeapEstimator
     static final long HISTORY_ENTRY_BYTES = 150;
     /** A sealed HMAC key that is not in use. */
     static final long API_KEY_BYTES = 330;
+    static final long WAITING_WITHDRAWAL_BYTES = 260;
+    static final long AUDIT_EVENT_BYTES = 230;
     static final long MARKET_BYTES = 2_000;
     static final long LEVEL_BYTES = 120;
     static final long MARKET_TRADE_BYTES = 60;

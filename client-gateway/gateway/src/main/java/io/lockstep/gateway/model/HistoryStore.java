@@ -1,7 +1,9 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.OrderState;
 
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -58,7 +60,7 @@ public interface HistoryStore
     List<MoneyMovement> internalMovements(
         long accountId, int assetId, HistoryQuery query, Predicate<MoneyMovement> filter, Dropped dropped);
 
-    /** Returns an account's latest order with this client order id in a market, or null. */
+    /** Returns an account's latest order with this client order id in a market, or in any. Null if it has none. */
     OrderState order(long accountId, int instrumentId, String clientOrderId, Dropped dropped);
 
     /**
@@ -79,4 +81,23 @@ public interface HistoryStore
      * compares the result with the cluster's report.
      */
     OrderState closedOrder(long orderId, long chainId);
+
+    /** Returns an order of any account that closed up to {@code dropped}, or null. */
+    OrderState closedOrder(long orderId, Dropped dropped);
+
+    /** Returns an order's triggers, reductions and moves up to {@code last}, oldest first. */
+    List<OrderChangeRecord> changesOf(OrderState order, Dropped last);
+
+    TrailCoverage trailCoverage(long chainId);
+
+    /**
+     * Iterates over the audit trail from {@code lastSeq} backwards. It may also return events that were not asked for.
+     *
+     * @param accountId selects the commands that concern it; {@link AuditEvent#NO_ACCOUNT} for all.
+     * @param endNs the latest epoch time of interest.
+     */
+    Iterator<AuditEvent> auditEvents(long accountId, long lastSeq, long endNs);
+
+    /** Iterates over an account's rejected commands from {@code lastSeq} backwards. */
+    Iterator<RejectedCommand> rejects(long accountId, long lastSeq);
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -26,6 +27,8 @@ final class ModelState
     final ApprovalRegistry approvals = new ApprovalRegistry();
     final FundingHistory.Pools moneyPools = new FundingHistory.Pools();
     final SealedKeys apiKeys = new SealedKeys();
+    final WaitingWithdrawals withdrawals = new WaitingWithdrawals();
+    final RecentEvents recentEvents = new RecentEvents();
     /** In creation order. Accounts are never removed. */
     final List<AccountView> accounts = new ArrayList<>();
     /** The collectors of the mass cancels in progress, by account id. */
@@ -54,7 +57,7 @@ final class ModelState
     private final Int2ObjectHashMap<BookView> books = new Int2ObjectHashMap<>();
     private final CandleEvictor candles = new CandleEvictor(Candles.MAX_CANDLES);
     /** Sorted, so that equal models serialize to the same bytes. */
-    private final Map<FeeKey, FeeRates> fees =
+    private final NavigableMap<FeeKey, FeeRates> fees =
         new TreeMap<>(Comparator.comparingInt(FeeKey::feeGroupId).thenComparingInt(FeeKey::instrumentId));
     private final int maxTrades;
 
@@ -122,6 +125,17 @@ final class ModelState
         return fees.get(new FeeKey(feeGroupId, instrumentId));
     }
 
+    List<GroupFees> feesAfter(final int feeGroupId, final int instrumentId, final int limit)
+    {
+        final List<GroupFees> found = new ArrayList<>();
+        Map.Entry<FeeKey, FeeRates> next = fees.higherEntry(new FeeKey(feeGroupId, instrumentId));
+        for (; null != next && found.size() < limit; next = fees.higherEntry(next.getKey()))
+        {
+            found.add(new GroupFees(next.getKey().feeGroupId(), next.getKey().instrumentId(), next.getValue()));
+        }
+        return found;
+    }
+
     void changeFees(final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {
         fees.put(new FeeKey(feeGroupId, instrumentId), new FeeRates(makerFeePpm, takerFeePpm));
@@ -133,6 +147,7 @@ final class ModelState
             balanceCount * HeapEstimator.BALANCE_BYTES + candles.count() * HeapEstimator.CANDLE_BYTES +
             (moneyPools.entryCount() + orderRates.entryCount()) * HeapEstimator.HISTORY_ENTRY_BYTES;
         bytes += apiKeys.size() * HeapEstimator.API_KEY_BYTES;
+        bytes += withdrawals.size() * HeapEstimator.WAITING_WITHDRAWAL_BYTES + recentEvents.heapBytes();
         for (final BookView book : books.values())
         {
             bytes += book.heapBytes();
@@ -158,6 +173,7 @@ final class ModelState
             new FeeRates(image.value(fee.getValue().makerPpm()), image.value(fee.getValue().takerPpm()))));
         known.forEach((fee) -> fees.put(fee.getKey(), fee.getValue()));
         orders.amendments.image(image);
+        withdrawals.image(image);
     }
 
     AccountView imageOfAccount(final ModelSerializer image, final long accountId, final boolean hasOpenOrders)
@@ -167,6 +183,7 @@ final class ModelState
         balanceCount += image.isReading() ? account.balanceCount() : 0;
         orderRates.image(image, account.accountId());
         orders.image(image, account, hasOpenOrders);
+        withdrawals.image(image, account);
         return account;
     }
 

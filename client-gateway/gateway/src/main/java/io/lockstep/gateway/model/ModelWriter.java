@@ -95,7 +95,7 @@ public final class ModelWriter
         while (nextAccount < accountCount && image.length() < partLength && null == model.cursor)
         {
             final AccountView account = model.accounts.get(nextAccount++);
-            final int openOrders = account.markets().stream().mapToInt((market) -> market.openOrders.size()).sum();
+            final int openOrders = account.openOrderCount();
             final boolean isLarge = image.isSince(SINCE_OPEN_ORDERS) && openOrders > partLength / ORDER_LENGTH;
             model.imageOfAccount(image, account.accountId(), !isLarge);
             if (image.isSince(SINCE_INTERNAL_MOVEMENTS))

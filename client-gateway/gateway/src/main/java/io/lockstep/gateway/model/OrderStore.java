@@ -39,6 +39,7 @@ final class OrderStore implements OrderListener
     private final HistoryEvictor<OrderHistoryEntry> closedOrders;
     private final HistoryEvictor<AccountTrade> accountTrades;
     private long accountMarketCount;
+    private long lastEvictedEventSeq;
     /** The fill currently being applied. */
     private AccountTrade fill;
 
@@ -60,6 +61,12 @@ final class OrderStore implements OrderListener
     OrderView order(final long accountId, final String clientOrderId)
     {
         return byClientOrderId.find(accountId, clientOrderId);
+    }
+
+    /** The last event that changed an order which has been evicted since the model was built or loaded. */
+    long lastEvictedEventSeq()
+    {
+        return lastEvictedEventSeq;
     }
 
     void onAccountMarketCreated()
@@ -159,6 +166,7 @@ final class OrderStore implements OrderListener
         final OrderHistoryEntry evicted = market.add(closedOrders, order);
         if (null != evicted)
         {
+            lastEvictedEventSeq = Math.max(lastEvictedEventSeq, evicted.eventSeq());
             closedById.remove(evicted.order());
             byClientOrderId.remove(evicted.order());
             amendments.evict(evicted.orderId());

@@ -6,6 +6,7 @@ import io.lockstep.projection.ReferenceData;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
@@ -144,6 +145,38 @@ public final class ReadModel
     public AccountView account(final long accountId)
     {
         return state.account(accountId);
+    }
+
+    /** All accounts, oldest first. A live view; read it before the next event is applied. */
+    public List<AccountView> accounts()
+    {
+        return Collections.unmodifiableList(state.accounts);
+    }
+
+    /** A live view; read it before the next event is applied. */
+    public WaitingWithdrawals waitingWithdrawals()
+    {
+        return state.withdrawals;
+    }
+
+    /** A live view; read it before the next event is applied. */
+    public RecentEvents recentEvents()
+    {
+        return state.recentEvents.skipTo(state.eventSeq);
+    }
+
+    /** Returns the rates of fee groups that follow the given ones, sorted by group and then by instrument. */
+    public List<GroupFees> groupFeesAfter(final int feeGroupId, final int instrumentId, final int limit)
+    {
+        return state.feesAfter(feeGroupId, instrumentId, limit);
+    }
+
+    /** Orders that closed up to this event may be missing from the model; 0 if it has every order. */
+    public long lastMissingOrderEventSeq()
+    {
+        final long loadedSeq = Math.max(state.restoredEventSeq, null == state.missing ? 0 : state.missing.eventSeq());
+
+        return Math.max(loadedSeq, state.orders.lastEvictedEventSeq());
     }
 
     /** Returns an open or recently closed order of any account, or null. */

@@ -28,6 +28,7 @@ import io.lockstep.sbe.snapshot.OrderListRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingOrderRecordDecoder;
+import io.lockstep.sbe.snapshot.PendingWithdrawalRecordDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
@@ -56,6 +57,7 @@ public final class SnapshotModelBuilder
     private final OrderLimitsRecordDecoder limits = new OrderLimitsRecordDecoder();
     private final ApiKeyRecordDecoder apiKey = new ApiKeyRecordDecoder();
     private final FeeRecordDecoder fees = new FeeRecordDecoder();
+    private final PendingWithdrawalRecordDecoder withdrawal = new PendingWithdrawalRecordDecoder();
     private final SnapshotEndDecoder end = new SnapshotEndDecoder();
     private final ReadModel model = new ReadModel();
     private final ModelState state = model.state();
@@ -110,6 +112,8 @@ public final class SnapshotModelBuilder
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(limits.wrap(buffer, body, length, version));
             case ApiKeyRecordDecoder.TEMPLATE_ID -> state.apiKeys.restore(apiKey.wrap(buffer, body, length, version));
             case FeeRecordDecoder.TEMPLATE_ID -> onFees(fees.wrap(buffer, body, length, version));
+            case PendingWithdrawalRecordDecoder.TEMPLATE_ID ->
+                state.withdrawals.restore(withdrawal.wrap(buffer, body, length, version));
             case SnapshotEndDecoder.TEMPLATE_ID ->
             {
                 // The end record's count excludes the begin and end records.

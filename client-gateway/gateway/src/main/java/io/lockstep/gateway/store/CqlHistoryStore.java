@@ -9,8 +9,12 @@ import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.model.OrderChangeRecord;
 import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.RejectedCommand;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.TrailCoverage;
+import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.OrderState;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.StoreCredentials;
@@ -20,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -158,8 +163,43 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     @Override
     public OrderState closedOrder(final long orderId, final long chainId)
     {
-        requireAll(new Dropped(chainId, 0, 0));
+        return closedOrder(orderId, new Dropped(chainId, 0, 0));
+    }
+
+    @Override
+    public OrderState closedOrder(final long orderId, final Dropped dropped)
+    {
+        requireAll(dropped);
         return new StoredOrderReader(store).closedOrders(List.of(orderId), Long.MAX_VALUE).get(orderId);
+    }
+
+    @Override
+    public List<OrderChangeRecord> changesOf(final OrderState order, final Dropped last)
+    {
+        requireAll(last);
+        return new StoredOrderReader(store).changesOf(order, last, new QueryTimeout(clock));
+    }
+
+    @Override
+    public TrailCoverage trailCoverage(final long chainId)
+    {
+        // Coverage is written along with its rows, and progress after them.
+        final long progressSeq = requireProgress(new Dropped(chainId, 0, 0));
+        final TrailCoverage coverage = new StoredTrailReader(store).coverage();
+
+        return new TrailCoverage(coverage.firstSeq(), Math.min(coverage.lastSeq(), progressSeq));
+    }
+
+    @Override
+    public Iterator<AuditEvent> auditEvents(final long accountId, final long lastSeq, final long endNs)
+    {
+        return new StoredTrailReader(store).auditEvents(accountId, lastSeq, endNs);
+    }
+
+    @Override
+    public Iterator<RejectedCommand> rejects(final long accountId, final long lastSeq)
+    {
+        return new StoredTrailReader(store).rejects(accountId, lastSeq);
     }
 
     @Override

@@ -139,7 +139,7 @@ final class OrderRowDecoder
         return has(row, column) ? row.getInt(column) : 0;
     }
 
-    private static long number(final Row row, final String column)
+    static long number(final Row row, final String column)
     {
         return row.isNull(column) ? OrderState.NONE : row.getLong(column);
     }

@@ -3,6 +3,7 @@ package io.lockstep.gateway.store;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
+import io.lockstep.gateway.model.OrderChangeRecord;
 import io.lockstep.projection.OrderState;
 
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ final class StoredOrderReader
         return closedOrders;
     }
 
-    /** Returns the latest order with this client order id in a market, or null. */
+    /** Returns the latest order with this client order id in a market or in any, or null. */
     OrderState findByClientOrderId(
         final long accountId,
         final int instrumentId,
@@ -92,22 +93,58 @@ final class StoredOrderReader
         final QueryTimeout timeout)
     {
         final HistoryCoverage coverage = HistoryCoverage.require(store, dropped.eventSeq());
-        Row name = store.select(
-            "order_id FROM KS.orders_by_client_id WHERE user_id = ? AND client_order_id = ? AND instrument_id = ?",
-            accountId, clientOrderId, instrumentId).one();
+        final Iterator<Row> names = store.select(
+            "order_id, instrument_id FROM KS.orders_by_client_id WHERE user_id = ? AND client_order_id = ?",
+            accountId, clientOrderId);
+        final HistoryQuery market = HistoryQuery.newest(instrumentId, 1);
+        Row name = null;
+        while (names.hasNext())
+        {
+            final Row next = names.next();
+            if (AccountEventScanner.isInMarket(next, market) && (null == name || next.getLong(0) > name.getLong(0)))
+            {
+                name = next;
+            }
+        }
         if (null == name && !coverage.isWhole())
         {
-            name = scanForClientOrderId(accountId, instrumentId, clientOrderId, coverage, timeout);
+            name = scanForClientOrderId(accountId, market, clientOrderId, coverage, timeout);
         }
         final Row order = null == name ? null :
             store.select("* FROM KS.orders WHERE order_id = ?", name.getLong("order_id")).one();
         return OrderRowDecoder.isExpired(order) ? null : new OrderRowDecoder(store, List.of(order)).decode(order);
     }
 
+    List<OrderChangeRecord> changesOf(final OrderState order, final Dropped last, final QueryTimeout timeout)
+    {
+        final AccountEventScanner scanner = new AccountEventScanner(store, order.accountId(), true);
+        scanner.within(order.createTimeNs(), last.timeNs());
+        final List<OrderChangeRecord> changes = new ArrayList<>();
+        scanner.rows(
+            "order_id, event_seq, event_type, price, last_price, quantity, close_reason, created_at, " +
+            "WRITETIME(event_type) AS written_at FROM KS.order_history",
+            (row) -> order.orderId() == row.getLong("order_id") && row.getLong("event_seq") <= last.eventSeq() &&
+            !isBeginning(row.getString("event_type")) && !"CLOSED".equals(row.getString("event_type")), timeout)
+            .forEachRemaining((row) -> changes.add(changeOf(row)));
+
+        return changes;
+    }
+
+    private static OrderChangeRecord changeOf(final Row row)
+    {
+        final OrderChangeRecord.Kind kind = OrderChangeRecord.Kind.valueOf(row.getString("event_type"));
+
+        return new OrderChangeRecord(
+            row.getLong("event_seq"),
+            AccountEventScanner.timeNs(row.getInstant("created_at"), row.getLong("written_at")), kind,
+            OrderRowDecoder.number(row, OrderChangeRecord.Kind.TRIGGERED == kind ? "last_price" : "price"),
+            OrderRowDecoder.number(row, "quantity"), row.getString("close_reason"));
+    }
+
     /** Scans the order history, since an earlier release did not index orders by client order id. */
     private Row scanForClientOrderId(
         final long accountId,
-        final int instrumentId,
+        final HistoryQuery market,
         final String clientOrderId,
         final HistoryCoverage coverage,
         final QueryTimeout timeout)
@@ -116,7 +153,7 @@ final class StoredOrderReader
         scanner.within(0, TimeUnit.MILLISECONDS.toNanos(coverage.since().toEpochMilli()));
         final Iterator<Row> rows = scanner.rows(
             "order_id, instrument_id, client_order_id, event_type FROM KS.order_history",
-            (row) -> ACCEPTED.equals(row.getString("event_type")) && instrumentId == row.getInt("instrument_id") &&
+            (row) -> ACCEPTED.equals(row.getString("event_type")) && AccountEventScanner.isInMarket(row, market) &&
             clientOrderId.equals(row.getString("client_order_id")), timeout);
         return rows.hasNext() ? rows.next() : null;
     }

@@ -8,7 +8,9 @@ import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.MoneyMovement;
 import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.ListenKeyRegistry;
+import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.StreamPublisher;
@@ -29,6 +31,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
@@ -36,6 +39,7 @@ import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -147,6 +151,12 @@ public final class HttpFixture implements AutoCloseable
     public int port()
     {
         return server.port();
+    }
+
+    /** Creates a SUPPORT key. */
+    public ApiKeyFile.NewKey newSupportKey()
+    {
+        return assertDoesNotThrow(() -> keys.create(0, Set.of(Permission.SUPPORT), KeyOptions.DEFAULT));
     }
 
     /** Another key that may read an account. */

@@ -19,6 +19,7 @@ import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
@@ -125,6 +126,8 @@ class OpenApiTest
         http.cluster.script
             .deposit(ALICE, EventScript.BTC, 1_000_000_000).deposit(ALICE, EventScript.USDT, 1_000_000_000_000L)
             .money(BalanceReason.WITHDRAWAL_HOLD, ALICE, EventScript.BTC, -5, 5, "w1")
+            .attributed(ALICE, NewOrderDecoder.TEMPLATE_ID, "admin", "why")
+            .rejected(ALICE, NewOrderDecoder.TEMPLATE_ID, RejectCode.INSUFFICIENT_BALANCE, "c1")
             .limit(1, ALICE, Side.SELL, TimeInForce.GTC, PRICE, 10_000, "a1")
             .limit(2, BOB, Side.BUY, TimeInForce.GTC, PRICE, 10_000, "b1")
             .trade(1, 2, BOB, 1, ALICE, PRICE, 10_000, Side.BUY)
@@ -184,7 +187,8 @@ class OpenApiTest
         if (operation.isSigned())
         {
             return http.signed(operation.method(), operation.path(), query, Map.of(
-                "READ", http.alice, "TRADE", http.alice, "CASHIER", http.cashier, "ADMIN", http.admin)
+                "READ", http.alice, "TRADE", http.alice, "CASHIER", http.cashier, "ADMIN", http.admin,
+                "SUPPORT", http.admin)
                 .get(permission));
         }
         return http.send(

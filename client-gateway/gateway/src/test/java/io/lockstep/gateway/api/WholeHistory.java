@@ -7,11 +7,17 @@ import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.model.OrderChangeRecord;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.RejectedCommand;
 import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.TrailCoverage;
+import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.OrderState;
 
+import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -21,6 +27,7 @@ public final class WholeHistory implements HistoryStore
 {
     private static final int EVERYTHING = 100_000;
 
+    public volatile TrailCoverage coverage = new TrailCoverage(1, Long.MAX_VALUE);
     private final ReadModel all;
     private final List<MoneyMovement> movements;
 
@@ -118,6 +125,41 @@ public final class WholeHistory implements HistoryStore
     public OrderState closedOrder(final long orderId, final long chainId)
     {
         return all.account(HttpFixture.ALICE).order(orderId);
+    }
+
+    @Override
+    public OrderState closedOrder(final long orderId, final Dropped dropped)
+    {
+        return all.order(orderId);
+    }
+
+    @Override
+    public List<OrderChangeRecord> changesOf(final OrderState order, final Dropped last)
+    {
+        return List.of();
+    }
+
+    @Override
+    public TrailCoverage trailCoverage(final long chainId)
+    {
+        return coverage;
+    }
+
+    @Override
+    public Iterator<AuditEvent> auditEvents(final long accountId, final long lastSeq, final long endNs)
+    {
+        return newestFirst(all.recentEvents().auditEvents().entries(), (event) -> event.eventSeq() <= lastSeq);
+    }
+
+    @Override
+    public Iterator<RejectedCommand> rejects(final long accountId, final long lastSeq)
+    {
+        return newestFirst(all.recentEvents().rejects().entries(), (reject) -> reject.eventSeq() <= lastSeq);
+    }
+
+    private static <T> Iterator<T> newestFirst(final List<T> entries, final Predicate<T> filter)
+    {
+        return new ArrayDeque<>(entries.stream().filter(filter).toList()).descendingIterator();
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -19,6 +20,9 @@ import io.lockstep.sbe.event.AccountChangedEncoder;
 import io.lockstep.sbe.event.AccountCreatedEncoder;
 import io.lockstep.sbe.event.AssetCreatedEncoder;
 import io.lockstep.sbe.event.BalanceChangedEncoder;
+import io.lockstep.sbe.event.CancelRequestedEncoder;
+import io.lockstep.sbe.event.CommandAttributedEncoder;
+import io.lockstep.sbe.event.CommandRejectedEncoder;
 import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.sbe.event.FeesChangedEncoder;
 import io.lockstep.sbe.event.GenesisRecordedEncoder;
@@ -550,6 +554,33 @@ public final class EventScript
     }
 
     /** An event that changes nothing. */
+    /** Begins a command; its own event must follow. */
+    public EventScript attributed(
+        final long accountId, final int templateId, final String requestedBy, final String reason)
+    {
+        more().header(new CommandAttributedEncoder().wrapAndApplyHeader(buffer, OFFSET, header).accountId(accountId)
+            .refTemplateId(templateId).principalId("gateway").requestedBy(requestedBy).reason(reason).eventHeader());
+        return emit();
+    }
+
+    /** The order's closing must follow. */
+    public EventScript cancelRequested(final long orderId, final long accountId)
+    {
+        more().header(new CancelRequestedEncoder().wrapAndApplyHeader(buffer, OFFSET, header).orderId(orderId)
+            .accountId(accountId).instrumentId(market).cancelClientOrderId("cancel").eventHeader());
+        return emit();
+    }
+
+    public EventScript rejected(
+        final long accountId, final int templateId, final RejectCode code, final String requestId)
+    {
+        header(new CommandRejectedEncoder().wrapAndApplyHeader(buffer, OFFSET, header).accountId(accountId)
+            .orderId(CommandRejectedEncoder.orderIdNullValue()).instrumentId(market)
+            .assetId(CommandRejectedEncoder.assetIdNullValue()).refTemplateId(templateId).code(code)
+            .requestId(requestId).eventHeader());
+        return emit();
+    }
+
     public EventScript stateHash()
     {
         header(new StateHashTakenEncoder().wrapAndApplyHeader(buffer, OFFSET, header).stateHash(5).eventHeader());

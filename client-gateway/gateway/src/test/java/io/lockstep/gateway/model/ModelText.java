@@ -59,6 +59,9 @@ public final class ModelText
             parts.put("account " + accountId, text.toString());
             parts.put("unfound orders " + accountId, unfound(account));
         }
+        parts.put("withdrawals", model.waitingWithdrawals().after(WaitingWithdrawals.ALL_ACCOUNTS, 0, Integer.MAX_VALUE)
+            .stream().map((it) -> it.accountId() + " " + it.transferId() + ' ' + it.assetId() + ' ' + it.amount())
+            .toList().toString());
         model.referenceData().instruments().forEach((instrument) ->
             parts.put("levels " + instrument.instrumentId(), levels(model.book(instrument.instrumentId()))));
         return parts;

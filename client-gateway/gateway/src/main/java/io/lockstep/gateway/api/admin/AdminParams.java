@@ -10,7 +10,7 @@ import io.lockstep.sbe.common.InstrumentStatus;
 import java.util.regex.Pattern;
 
 /** Parameter parsing and response fields that the admin routes share. Stateless. */
-final class AdminParams
+public final class AdminParams
 {
     /** The maximum number of decimals of assets, prices and quantities. */
     static final int MAX_SCALE = 18;
@@ -98,7 +98,7 @@ final class AdminParams
     }
 
     /** Null if the parameter is absent. */
-    static AccountStatus optionalAccountStatus(final Params params)
+    public static AccountStatus optionalAccountStatus(final Params params)
     {
         final String name = params.optional("accountStatus");
         if (null == name)

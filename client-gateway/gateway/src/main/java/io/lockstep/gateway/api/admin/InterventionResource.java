@@ -1,0 +1,83 @@
+package io.lockstep.gateway.api.admin;
+
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.OrderState;
+
+import java.util.concurrent.CompletableFuture;
+
+/** The admin routes that cancel a customer's order, and that settle or release a waiting withdrawal. */
+public final class InterventionResource
+{
+    private static final long MAX_ID = (1L << 53) - 1;
+    private static final String SETTLE = "SETTLE";
+    private static final String RELEASE = "RELEASE";
+
+    private final ClusterFacade cluster;
+
+    public InterventionResource(final AsyncClusterClient port)
+    {
+        this.cluster = new ClusterFacade(port);
+    }
+
+    public void addTo(final Router router)
+    {
+        router.signed("POST", "/api/v1/admin/order-cancellations", Permission.ADMIN, this::cancelOrder);
+        router.signed("POST", "/api/v1/admin/withdrawals", Permission.ADMIN, this::completeWithdrawal);
+    }
+
+    private CompletableFuture<Void> cancelOrder(final HttpCall call)
+    {
+        final long orderId = call.params().mandatoryLong("orderId", 1, MAX_ID);
+        call.params().requireAllRead();
+
+        return cluster.read(call, (model) -> cancelOf(model.order(orderId), orderId))
+            .thenCompose((command) -> cluster.execute(call, call.attributed(command))
+                .thenApply((outcome) -> AdminParams.applied(outcome)
+                    .field("orderId", orderId)
+                    .field("accountId", command.accountId())
+                    .endObject()))
+            .thenAccept(call::reply);
+    }
+
+    /** The cancel's own id makes the core name the order in the audit trail, and tells its owner who cancelled. */
+    private static ClusterCommand.CancelOrder cancelOf(final OrderState order, final long orderId)
+    {
+        if (null == order)
+        {
+            throw ApiErrors.notFound("orderId", "no open order has the id " + orderId);
+        }
+        return new ClusterCommand.CancelOrder(
+            order.accountId(), order.instrumentId(), orderId, null, "staff-" + orderId);
+    }
+
+    private CompletableFuture<Void> completeWithdrawal(final HttpCall call)
+    {
+        final Params params = call.params();
+        final long accountId = params.mandatoryLong("accountId", 1, MAX_ID);
+        final String transferId = params.mandatoryRequestId("transferId");
+        final String decision = params.mandatory("decision");
+        if (!SETTLE.equals(decision) && !RELEASE.equals(decision))
+        {
+            throw ApiErrors.invalid("decision", "must be " + SETTLE + " or " + RELEASE + ", not " + decision);
+        }
+        params.requireAllRead();
+        final ClusterCommand.MoveMoney command = new ClusterCommand.MoveMoney(
+            "CompleteWithdrawal", accountId, OrderState.NONE, 0, 0, transferId,
+            (client) -> client.completeWithdrawal(accountId, transferId, SETTLE.equals(decision)));
+
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("accountId", accountId)
+                .field("transferId", transferId)
+                .field("decision", decision)
+                .endObject())
+            .thenAccept(call::reply);
+    }
+}

@@ -1,0 +1,95 @@
+package io.lockstep.gateway.api.backoffice;
+
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HistoryPager;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.api.TimeRange;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.model.RecentEvents;
+import io.lockstep.gateway.model.RejectedCommand;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.AuditEvent;
+import io.lockstep.projection.CommandNames;
+
+import java.util.concurrent.CompletableFuture;
+
+/** The routes of the audit trail and of an account's rejected commands. */
+public final class AuditResource
+{
+    private final ClusterFacade cluster;
+    private final HistoryPager history;
+
+    public AuditResource(final AsyncClusterClient port, final HistoryPager history)
+    {
+        this.cluster = new ClusterFacade(port);
+        this.history = history;
+    }
+
+    public void addTo(final Router router)
+    {
+        router.signed("GET", "/api/v1/admin/audit", Permission.SUPPORT, this::audit);
+        router.signed("GET", "/api/v1/admin/rejects", Permission.SUPPORT, this::rejects);
+    }
+
+    private CompletableFuture<Void> audit(final HttpCall call)
+    {
+        final Params params = call.params();
+        final long accountId = CustomerResource.optionalAccountId(params);
+        final String requestedBy = params.optional("requestedBy");
+        final String command = params.optional("command");
+        if (null != command && !CommandNames.has(command))
+        {
+            throw ApiErrors.invalid("command", "must name a command, such as UpdateAccount, not " + command);
+        }
+        final TimeRange range = TimeRange.of(params);
+        final PageRequest page = PageRequest.read(call, 1);
+        final TrailScanner.Selection<AuditEntry> selection = new TrailScanner.Selection<>(
+            accountId, page.cursor()[0], range,
+            (entry) -> (null == command || command.equals(entry.command())) &&
+            (null == requestedBy || isRequester(requestedBy, entry.requestedBy())), page.limit());
+
+        return cluster.withModel(call, (model) ->
+        {
+            final RecentEvents.Window<AuditEvent> recent = model.recentEvents().auditEvents();
+            final BackOfficeJson json = new BackOfficeJson(call, model.referenceData());
+            history.lookUp(call, model, (lookup) ->
+            {
+                final TrailScanner.Found<AuditEntry> found =
+                    new TrailScanner(lookup).audit(recent, json.names(), selection);
+                page.reply(found.entries(), found.next(), lookup.incomplete(), json::auditEntry);
+            });
+        });
+    }
+
+    /** Matches the whole id or its masked form. Matching any prefix would let support staff guess an id. */
+    private static boolean isRequester(final String wanted, final String requestedBy)
+    {
+        return null != requestedBy && (wanted.equals(requestedBy) || wanted.equals(HttpCall.maskedKey(requestedBy)));
+    }
+
+    private CompletableFuture<Void> rejects(final HttpCall call)
+    {
+        final long accountId = CustomerResource.mandatoryAccountId(call.params());
+        final String clientOrderId = call.params().optionalRequestId("clientOrderId");
+        final TimeRange range = TimeRange.of(call.params());
+        final PageRequest page = PageRequest.read(call, 1);
+        final TrailScanner.Selection<RejectedCommand> selection = new TrailScanner.Selection<>(
+            accountId, page.cursor()[0], range,
+            (reject) -> null == clientOrderId || clientOrderId.equals(reject.requestId()), page.limit());
+
+        return cluster.withModel(call, (model) ->
+        {
+            CustomerResource.accountIn(model, accountId);
+            final RecentEvents.Window<RejectedCommand> recent = model.recentEvents().rejects();
+            final BackOfficeJson json = new BackOfficeJson(call, model.referenceData());
+            history.lookUp(call, model, (lookup) ->
+            {
+                final TrailScanner.Found<RejectedCommand> found = new TrailScanner(lookup).rejects(recent, selection);
+                page.reply(found.entries(), found.next(), lookup.incomplete(), json::reject);
+            });
+        });
+    }
+}

@@ -1,0 +1,144 @@
+package io.lockstep.gateway.api.backoffice;
+
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HistoryPager;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.api.StoreLookup;
+import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.api.TimeRange;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.FundingHistory;
+import io.lockstep.gateway.model.HistoryPage;
+import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.HistoryStore;
+import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/** The routes that page through any account's orders, fills and money movements, newest first. */
+public final class CustomerHistoryResource
+{
+    private final ClusterFacade cluster;
+    private final SymbolResolver symbols;
+    private final HistoryPager history;
+
+    public CustomerHistoryResource(final AsyncClusterClient port, final HistoryPager history)
+    {
+        this.cluster = new ClusterFacade(port);
+        this.symbols = new SymbolResolver(port);
+        this.history = history;
+    }
+
+    public void addTo(final Router router)
+    {
+        router.signed("GET", "/api/v1/admin/orders", Permission.SUPPORT, this::orders);
+        router.signed("GET", "/api/v1/admin/fills", Permission.SUPPORT, this::fills);
+        router.signed("GET", "/api/v1/admin/movements", Permission.SUPPORT, this::movements);
+    }
+
+    private CompletableFuture<Void> orders(final HttpCall call)
+    {
+        final long accountId = CustomerResource.mandatoryAccountId(call.params());
+        final Instrument instrument = symbols.optionalInstrument(call);
+        final boolean isOpenOnly = call.params().optionalBoolean("open");
+        final TimeRange range = TimeRange.of(call.params());
+        final HistoryCursor<OrderState> cursor = new HistoryCursor<>(
+            PageRequest.read(call, HistoryCursor.LENGTH), OrderState::orderId, OrderState::createTimeNs);
+        final HistoryQuery query = cursor.query(instrument, range).byCreation();
+
+        return cluster.withModel(call, (model) ->
+        {
+            final AccountView account = CustomerResource.accountIn(model, accountId);
+            final HistoryPage<OrderState> page = isOpenOnly ? account.openOrderPage(query) : account.orders(query);
+            final List<OrderState> found = new ArrayList<>(page.entries());
+            found.replaceAll(OrderView::snapshotOf);
+            final BackOfficeJson json = new BackOfficeJson(call, model.referenceData());
+            history.lookUp(call, model, (lookup) ->
+            {
+                found.addAll(evicted(
+                    lookup, "older orders", page, (store, dropped) -> store.orders(accountId, query, dropped)));
+                cursor.reply(found, lookup.incomplete(), json::order);
+            });
+        });
+    }
+
+    private CompletableFuture<Void> fills(final HttpCall call)
+    {
+        final long accountId = CustomerResource.mandatoryAccountId(call.params());
+        final Instrument instrument = symbols.optionalInstrument(call);
+        final TimeRange range = TimeRange.of(call.params());
+        // An account may be on both sides of a trade.
+        final HistoryCursor<AccountTrade> cursor = new HistoryCursor<>(
+            PageRequest.read(call, HistoryCursor.LENGTH),
+            (fill) -> 2 * fill.trade().tradeId() + (fill.isBuyer() ? 0 : 1), AccountTrade::timeNs);
+        final HistoryQuery query = cursor.query(instrument, range);
+
+        return cluster.withModel(call, (model) ->
+        {
+            final HistoryPage<AccountTrade> page = CustomerResource.accountIn(model, accountId).trades(query);
+            final BackOfficeJson json = new BackOfficeJson(call, model.referenceData());
+            history.lookUp(call, model, (lookup) ->
+            {
+                final List<AccountTrade> found = new ArrayList<>(page.entries());
+                found.addAll(evicted(
+                    lookup, "older fills", page, (store, dropped) -> store.trades(accountId, query, dropped)));
+                cursor.reply(found, lookup.incomplete(), json::fill);
+            });
+        });
+    }
+
+    private CompletableFuture<Void> movements(final HttpCall call)
+    {
+        final long accountId = CustomerResource.mandatoryAccountId(call.params());
+        final int assetId = call.params().has("asset") ? symbols.mandatoryAsset(call, "asset").assetId() : 0;
+        final TimeRange range = TimeRange.of(call.params());
+        final HistoryCursor<MoneyMovement> cursor = new HistoryCursor<>(
+            PageRequest.read(call, HistoryCursor.LENGTH), MoneyMovement::eventSeq, MoneyMovement::timeNs);
+        final HistoryQuery query = cursor.query(null, range);
+        final Predicate<MoneyMovement> filter = (movement) -> 0 == assetId || assetId == movement.assetId();
+
+        return cluster.withModel(call, (model) ->
+        {
+            final FundingHistory money = CustomerResource.accountIn(model, accountId).money();
+            final HistoryPage<MoneyMovement> deposits = money.movements(true, query, filter);
+            final HistoryPage<MoneyMovement> withdrawals = money.movements(false, query, filter);
+            final HistoryPage<MoneyMovement> internal = money.internalMovements(query, filter);
+            final BackOfficeJson json = new BackOfficeJson(call, model.referenceData());
+            history.lookUp(call, model, (lookup) ->
+            {
+                final List<MoneyMovement> found = new ArrayList<>(deposits.entries());
+                found.addAll(withdrawals.entries());
+                found.addAll(internal.entries());
+                found.addAll(evicted(lookup, "older deposits", deposits,
+                    (store, dropped) -> store.movements(accountId, true, query, filter, dropped)));
+                found.addAll(evicted(lookup, "older withdrawals", withdrawals,
+                    (store, dropped) -> store.movements(accountId, false, query, filter, dropped)));
+                found.addAll(evicted(lookup, "older internal movements", internal,
+                    (store, dropped) -> store.internalMovements(accountId, assetId, query, filter, dropped)));
+                cursor.reply(found, lookup.incomplete(), json::movement);
+            });
+        });
+    }
+
+    /** Returns the stored entries that a page of the model may lack. */
+    static <T> List<T> evicted(
+        final StoreLookup lookup,
+        final String subject,
+        final HistoryPage<T> page,
+        final BiFunction<HistoryStore, HistoryStore.Dropped, List<T>> query)
+    {
+        return page.isWhole() ? List.of() :
+            lookup.ask(subject, (store) -> query.apply(store, lookup.droppedFrom(page)), List.of());
+    }
+}

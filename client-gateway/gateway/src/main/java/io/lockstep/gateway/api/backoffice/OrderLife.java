@@ -1,0 +1,124 @@
+package io.lockstep.gateway.api.backoffice;
+
+import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.OrderChangeRecord;
+import io.lockstep.gateway.model.RejectedCommand;
+import io.lockstep.projection.Asset;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.CloseReason;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Collects the steps of one order's life, in any order, and writes them oldest first. Not thread-safe. */
+final class OrderLife
+{
+    private final List<Step> steps = new ArrayList<>();
+    private final BackOfficeJson json;
+    private final OrderState order;
+    private final Instrument market;
+
+    /** {@code eventSeq} orders the steps of one millisecond, and is 0 if it is unknown. */
+    private record Step(long timeNs, long eventSeq, String event, long price, long quantity, String detail)
+    {
+    }
+
+    /** The order is null if it was only ever rejected. */
+    OrderLife(final BackOfficeJson json, final OrderState order)
+    {
+        this.json = json;
+        this.order = order;
+        this.market = null == order ? null : json.names().instrument(order.instrumentId());
+        if (null != order)
+        {
+            // The order has its latest price and quantity, which need not be its first.
+            steps.add(new Step(
+                order.createTimeNs(), 0, "ACCEPTED", OrderState.NONE, OrderState.NONE,
+                order.side() + " " + order.orderType() + " " + order.timeInForce() + " in " + market.symbol()));
+        }
+    }
+
+    boolean isEmpty()
+    {
+        return steps.isEmpty();
+    }
+
+    void add(final AccountTrade fill)
+    {
+        final Asset feeAsset = json.names().asset(fill.feeAssetId());
+        steps.add(new Step(
+            fill.timeNs(), fill.eventSeq(), "FILL", fill.trade().price(), fill.trade().quantity(),
+            "trade " + fill.trade().tradeId() + " as " + (fill.isMaker() ? "maker" : "taker") + ", fee " +
+            BackOfficeJson.decimal(fill.fee(), feeAsset.scale()) + ' ' + feeAsset.code()));
+    }
+
+    void add(final OrderChangeRecord change)
+    {
+        final String detail = switch (change.kind())
+        {
+            case TRIGGERED -> "a trade reached the stop price";
+            case REDUCED -> "new total quantity: " + change.reason();
+            case MOVED -> "new price";
+        };
+        steps.add(new Step(
+            change.timeNs(), change.eventSeq(), change.kind().name(), change.price(), change.quantity(), detail));
+    }
+
+    void add(final RejectedCommand reject)
+    {
+        final Instrument named = json.names().instrument(reject.instrumentId());
+        steps.add(new Step(
+            reject.timeNs(), reject.eventSeq(), "REJECTED", OrderState.NONE, OrderState.NONE,
+            reject.command() + (null == named ? "" : " in " + named.symbol()) + ": " + reject.code()));
+    }
+
+    /** {@code cause} is the command of staff that closed the order, or null. */
+    void close(final long eventSeq, final AuditEntry cause)
+    {
+        final StringBuilder detail = new StringBuilder(order.status().name());
+        if (null != cause)
+        {
+            detail.append(" by ").append(json.call().shownKey(cause.requestedBy())).append(" with ")
+                .append(cause.command()).append(null == cause.reason() ? "" : ": " + cause.reason());
+        }
+        else if (CloseReason.NONE != order.closeReason())
+        {
+            detail.append(": ").append(order.closeReason());
+        }
+        steps.add(new Step(
+            order.updateTimeNs(), eventSeq, "CLOSED", OrderState.NONE, OrderState.NONE, detail.toString()));
+    }
+
+    JsonWriter toJson(final String incomplete)
+    {
+        final JsonWriter out = new JsonWriter().beginObject().name("order");
+        if (null == order)
+        {
+            out.json("null");
+        }
+        else
+        {
+            json.order(out.beginObject(), order);
+            out.endObject();
+        }
+        out.beginArray("life");
+        steps.sort(Comparator.comparingLong((final Step step) -> TimeUnit.NANOSECONDS.toMillis(step.timeNs()))
+            .thenComparingLong(Step::eventSeq));
+        for (final Step step : steps)
+        {
+            out.beginObject()
+                .field("time", json.call().time(step.timeNs()))
+                .field("event", step.event())
+                .field("price", null == market ? null : BackOfficeJson.decimal(step.price(), market.priceScale()))
+                .field("quantity",
+                    null == market ? null : BackOfficeJson.decimal(step.quantity(), market.quantityScale()))
+                .field("detail", step.detail())
+                .endObject();
+        }
+        return out.endArray().field("incomplete", incomplete).endObject();
+    }
+}

@@ -1,0 +1,24 @@
+package io.lockstep.gateway.model;
+
+/**
+ * A two-phase withdrawal whose funds are held.
+ *
+ * @param position sorts withdrawals by age: the event of the hold, or a lower number if a snapshot is the source.
+ * @param amount in minor units of the asset.
+ * @param timeNs epoch time of the hold; 0 if a snapshot is the source, which has none.
+ */
+public record WaitingWithdrawal(long position, long accountId, String transferId, int assetId, long amount, long timeNs)
+{
+    /** A bound for searches. */
+    static WaitingWithdrawal at(final long accountId, final long position)
+    {
+        return new WaitingWithdrawal(position, accountId, "", 0, 0, 0);
+    }
+
+    WaitingWithdrawal image(final ModelSerializer image)
+    {
+        return new WaitingWithdrawal(
+            image.value(position), accountId, image.text(transferId), image.value(assetId), image.value(amount),
+            image.value(timeNs));
+    }
+}
