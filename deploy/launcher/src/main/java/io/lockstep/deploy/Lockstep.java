@@ -1,5 +1,6 @@
 package io.lockstep.deploy;
 
+import io.lockstep.deploy.command.AdminCommand;
 import io.lockstep.deploy.command.ArchiveCommand;
 import io.lockstep.deploy.command.BackupCommand;
 import io.lockstep.deploy.command.BadDayCommand;
@@ -53,6 +54,7 @@ import java.util.Locale;
         "  deploy/lockstep up           start all processes and wait until ready",
         "  deploy/lockstep up --market  add simulated markets and funded accounts",
         "  deploy/lockstep status       show each process and each store's lag",
+        "  deploy/lockstep admin        look after customers, orders, money and markets",
         "  deploy/lockstep demo         run a checked tour: trading, failover, restart",
         "  deploy/lockstep down         stop all processes; --purge also deletes data",
         "",
@@ -79,12 +81,15 @@ public final class Lockstep implements Runnable
     {
         // Rendered configuration and command lines must not depend on the user's locale.
         Locale.setDefault(Locale.ROOT);
-        System.exit(commandLine().execute(arguments));
+        // A reason such as @alice is text, and must not be replaced by the content of a file.
+        final boolean hasUsersText = arguments.length > 0 && "admin".equals(arguments[0]);
+        System.exit(commandLine().setExpandAtFiles(!hasUsersText).execute(arguments));
     }
 
     static CommandLine commandLine()
     {
         return new CommandLine(new Lockstep())
+            .addSubcommand(AdminCommand.create())
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setExecutionExceptionHandler((failure, commandLine, parsed) ->
             {

@@ -6,13 +6,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-/** The one system test of every build: a trade passes the gateway, three nodes, the bridge, Kafka and Cassandra. */
+/**
+ * The one system test of every build: the manual's back-office tasks and a trade pass the gateway, three nodes, the
+ * bridge, Kafka and Cassandra.
+ */
 class TradeThroughStoresTest
 {
     @TempDir
@@ -20,7 +24,7 @@ class TradeThroughStoresTest
 
     @Test
     @Timeout(600)
-    void shouldSettleATradeInBothStores()
+    void shouldSettleATradeInBothStores() throws IOException
     {
         try
         {
@@ -33,6 +37,7 @@ class TradeThroughStoresTest
         try
         {
             assertEquals(0, lockstep("up", "--free-ports", "--no-warm-up"));
+            new BackOfficeTour(dir.resolve("run"), dir).run();
             assertEquals(0, lockstep("smoke"));
             assertEquals(0, lockstep("verify"));
         }

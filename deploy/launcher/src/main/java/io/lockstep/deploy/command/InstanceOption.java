@@ -2,8 +2,9 @@ package io.lockstep.deploy.command;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SourceTree;
-import java.nio.file.Path;
 import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
 
 /** Picocli mixin for {@code --dir}, which selects the instance that a command acts on. */
 final class InstanceOption
@@ -14,6 +15,12 @@ final class InstanceOption
     private Path dir;
 
     Instance instance()
+    {
+        return instanceIn(dir);
+    }
+
+    /** Returns the default instance if {@code dir} is null. */
+    static Instance instanceIn(final Path dir)
     {
         return null == dir ? Instance.inDefaultDir(SourceTree.find().defaultInstanceDir()) : new Instance(dir);
     }
