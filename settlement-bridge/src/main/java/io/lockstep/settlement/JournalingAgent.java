@@ -277,7 +277,8 @@ final class JournalingAgent extends StoppableLoop
         error = ex.getMessage();
         if (Start.JOURNAL == start && journal.lastEventSeq() > 0)
         {
-            journalDamaged("the nodes' recording does not continue from its last event: " + ex.getMessage());
+            LOG.warn("journal set aside in {} for lockstep loss record, because the nodes do not continue it: {}",
+                journal.setAside(), error);
         }
         else if (Start.SINKS == start)
         {

@@ -1,5 +1,6 @@
 package io.lockstep.settlement;
 
+import io.lockstep.settlement.loss.LossRecords;
 import io.lockstep.settlement.operations.BalanceOperationsConsumer;
 import io.lockstep.settlement.operations.OperationCounts;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -19,6 +20,7 @@ final class OperationsAgent extends StoppableLoop
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final SettlementConfiguration configuration;
+    private final LossRecords losses;
     private final SinkStatus status = new SinkStatus();
     private final OperationCounts counts = new OperationCounts();
     private final Consumer<BalanceOperationsConsumer.FailPoint> failPoints = FailPoints.fromProperty();
@@ -28,6 +30,7 @@ final class OperationsAgent extends StoppableLoop
     {
         super("operations");
         this.configuration = configuration;
+        losses = new LossRecords(configuration.lossDir());
     }
 
     SinkStatus status()
@@ -51,10 +54,17 @@ final class OperationsAgent extends StoppableLoop
     {
         while (!isStopped())
         {
+            if (losses.hasOpenCorrections())
+            {
+                // An operation might be rejected for good for want of an account or a deposit that is yet to return.
+                status.paused("until no correction of the restore is open; see lockstep loss status");
+                pause(RETRY_NS);
+                continue;
+            }
             try (BalanceOperationsConsumer operations =
                 new BalanceOperationsConsumer(configuration, this::isStopped, failPoints))
             {
-                while (!isStopped())
+                while (!isStopped() && !losses.hasOpenCorrections())
                 {
                     operations.poll(counts);
                     if (operations.isWorking())

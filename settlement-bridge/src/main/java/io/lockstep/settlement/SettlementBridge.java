@@ -8,6 +8,7 @@ import io.lockstep.settlement.cql.RetentionValidator;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.kafka.CodecDirSelector;
 import io.lockstep.settlement.kafka.KafkaSink;
+import io.lockstep.settlement.loss.LossRecords;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.ConfigurationLoader;
 import io.lockstep.settlement.sink.EventSink;
@@ -100,7 +101,8 @@ public final class SettlementBridge implements AutoCloseable
         final EventSink sink, final SinkStatus status, final SettlementConfiguration configuration)
     {
         return new SinkRunner(sink, status, journal, source, new SinkCommands(configuration.journalDir(), sink.name()),
-            tail::journalDamaged, configuration.batchMaxEvents());
+            tail::journalDamaged, configuration.batchMaxEvents())
+            .recordedLosses(new LossRecords(configuration.lossDir())::covers);
     }
 
     /** Infers from the ack sender's cluster session whether the cluster has a leader. */

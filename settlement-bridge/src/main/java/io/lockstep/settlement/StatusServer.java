@@ -90,7 +90,8 @@ final class StatusServer implements AutoCloseable
                 return sink.name() + " " + status.state() + ": " + status.error();
             }
         }
-        if (null != operations && SinkStatus.State.RUNNING != operations.status().state())
+        if (null != operations && SinkStatus.State.RUNNING != operations.status().state() &&
+            SinkStatus.State.PAUSED != operations.status().state())
         {
             return "balance.operations " + operations.status().state() + ": " + operations.status().error();
         }

@@ -46,6 +46,7 @@ class SinkRunnerTest
     private final List<Long> tailStarts = new CopyOnWriteArrayList<>();
     private final MemorySink first = new MemorySink("first");
     private final MemorySink second = new MemorySink("second");
+    private final List<SinkPosition> recordedLosses = new CopyOnWriteArrayList<>();
     private volatile boolean isFirstEventDeleted;
     private EventJournal journal;
     private JournalingAgent tail;
@@ -58,6 +59,8 @@ class SinkRunnerTest
         private final List<SettlementEvent> held = new CopyOnWriteArrayList<>();
         private final List<String> skipped = new CopyOnWriteArrayList<>();
         private volatile SinkPosition start = SinkPosition.EMPTY;
+        /** Rows beyond the position that the sink resumes from. */
+        private volatile SinkPosition furthest = SinkPosition.EMPTY;
         private volatile String otherWriter;
         private volatile boolean away;
         private volatile long poison = -1;
@@ -84,6 +87,12 @@ class SinkRunnerTest
         {
             failWhenAway();
             return held.isEmpty() ? start : SinkPosition.after(held.get(held.size() - 1));
+        }
+
+        @Override
+        public SinkPosition furthest() throws IOException
+        {
+            return furthest.eventSeq() > eventSeq() ? furthest : open();
         }
 
         @Override
@@ -158,6 +167,8 @@ class SinkRunnerTest
         public void wipe(final String what)
         {
             held.clear();
+            start = SinkPosition.EMPTY;
+            furthest = SinkPosition.EMPTY;
         }
 
         @Override
@@ -200,7 +211,7 @@ class SinkRunnerTest
         for (final MemorySink sink : List.of(first, second))
         {
             final SinkRunner runner = new SinkRunner(sink, sink.status, journal, this::openRecording,
-                orders(sink), tail::journalDamaged, MAX_EVENTS);
+                orders(sink), tail::journalDamaged, MAX_EVENTS).recordedLosses(recordedLosses::contains);
             runner.start();
             running.add(runner);
         }
@@ -311,7 +322,7 @@ class SinkRunnerTest
     }
 
     @Test
-    void shouldThrowTheJournalAwayWhenTheClusterDoesNotContinueIt()
+    void shouldBeginANewJournalWhenTheClusterDoesNotContinueIt()
     {
         cluster.addAll(EventStreamFixture.random(7, 300).events());
         start();
@@ -329,6 +340,51 @@ class SinkRunnerTest
         awaitEvent(first, fresh.size());
         awaitEvent(second, fresh.size());
         assertEquals(77, journal.chainId());
+    }
+
+    /** The restored cluster is behind the stores, or has overtaken them. */
+    @ParameterizedTest
+    @ValueSource(ints = {200, 400})
+    void shouldKeepALostHistoryUntilARecordListsIt(final int restoredCount) throws Exception
+    {
+        final List<SettlementEvent> lost = EventStreamFixture.random(21, 300).events().subList(0, 300);
+        cluster.addAll(lost);
+        start();
+        awaitEvent(first, 300);
+        awaitEvent(second, 300);
+        stop();
+        cluster.clear();
+        cluster.addAll(EventStreamFixture.random(22, 400).events().subList(0, restoredCount));
+        start();
+        await().atMost(20, TimeUnit.SECONDS).until(() -> first.status.error().contains("lockstep loss record"));
+        assertEquals(2, EventJournal.generations(directory).size(), "the journal is set aside");
+
+        orders(first).issue(SinkCommands.Command.REBUILD, "");
+        await().atMost(20, TimeUnit.SECONDS).until(() -> first.status.error().startsWith("rebuild rejected"));
+        recordedLosses.add(SinkPosition.after(lost.get(299)));
+        assertEquals(hashes(lost), hashes(first.held));
+
+        orders(first).issue(SinkCommands.Command.REBUILD, "");
+        await().atMost(20, TimeUnit.SECONDS).until(() -> hashes(cluster).equals(hashes(first.held)));
+    }
+
+    private static List<Long> hashes(final List<SettlementEvent> events)
+    {
+        return events.stream().map(SettlementEvent::chainHash).toList();
+    }
+
+    @Test
+    void shouldNotWriteOverRowsOfAnotherHistoryBeyondThePosition()
+    {
+        final List<SettlementEvent> events = EventStreamFixture.random(23, 300).events();
+        cluster.addAll(events);
+        first.furthest = SinkPosition.after(events.get(199));
+        second.furthest = SinkPosition.after(EventStreamFixture.random(24, 300).events().get(199));
+        start();
+        awaitEvent(first, 300);
+        awaitState(second, SinkStatus.State.HALTED);
+        assertTrue(second.status.error().contains("another history"), second.status.error());
+        assertTrue(second.held.isEmpty());
     }
 
     @Test
@@ -448,7 +504,6 @@ class SinkRunnerTest
         start();
         awaitEvent(first, 400);
         awaitEvent(second, 400);
-        second.start = SinkPosition.EMPTY;
         orders(second).issue(SinkCommands.Command.REBUILD, "");
         await().atMost(20, TimeUnit.SECONDS).until(() -> 400 == second.held.size());
         cluster.addAll(events.subList(400, 500));

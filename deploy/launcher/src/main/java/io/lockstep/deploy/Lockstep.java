@@ -16,6 +16,7 @@ import io.lockstep.deploy.command.HaltCommand;
 import io.lockstep.deploy.command.KeysCommand;
 import io.lockstep.deploy.command.LoadCommand;
 import io.lockstep.deploy.command.LogsCommand;
+import io.lockstep.deploy.command.LossCommand;
 import io.lockstep.deploy.command.NodeCommand;
 import io.lockstep.deploy.command.PlayCommand;
 import io.lockstep.deploy.command.ProveBalanceCommand;
@@ -66,7 +67,7 @@ import java.util.Locale;
         SettlementCommand.class, ChaosCommand.class, ExportCommand.class, ProveLiabilitiesCommand.class,
         ProveBalanceCommand.class, VerifyBalanceCommand.class, SnapshotCommand.class, BackupCommand.class,
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,
-        DrillCommand.class, HaltCommand.class, ResumeCommand.class,
+        DrillCommand.class, LossCommand.class, HaltCommand.class, ResumeCommand.class,
         BadDayCommand.class})
 public final class Lockstep implements Runnable
 {

@@ -128,6 +128,19 @@ public final class CqlSink implements EventSink
     }
 
     @Override
+    public SinkPosition furthest()
+    {
+        if (null != session)
+        {
+            return StoreProgress.furthest(session, configuration.cqlKeyspace());
+        }
+        try (CqlSession own = CqlSessions.open(configuration))
+        {
+            return StoreProgress.furthest(own, configuration.cqlKeyspace());
+        }
+    }
+
+    @Override
     public String otherWriter()
     {
         return otherWriter;

@@ -3,6 +3,7 @@ package io.lockstep.settlement.cql;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.settlement.sink.SinkPosition;
 
@@ -35,6 +36,21 @@ final class StoreProgress
         // Read progress first: coverage is written before it, so the coverage read next is at least as recent.
         final Map<String, Row> progress = rows(session, keyspace + ".settlement_progress");
         return new StoreProgress(range, progress, rows(session, keyspace + ".history_progress"));
+    }
+
+    /** Returns the highest position of any shard and any table. */
+    static SinkPosition furthest(final CqlSession session, final String keyspace)
+    {
+        try
+        {
+            return rows(session, keyspace + ".settlement_progress").values().stream().map(StoreProgress::position)
+                .max(Comparator.comparingLong(SinkPosition::eventSeq)).orElse(SinkPosition.EMPTY);
+        }
+        catch (final InvalidQueryException ex)
+        {
+            // The table does not exist.
+            return SinkPosition.EMPTY;
+        }
     }
 
     private static Map<String, Row> rows(final CqlSession session, final String table)

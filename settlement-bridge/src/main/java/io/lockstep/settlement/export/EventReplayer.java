@@ -66,14 +66,19 @@ public final class EventReplayer implements AutoCloseable
     public EventReplayer(final SettlementConfiguration configuration)
     {
         this.configuration = configuration;
-        if (null == System.getProperty(LOG_CONFIGURATION))
-        {
-            // The bridge logs to standard output, which would garble a tool's output.
-            System.setProperty(LOG_CONFIGURATION, "logback-verify.xml");
-        }
+        keepLogOffOutput();
         // Use a private media driver, because the bridge's may stop at any time.
         this.aeronDir = configuration.aeronDir() + "-history-" + ProcessHandle.current().pid();
         this.driver = MediaDriverLauncher.launchUnlessRunning(aeronDir);
+    }
+
+    /** The bridge logs to standard output, which would garble a tool's output. Call this before the first log line. */
+    public static void keepLogOffOutput()
+    {
+        if (null == System.getProperty(LOG_CONFIGURATION))
+        {
+            System.setProperty(LOG_CONFIGURATION, "logback-verify.xml");
+        }
     }
 
     /**

@@ -11,7 +11,17 @@ import java.math.BigDecimal;
 /** Formats ids as names and amounts as decimals, using the shared {@link ReferenceData}. Single-threaded. */
 final class MarketFormatter
 {
-    private ReferenceData referenceData = ReferenceData.EMPTY;
+    private ReferenceData referenceData;
+
+    MarketFormatter()
+    {
+        this(ReferenceData.EMPTY);
+    }
+
+    MarketFormatter(final ReferenceData referenceData)
+    {
+        this.referenceData = referenceData;
+    }
 
     /** Applies only creations, because names and scales never change. */
     void learn(final EventView event)

@@ -6,7 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /** Formats timestamps for regulatory records: UTC, with microseconds. */
-final class TimestampFormatter
+public final class TimestampFormatter
 {
     private static final long SECOND_NS = 1_000_000_000;
     private static final DateTimeFormatter FORMAT =
@@ -16,7 +16,7 @@ final class TimestampFormatter
     {
     }
 
-    static String text(final long epochNs)
+    public static String text(final long epochNs)
     {
         return FORMAT.format(Instant.ofEpochSecond(epochNs / SECOND_NS, epochNs % SECOND_NS));
     }

@@ -1,34 +1,47 @@
 package io.lockstep.settlement.export;
 
+import io.lockstep.client.event.EventView;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.event.TradeDecoder;
 
 import java.util.function.Consumer;
 
 /** Exports one CSV line per trade. Single-threaded. */
-final class TradeRecordMapper implements RecordMapper
+public final class TradeRecordMapper implements RecordMapper
 {
-    static final String HEADER = "trade_id,time,symbol,price,quantity,quote_amount,taker_side,buyer_account," +
+    public static final String HEADER =
+        "trade_id,time,symbol,price,quantity,quote_amount,taker_side,buyer_account," +
         "seller_account,buyer_order,seller_order,buyer_fee,buyer_fee_asset,seller_fee,seller_fee_asset,auction," +
         "event_seq";
 
     private final MarketFormatter markets = new MarketFormatter();
 
+    TradeRecordMapper()
+    {
+    }
+
     @Override
     public void onEvent(final RecordedEvent event, final Consumer<String> target)
     {
         markets.learn(event.view());
-        if (TradeDecoder.TEMPLATE_ID != event.view().templateId())
+        if (TradeDecoder.TEMPLATE_ID == event.view().templateId())
         {
-            return;
+            target.accept(line(event.view(), markets.referenceData()));
         }
-        final TradeDecoder trade = event.view().trade();
+    }
+
+    /** @param names has the trade's instrument and assets. */
+    public static String line(final EventView event, final ReferenceData names)
+    {
+        final MarketFormatter markets = new MarketFormatter(names);
+        final TradeDecoder trade = event.trade();
         final Instrument instrument = markets.instrument(trade.instrumentId());
         // No field needs quoting: the core allows no comma in codes and symbols.
-        target.accept(String.join(",",
+        return String.join(",",
             Long.toString(trade.tradeId()),
-            TimestampFormatter.text(event.view().header().clusterTimeNs()),
+            TimestampFormatter.text(event.header().clusterTimeNs()),
             instrument.symbol(),
             MarketFormatter.price(instrument, trade.price()),
             MarketFormatter.quantity(instrument, trade.quantity()),
@@ -43,6 +56,6 @@ final class TradeRecordMapper implements RecordMapper
             markets.amount(trade.sellerFee(), trade.quoteAssetId()),
             markets.asset(trade.quoteAssetId()),
             Boolean.toString(Bool.TRUE == trade.auction()),
-            Long.toString(event.view().header().eventSeq())));
+            Long.toString(event.header().eventSeq()));
     }
 }

@@ -60,6 +60,10 @@ public final class EventJournal implements AutoCloseable
     private static final int BLOCK_LENGTH = 16 * 1024 * 1024;
     /** Number of trailing excerpts that are verified when the journal is opened. */
     private static final int CHECKED_ON_OPEN = 65_536;
+    /** Marks a generation that the nodes do not continue. It may be the only copy of events that a restore lost. */
+    private static final String SET_ASIDE = "set-aside";
+    /** Marks a generation whose events a record lists as lost, so that it is of no further use. */
+    private static final String RELEASED = "released";
 
     private final Path directory;
     private final RollCycle rollCycle;
@@ -85,15 +89,11 @@ public final class EventJournal implements AutoCloseable
         private final AtomicInteger holders = new AtomicInteger(1);
         private volatile boolean discarded;
 
-        private Content(final long generation, final Path folder, final RollCycle rollCycle, final TimeProvider clock)
+        private Content(final long generation, final Path folder, final SingleChronicleQueueBuilder builder)
         {
             this.generation = generation;
             this.folder = folder;
-            this.queue = SingleChronicleQueueBuilder.single(folder.toFile())
-                .rollCycle(rollCycle)
-                .timeProvider(clock)
-                .blockSize(BLOCK_LENGTH)
-                .build();
+            this.queue = builder.path(folder).build();
         }
 
         private void release()
@@ -134,9 +134,11 @@ public final class EventJournal implements AutoCloseable
             throw new UncheckedIOException(ex);
         }
         final long generation = journal.newestGeneration();
+        final Path folder = journal.generationDirectory(generation);
+        final boolean isRetired = Files.exists(folder.resolve(SET_ASIDE)) || Files.exists(folder.resolve(RELEASED));
         try
         {
-            journal.openGeneration(generation);
+            journal.openGeneration(isRetired ? generation + 1 : generation);
             journal.recover();
         }
         catch (final RuntimeException ex)
@@ -146,6 +148,28 @@ public final class EventJournal implements AutoCloseable
         }
         journal.deleteOtherGenerations();
         return journal;
+    }
+
+    /** Returns the folders of a journal's generations: the current one, and those that were set aside. */
+    public static List<Path> generations(final Path directory)
+    {
+        final File[] folders = directory.toFile().listFiles((dir, name) -> name.matches("generation-\\d{1,15}"));
+        return null == folders ? List.of() : Arrays.stream(folders).map(File::toPath).sorted().toList();
+    }
+
+    /** Opens one of the {@link #generations} without changing it. Only {@link #reader} and {@link #close} work. */
+    public static EventJournal inspect(final Path folder)
+    {
+        final EventJournal journal = new EventJournal(folder, RollCycles.TEN_MINUTELY, SystemTimeProvider.INSTANCE);
+        journal.content = new Content(0, folder, journal.builder().readOnly(true));
+        journal.queue = journal.content.queue;
+        return journal;
+    }
+
+    /** Lets the bridge delete one of the {@link #generations} when it starts next. */
+    public static void release(final Path folder) throws IOException
+    {
+        Files.writeString(folder.resolve(RELEASED), "");
     }
 
     /** Returns the checkpoint of the last event, or {@link Checkpoint#START}. For the appending thread only. */
@@ -219,15 +243,36 @@ public final class EventJournal implements AutoCloseable
     /** Discards all events and starts a new generation. Readers detect this with {@link Reader#isCurrent()}. */
     public void discard()
     {
+        if (null != content)
+        {
+            content.discarded = true;
+        }
+        beginGeneration();
+    }
+
+    /** As {@link #discard}, but the events stay on disk until they are {@link #release}d. Returns their folder. */
+    public Path setAside()
+    {
+        final Path folder = content.folder;
+        try
+        {
+            Files.writeString(folder.resolve(SET_ASIDE), "");
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        beginGeneration();
+        return folder;
+    }
+
+    private void beginGeneration()
+    {
         final long generation = newestGeneration() + 1;
         lastEventSeq = 0;
         firstEventSeq = 0;
         lastChainId = 0;
         last = Checkpoint.START;
-        if (null != content)
-        {
-            content.discarded = true;
-        }
         final Content old = letGo();
         openGeneration(generation);
         if (null != old)
@@ -322,11 +367,16 @@ public final class EventJournal implements AutoCloseable
 
     private void openGeneration(final long generation)
     {
-        final Content opened = new Content(generation, generationDirectory(generation), rollCycle, clock);
+        final Content opened = new Content(generation, generationDirectory(generation), builder());
         queue = opened.queue;
         content = opened;
         appender = queue.createAppender();
         readBackDue = true;
+    }
+
+    private SingleChronicleQueueBuilder builder()
+    {
+        return SingleChronicleQueueBuilder.single().rollCycle(rollCycle).timeProvider(clock).blockSize(BLOCK_LENGTH);
     }
 
     private Path generationDirectory(final long generation)
@@ -337,22 +387,22 @@ public final class EventJournal implements AutoCloseable
     private long newestGeneration()
     {
         long newest = null == content ? 1 : content.generation;
-        final File[] folders = directory.toFile().listFiles((dir, name) -> name.matches("generation-\\d{1,15}"));
-        for (final File folder : null == folders ? new File[0] : folders)
+        for (final Path folder : generations(directory))
         {
-            newest = Math.max(newest, Long.parseLong(folder.getName().substring("generation-".length())));
+            newest = Math.max(newest, Long.parseLong(folder.toFile().getName().substring("generation-".length())));
         }
         return newest;
     }
 
     private void deleteOtherGenerations()
     {
-        final String current = generationDirectory(content.generation).getFileName().toString();
-        final File[] folders = directory.toFile().listFiles(
-            (dir, name) -> name.startsWith("generation-") && !name.equals(current));
-        for (final File folder : null == folders ? new File[0] : folders)
+        for (final Path folder : generations(directory))
         {
-            IoUtil.delete(folder, true);
+            if (!folder.equals(content.folder) &&
+                (!Files.exists(folder.resolve(SET_ASIDE)) || Files.exists(folder.resolve(RELEASED))))
+            {
+                IoUtil.delete(folder.toFile(), true);
+            }
         }
     }
 

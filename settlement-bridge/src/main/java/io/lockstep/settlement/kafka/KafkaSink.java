@@ -155,6 +155,24 @@ public final class KafkaSink implements EventSink
     }
 
     @Override
+    public SinkPosition furthest() throws Exception
+    {
+        if (null != sends)
+        {
+            return null == written ? held : written.newest();
+        }
+        try (TopicTailReader reader = new TopicTailReader(configuration))
+        {
+            return reader.exists(OUTPUTS) ? reader.position(OUTPUTS, reader.endOffset(OUTPUTS)) : SinkPosition.EMPTY;
+        }
+        catch (final SinkHaltedException | IllegalArgumentException | IndexOutOfBoundsException ex)
+        {
+            // The topic does not end with an event of the bridge, and a rebuild is the remedy for that.
+            return SinkPosition.EMPTY;
+        }
+    }
+
+    @Override
     public String otherWriter()
     {
         return otherWriter;

@@ -149,6 +149,12 @@ final class TopicResumeState
         return start;
     }
 
+    /** Returns the last event of engine.outputs. */
+    SinkPosition newest()
+    {
+        return newest;
+    }
+
     boolean hasOutput(final long eventSeq)
     {
         return eventSeq <= newest.eventSeq();

@@ -54,6 +54,11 @@ public final class TopicTailReader implements AutoCloseable
             new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
+    boolean exists(final TopicPartition partition)
+    {
+        return !consumer.partitionsFor(partition.topic()).isEmpty();
+    }
+
     /** Returns the high watermark. */
     long endOffset(final TopicPartition partition)
     {

@@ -34,6 +34,15 @@ public interface EventSink extends AutoCloseable
      */
     SinkPosition open() throws Exception;
 
+    /**
+     * Returns the last event of which the store holds anything, which may lie beyond the position to resume from. It
+     * changes nothing in the store, and works while the sink is closed too.
+     */
+    default SinkPosition furthest() throws Exception
+    {
+        return SinkPosition.EMPTY;
+    }
+
     /** Returns the name of the bridge that holds the writer lease, or null if this sink holds it. */
     default String otherWriter()
     {

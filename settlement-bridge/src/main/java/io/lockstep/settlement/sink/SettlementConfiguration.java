@@ -58,6 +58,9 @@ public final class SettlementConfiguration
         "Aeron directory; the bridge launches an embedded media driver unless one is running there");
     private static final Setting<Path> JOURNAL_DIR =
         KEYS.addRequired("journal.dir", Rule.path(), "directory of the event journal, a cache that may be deleted");
+    private static final Setting<Path> LOSS_DIR = KEYS.addOptional(
+        "loss.dir", Rule.path(), "losses, beside journal.dir",
+        "directory of the records of changes that a restore has lost; keep it");
     private static final Setting<List<Endpoint>> KAFKA_BOOTSTRAP =
         KEYS.add("kafka.bootstrap", Rule.endpoints(), "127.0.0.1:9093", "Kafka bootstrap brokers");
     private static final StoreCredentials.Keys KAFKA_ACCESS = new StoreCredentials.Keys(KEYS, "kafka");
@@ -253,6 +256,12 @@ public final class SettlementConfiguration
     public Path journalDir()
     {
         return values.get(JOURNAL_DIR);
+    }
+
+    public Path lossDir()
+    {
+        final Path directory = values.get(LOSS_DIR);
+        return null == directory ? journalDir().toAbsolutePath().resolveSibling("losses") : directory;
     }
 
     /** Returns the bootstrap brokers as {@code host:port,...}. */

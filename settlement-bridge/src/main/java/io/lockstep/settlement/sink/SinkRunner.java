@@ -15,10 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -68,6 +70,8 @@ public final class SinkRunner extends StoppableLoop
     private static final long FIRST_EVENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int MAX_REASON_LENGTH = 160;
     private static final int MAX_BATCH_BYTES = 1 << 20;
+    /** A rebuild that names this many topics wipes all that are made from events. */
+    private static final int REBUILT_TOPICS = 3;
 
     private final EventSink sink;
     private final SinkStatus status;
@@ -84,6 +88,9 @@ public final class SinkRunner extends StoppableLoop
     private Stage stage = Stage.CLOSED;
     /** The last event passed to the sink. The last durable event is in {@link #status}. */
     private SinkPosition position;
+    /** The store's last event while it lies beyond {@link #position} and is not yet known to be the cluster's too. */
+    private SinkPosition unproven;
+    private Predicate<SinkPosition> isRecorded = (any) -> false;
     private EventJournal.Reader reader;
     private ArchiveEventReader recorded;
     /** The event that cut the last batch short, because its type is unknown or it is to be skipped. */
@@ -136,6 +143,13 @@ public final class SinkRunner extends StoppableLoop
         this.maxEvents = maxEvents;
     }
 
+    /** Tells the runner, before it starts, which lost events are recorded, so that a rebuild may wipe them. */
+    public SinkRunner recordedLosses(final Predicate<SinkPosition> test)
+    {
+        isRecorded = test;
+        return this;
+    }
+
     public SinkStatus status()
     {
         return status;
@@ -171,7 +185,8 @@ public final class SinkRunner extends StoppableLoop
                     // Drop the reset command. Otherwise it would fail again on every resume.
                     commands.done(SinkCommands.Command.RESET);
                 }
-                halt("the nodes' recording does not continue from the store's position: " + ex.getMessage());
+                halt("the nodes' recording does not continue from the store's position (" + RebuildGuard.REMEDY +
+                    "): " + ex.getMessage());
             }
             catch (final Exception ex)
             {
@@ -234,6 +249,7 @@ public final class SinkRunner extends StoppableLoop
         {
             restart("is wiped and rebuilt: " + rebuild);
             requireFirstEvent();
+            requireNothingUnrecorded(rebuild);
             sink.wipe(rebuild);
             commands.done(SinkCommands.Command.REBUILD);
         }
@@ -266,6 +282,19 @@ public final class SinkRunner extends StoppableLoop
                 "rebuild rejected: the nodes cannot replay from event 1; the store is unchanged, and resume " +
                 "continues it: " + ex.getMessage());
         }
+    }
+
+    private void requireNothingUnrecorded(final String topics) throws Exception
+    {
+        final RebuildGuard guard = new RebuildGuard(recording, journal, journalDamaged, isRecorded);
+        final String objection = guard.objection(sink.furthest(), topics.isEmpty() ||
+            Arrays.stream(topics.split(" ")).distinct().count() >= REBUILT_TOPICS);
+        if (null != objection)
+        {
+            commands.done(SinkCommands.Command.REBUILD);
+            throw new SinkHaltedException("rebuild rejected, and the store is unchanged: " + objection);
+        }
+        guard.discardLostJournal();
     }
 
     private void restart(final String why)
@@ -309,6 +338,8 @@ public final class SinkRunner extends StoppableLoop
         }
         status.running();
         LOG.info("sink {} opened at event {}", sink.name(), position.eventSeq());
+        final SinkPosition furthest = sink.furthest();
+        unproven = furthest.eventSeq() > position.eventSeq() ? furthest : null;
         return Stage.WAITING;
     }
 
@@ -450,11 +481,17 @@ public final class SinkRunner extends StoppableLoop
     {
         checkSink();
         final long journaled = journal.lastEventSeq();
-        if (journaled > position.eventSeq())
+        final long stored = (null == unproven ? position : unproven).eventSeq();
+        if (null != unproven && journaled >= stored)
+        {
+            proveFurthest();
+            return Stage.WAITING;
+        }
+        if (journaled > stored)
         {
             return Stage.SEEKING;
         }
-        if (journaled == position.eventSeq())
+        if (journaled == stored)
         {
             suspectSinceNs = 0;
             status.running();
@@ -462,10 +499,48 @@ public final class SinkRunner extends StoppableLoop
         else if (hasBeenSuspectFor(AHEAD_TIMEOUT_NS))
         {
             status.retrying(
-                "store is at event " + position.eventSeq() + ", ahead of the journal's " + journaled);
+                "store is at event " + stored + ", ahead of the journal's " + journaled + "; " + RebuildGuard.REMEDY);
         }
         newEvents.sleep(MAX_SLEEP_NS);
         return Stage.WAITING;
+    }
+
+    /**
+     * Checks that the store's last event is the cluster's too. The sink resumes before that event, so it would write
+     * another history over the store's without noticing.
+     */
+    private void proveFurthest() throws Exception
+    {
+        if (unproven.eventSeq() < journal.firstEventSeq())
+        {
+            // The nodes have a later event, and deliver it only if it follows from the store's.
+            recorded = null == recorded ? new ArchiveEventReader(recording, unproven) : recorded;
+            unproven = null == recorded.next() ? unproven : null;
+        }
+        else
+        {
+            try (EventJournal.Reader once = journal.reader())
+            {
+                final SettlementEvent event = once.seek(unproven.eventSeq()) ? once.next() : null;
+                if (null != event)
+                {
+                    requireChain(unproven, event);
+                    if (event.chainHash() != unproven.checkpoint().chainHash())
+                    {
+                        throw forked("the cluster's event " + event.eventSeq() + " differs from the store's");
+                    }
+                    unproven = null;
+                }
+            }
+        }
+        if (null == unproven)
+        {
+            leave(Stage.WAITING);
+        }
+        else
+        {
+            pause(IDLE_NS);
+        }
     }
 
     private boolean hasBeenSuspectFor(final long durationNs)
@@ -678,17 +753,27 @@ public final class SinkRunner extends StoppableLoop
      */
     private void proveChain(final SettlementEvent first)
     {
-        if (0 != position.chainId() && position.chainId() != first.chainId())
-        {
-            throw new SinkHaltedException("store holds chain " + Long.toUnsignedString(position.chainId()) +
-                ", the cluster's chain is " + Long.toUnsignedString(first.chainId()));
-        }
+        requireChain(position, first);
         final long previousHash = 0 == position.eventSeq() ? first.chainId() : position.checkpoint().chainHash();
         if (first.chainHash() != EventChain.next(previousHash, first.buffer(), 0, first.bytes().length))
         {
-            throw new SinkHaltedException("event " + first.eventSeq() + " does not follow from the store's event " +
-                position.eventSeq() + ": the store holds another history");
+            throw forked(
+                "event " + first.eventSeq() + " does not follow from the store's event " + position.eventSeq());
         }
         isChainProven = true;
+    }
+
+    private static void requireChain(final SinkPosition stored, final SettlementEvent event)
+    {
+        if (0 != stored.chainId() && stored.chainId() != event.chainId())
+        {
+            throw new SinkHaltedException("store holds chain " + Long.toUnsignedString(stored.chainId()) +
+                ", the cluster's chain is " + Long.toUnsignedString(event.chainId()));
+        }
+    }
+
+    private static SinkHaltedException forked(final String evidence)
+    {
+        return new SinkHaltedException(evidence + ": the store holds another history; " + RebuildGuard.REMEDY);
     }
 }

@@ -52,6 +52,7 @@ public final class EventModel
     private final ExpectedAggregates sums = new ExpectedAggregates(tables);
     private final ExpectedMovements movements = new ExpectedMovements(tables);
     private final ExpectedAudit auditRows = new ExpectedAudit(tables);
+    private final RestoreTracker restores = new RestoreTracker();
     /** The cluster time of each event in the current range. */
     private final LongArrayList timesNs = new LongArrayList();
     private long lastTradeId;
@@ -68,6 +69,7 @@ public final class EventModel
         tables.beginEvent(eventSeq, view.header().clusterTimeNs());
         ledger.begin(eventSeq);
         money.begin(view);
+        restores.onEvent(view);
         keepBooks();
         expectRows();
         auditRows.onEvent(view, buffer, offset);
@@ -81,6 +83,11 @@ public final class EventModel
             tradeChecks.endCommand(eventSeq);
             orders.endCommand();
         }
+    }
+
+    RestoreTracker restores()
+    {
+        return restores;
     }
 
     private void keepBooks()

@@ -39,6 +39,7 @@ final class OperationTopicsCheck
     private final Map<Integer, Long> truncatedAtMs = new HashMap<>();
     private final StreamCheck stream;
     private final ExpectedLegs legs;
+    private final RestoreTracker restores;
     private int resultPartitions;
     private long newestSeq;
 
@@ -57,6 +58,7 @@ final class OperationTopicsCheck
     {
         this.stream = stream;
         legs = model.tables().legs();
+        restores = model.restores();
         results.tally(Check.REPEATS, 0);
     }
 
@@ -95,7 +97,7 @@ final class OperationTopicsCheck
         answer.expectHeaders(null == stored.headers().lastHeader(SOURCE_HEADER) ? Map.of() :
             Map.of(SOURCE_HEADER, answer.number("partition") + "@" + answer.number("offset")));
         answer.expectNoFieldsBut(FIELDS);
-        checkVerdict(answer);
+        checkVerdict(answer, restores.isLost(answer.number("event_seq"), stored.timestamp()));
 
         long operation = UNREADABLE;
         if (json.has("type") || json.path("success").asBoolean())
@@ -129,12 +131,13 @@ final class OperationTopicsCheck
         source.answeredAtMs.put(offset, timeMs);
     }
 
-    private void checkVerdict(final TopicRecord answer)
+    /** @param isLost whether the answer's event belongs to a history that a restore has lost. */
+    private void checkVerdict(final TopicRecord answer, final boolean isLost)
     {
         final JsonNode json = answer.json();
         final boolean isSuccess = json.path("success").asBoolean();
         final long eventSeq = answer.number("event_seq");
-        newestSeq = Math.max(newestSeq, eventSeq);
+        newestSeq = isLost ? newestSeq : Math.max(newestSeq, eventSeq);
         final boolean hasRejectCode = REJECT_CODES.contains(json.path("code").asText());
         answer.expectField("success", !hasRejectCode && (isSuccess || json.has("avail_raw")));
         if (!isSuccess)
@@ -156,7 +159,7 @@ final class OperationTopicsCheck
         {
             answer.fail("field event_seq", "is a success without an event");
         }
-        else if (!isDuplicate && stream.isInRange(eventSeq))
+        else if (!isDuplicate && !isLost && stream.isInRange(eventSeq))
         {
             compareWithEvent(answer, eventSeq);
         }

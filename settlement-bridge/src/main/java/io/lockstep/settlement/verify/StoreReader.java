@@ -31,9 +31,16 @@ public final class StoreReader implements AutoCloseable
 
     public StoreReader(final SettlementConfiguration configuration)
     {
+        this(configuration,
+            new ReadRetrier(configuration.verifyWaitMs()).call("connect", () -> CqlSessions.open(configuration)));
+    }
+
+    /** Takes over an open session. */
+    public StoreReader(final SettlementConfiguration configuration, final CqlSession session)
+    {
         keyspace = configuration.cqlKeyspace();
         retrier = new ReadRetrier(configuration.verifyWaitMs());
-        session = retrier.call("connect", () -> CqlSessions.open(configuration));
+        this.session = session;
     }
 
     /** Waits until the bridge has written the event. A timeout is silent: the comparison then reports the gap. */
@@ -53,7 +60,7 @@ public final class StoreReader implements AutoCloseable
     }
 
     /** Only a null paging state marks the end: ScyllaDB may send empty pages before it. */
-    boolean scan(final String table, final Consumer<Fields> target)
+    public boolean scan(final String table, final Consumer<Fields> target)
     {
         ByteBuffer pagingState = null;
         do

@@ -18,11 +18,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The tables as the bridge's mapper fills them, for a test to damage. */
-final class MemoryTables implements StoreCheck.RowSource
+public final class MemoryTables implements StoreCheck.RowSource
 {
     private final Map<String, List<Map<String, Object>>> tables = new TreeMap<>();
 
-    MemoryTables(final List<SettlementEvent> events)
+    public MemoryTables(final List<SettlementEvent> events)
     {
         new RowMapper().map(events).forEach(this::put);
         final SinkPosition end = SinkPosition.after(events.get(events.size() - 1));

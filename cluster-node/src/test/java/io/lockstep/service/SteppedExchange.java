@@ -1,0 +1,82 @@
+package io.lockstep.service;
+
+import io.lockstep.core.reference.Command;
+import io.lockstep.core.reference.OracleRun;
+import io.lockstep.sbe.FeatureLevel;
+import org.agrona.DirectBuffer;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A node without Aeron that applies random commands up to any point, and then takes an operator's. Two of them with
+ * the same seed have the same events. Public for tests in other packages.
+ */
+public final class SteppedExchange
+{
+    private static final int OPERATOR = 1;
+
+    private final Replica replica = new Replica(
+        new ConnectedSession(null, Principal.of("all", "GATEWAY,CASHIER,ADMIN,BRIDGE", "")),
+        new ConnectedSession(null, Principal.of("admin", "ADMIN,CASHIER", "")));
+    private final CommandWire wire = new CommandWire();
+    private final List<Command> commands;
+    private int applied;
+    private long logPosition;
+    private long nowNs;
+
+    /** Applies the commands that set the exchange up, but none of the {@code count} random ones. */
+    public SteppedExchange(final long seed, final int count)
+    {
+        wire.featureLevel = FeatureLevel.LATEST;
+        commands = OracleRun.commands(seed, count, FeatureLevel.LATEST);
+        advance(commands.size() - count);
+    }
+
+    /** Applies the next random commands. */
+    public SteppedExchange advance(final int count)
+    {
+        for (final Command command : commands.subList(applied, applied + count))
+        {
+            nowNs = Math.max(nowNs, command.timestampNs());
+            apply(0, wire.buffer, 0, command.sendTo(wire), command.timestampNs());
+        }
+        applied += count;
+        return this;
+    }
+
+    /** Begins a new leadership term at a later time, as a cluster does that starts from a backup. */
+    public void restartAt(final long timeNs)
+    {
+        nowNs = timeNs;
+        replica.apply(new Replica.Entry(Replica.Entry.Kind.TERM, null, 0, logPosition, nowNs));
+    }
+
+    /** Applies a message of a principal with the roles ADMIN and CASHIER, and returns the replies. */
+    public List<DirectBuffer> send(final DirectBuffer buffer, final int offset, final int length)
+    {
+        apply(OPERATOR, buffer, offset, length, ++nowNs);
+        return List.copyOf(replica.service().egress.replies);
+    }
+
+    private void apply(
+        final int session, final DirectBuffer buffer, final int offset, final int length, final long timeNs)
+    {
+        final byte[] message = new byte[length];
+        buffer.getBytes(offset, message);
+        logPosition += 64;
+        replica.apply(new Replica.Entry(0 == length ? Replica.Entry.Kind.TIMER : Replica.Entry.Kind.MESSAGE,
+            message, session, logPosition, timeNs));
+    }
+
+    public long nowNs()
+    {
+        return nowNs;
+    }
+
+    /** All events as they are recorded. */
+    public List<byte[]> events()
+    {
+        return IntStream.range(0, replica.eventCount()).mapToObj(replica::event).toList();
+    }
+}

@@ -1,0 +1,150 @@
+package io.lockstep.settlement.loss;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.settlement.source.SettlementEvent;
+
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Applies the open corrections of a record to the closed exchange. It may be interrupted and run again: the exchange's
+ * own events tell which corrections it has, also when it no longer remembers their transfer ids. Single-threaded.
+ */
+final class CorrectionApplier
+{
+    /** The core takes a command with such a reason as a correction, although the exchange is closed. */
+    static final String REASON_PREFIX = "restore:";
+
+    private static final int SYNC_INTERVAL = 5_000;
+
+    private final RestoredHistory restored;
+    private final CommandSender sender;
+    private final String requestedBy;
+    private final Map<Long, SettlementEvent> keyEvents = new HashMap<>();
+
+    CorrectionApplier(final RestoredHistory restored, final CommandSender sender, final String requestedBy)
+    {
+        this.restored = restored;
+        this.sender = sender;
+        this.requestedBy = requestedBy;
+    }
+
+    /** Returns how many corrections had each outcome. */
+    Map<CorrectionLog.Outcome, Integer> apply(final LossRecord record) throws IOException
+    {
+        if (!record.belongsTo(restored))
+        {
+            throw new LossException(record.folder() + " was made for a restore that has been undone. Run loss record " +
+                "for this one, and then waive what stays open of the older record");
+        }
+        record.requireIntact();
+        final CorrectionLog log = new CorrectionLog(record);
+        final Set<String> keptIds = log.keptIds();
+        requireRestoreClosure();
+        loadKeyEvents(record);
+        final List<String> ids = log.openIds();
+        final Map<CorrectionLog.Outcome, Integer> counts = new EnumMap<>(CorrectionLog.Outcome.class);
+        try
+        {
+            for (int i = 0; i < ids.size(); i++)
+            {
+                counts.merge(apply(record, log, ids.get(i), keptIds.contains(ids.get(i))), 1, Integer::sum);
+                if (0 == (i + 1) % SYNC_INTERVAL)
+                {
+                    log.sync();
+                    System.err.println("correction " + (i + 1) + " of " + ids.size());
+                }
+            }
+        }
+        finally
+        {
+            log.sync();
+        }
+        return counts;
+    }
+
+    /** The core takes corrections only while it is closed for a restore. */
+    private void requireRestoreClosure()
+    {
+        if (ClosureReason.OPERATOR == restored.closure())
+        {
+            final RejectCode code = sender.send((commands) -> commands.attributed(
+                requestedBy, "corrections", (to) -> to.closeExchange(ClosureReason.RESTORE, 0))).code();
+            if (RejectCode.NONE != code)
+            {
+                throw new LossException("the exchange cannot be closed for corrections: " + code);
+            }
+        }
+        else if (ClosureReason.RESTORE != restored.closure())
+        {
+            throw new LossException(ClosureReason.NONE == restored.closure() ?
+                "corrections need a closed exchange; close it first: lockstep close" :
+                "this cluster is " + restored.closure() + "; apply the corrections where the exchange runs now");
+        }
+    }
+
+    private void loadKeyEvents(final LossRecord record)
+    {
+        final EventView view = new EventView();
+        record.read(1, (event) ->
+        {
+            if (ApiKeyChangedDecoder.TEMPLATE_ID == view.wrap(event.buffer(), 0).templateId())
+            {
+                keyEvents.put(event.eventSeq(), event);
+            }
+            return true;
+        });
+    }
+
+    private CorrectionLog.Outcome apply(
+        final LossRecord record, final CorrectionLog log, final String id, final boolean isKept) throws IOException
+    {
+        final Correction correction = log.correction(id);
+        final String reason = REASON_PREFIX + " correction " + id + " of record " + record.folder().getFileName();
+        final CorrectionLog.Outcome outcome;
+        String detail = "";
+        if (restored.hasApplied(reason))
+        {
+            outcome = CorrectionLog.Outcome.APPLIED;
+        }
+        else if (!isKept)
+        {
+            outcome = CorrectionLog.Outcome.PRUNED;
+        }
+        else if (CorrectionAction.CREATE_MARKET_BY_HAND == correction.action())
+        {
+            outcome = CorrectionLog.Outcome.FAILED;
+            detail = "the source lacks some of its fields: make the change by hand and waive this correction";
+        }
+        else
+        {
+            final CommandSender.Result result = sender.send((commands) ->
+                commands.attributed(requestedBy, reason, (to) ->
+                correction.action().send(to, correction, keyEvents.get(correction.eventSeq()))));
+            outcome = outcome(correction, result);
+            detail = RejectCode.NONE == result.code() ? "" : result.code().name();
+        }
+        log.add(id, outcome, requestedBy, detail);
+        return outcome;
+    }
+
+    private static CorrectionLog.Outcome outcome(final Correction correction, final CommandSender.Result result)
+    {
+        return switch (result.code())
+        {
+            case NONE -> result.isDuplicate() ? CorrectionLog.Outcome.DUPLICATE : CorrectionLog.Outcome.APPLIED;
+            // The order has expired, or was cancelled with its list or by its owner.
+            case UNKNOWN_ORDER, ORDER_ALREADY_CLOSED -> CorrectionLog.Outcome.DUPLICATE;
+            case UNAUTHORISED -> throw new LossException("the cluster answers UNAUTHORISED to " + correction.action() +
+                ": the key must have the roles ADMIN and CASHIER, and not GATEWAY");
+            default -> CorrectionLog.Outcome.FAILED;
+        };
+    }
+}

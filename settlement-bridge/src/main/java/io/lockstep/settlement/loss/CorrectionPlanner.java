@@ -1,0 +1,232 @@
+package io.lockstep.settlement.loss;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.event.AccountChangedDecoder;
+import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
+import io.lockstep.sbe.event.AssetCreatedDecoder;
+import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.FeesChangedDecoder;
+import io.lockstep.sbe.event.InstrumentCreatedDecoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
+import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
+import io.lockstep.sbe.event.OrderRatesChangedDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Derives the corrections from the lost events. They come in an order in which each can succeed: creations, cancels,
+ * money, and then the last state of everything that was changed. Single-threaded.
+ */
+final class CorrectionPlanner
+{
+    private final MarketNames names;
+    private final long highestSharedOrderId;
+    private final MoneyPlanner money;
+    private final List<Correction> creations = new ArrayList<>();
+    private final Map<Long, Correction> cancels = new TreeMap<>();
+    /** By what they set, in the order of their last change. */
+    private final Map<String, Correction> states = new LinkedHashMap<>();
+
+    /**
+     * @param highestSharedOrderId orders with higher ids were placed in the lost history, and no longer exist.
+     * @param key distinguishes the transfer ids that are made up here from those of other records.
+     */
+    CorrectionPlanner(final MarketNames names, final long highestSharedOrderId, final long key)
+    {
+        this.names = names;
+        this.highestSharedOrderId = highestSharedOrderId;
+        money = new MoneyPlanner(names, key);
+    }
+
+    /** @param isExact false for an event that was rebuilt from a row. */
+    void onEvent(final EventView event, final boolean isExact)
+    {
+        final long eventSeq = event.header().eventSeq();
+        OrderTouch.forEach(event, (order) -> cancel(eventSeq, order));
+        switch (event.templateId())
+        {
+            case TradeDecoder.TEMPLATE_ID -> money.onTrade(event);
+            case BalanceChangedDecoder.TEMPLATE_ID -> money.onMovement(eventSeq, event.balance());
+            case AssetCreatedDecoder.TEMPLATE_ID -> creations.add(
+                correction(event, CorrectionAction.CREATE_ASSET, 0, event.asset().code(),
+                "assetId", event.asset().assetId(), "scale", event.asset().scale()));
+            case InstrumentCreatedDecoder.TEMPLATE_ID -> creations.add(creation(event, event.instrument(), isExact));
+            case AccountCreatedDecoder.TEMPLATE_ID -> creations.add(
+                correction(event, CorrectionAction.CREATE_ACCOUNT, event.account().accountId(), "",
+                "feeGroupId", event.account().feeGroupId()));
+            default -> onState(event, true);
+        }
+    }
+
+    /** Takes an event that an earlier record has, so that no older state is put in place of the one that it sets. */
+    void onRecordedEvent(final EventView event)
+    {
+        onState(event, false);
+    }
+
+    private void cancel(final long eventSeq, final OrderTouch order)
+    {
+        if (order.orderId() <= highestSharedOrderId)
+        {
+            cancels.put(order.orderId(), new Correction(eventSeq, CorrectionAction.CANCEL_ORDER, order.accountId(),
+                names.symbol(order.instrumentId()), "", "",
+                Correction.arguments("instrumentId", order.instrumentId(), "orderId", order.orderId())));
+        }
+    }
+
+    private void onState(final EventView event, final boolean isNew)
+    {
+        final Correction state = switch (event.templateId())
+        {
+            case AccountChangedDecoder.TEMPLATE_ID -> account(event, event.accountChanged());
+            case InstrumentStatusChangedDecoder.TEMPLATE_ID -> status(event, event.instrumentStatus());
+            case FeesChangedDecoder.TEMPLATE_ID -> fees(event, event.fees());
+            case OrderRatesChangedDecoder.TEMPLATE_ID -> rates(event, event.orderRates());
+            case OrderLimitsChangedDecoder.TEMPLATE_ID -> limits(event, event.orderLimits());
+            case InstrumentUpdatedDecoder.TEMPLATE_ID -> rules(event, event.instrumentUpdated());
+            case ApprovalRuleChangedDecoder.TEMPLATE_ID -> approvalRule(event, event.approvalRule());
+            case ApiKeyChangedDecoder.TEMPLATE_ID -> key(event, event.apiKeyChanged());
+            case ApiKeyRevokedDecoder.TEMPLATE_ID -> revocation(event, event.apiKeyRevoked());
+            case ApprovalChangedDecoder.TEMPLATE_ID ->
+            {
+                // An approval has no correction, but the list shows its asset.
+                names.asset(event.approval().approval().assetId());
+                yield null;
+            }
+            default -> null;
+        };
+        if (null != state)
+        {
+            final String key = switch (state.action())
+            {
+                case RESTORE_KEY, REVOKE_KEY -> state.text("digest");
+                case SET_FEES -> state.action() + " " + state.text("feeGroupId") + " " + state.subject();
+                default -> state.action() + " " + state.accountId() + " " + state.subject();
+            };
+            states.remove(key);
+            if (isNew)
+            {
+                states.put(key, state);
+            }
+        }
+    }
+
+    private static Correction creation(final EventView event, final InstrumentCreatedDecoder it, final boolean isExact)
+    {
+        final Correction known = correction(event, CorrectionAction.CREATE_MARKET_BY_HAND, 0, it.symbol(),
+            "instrumentId", it.instrumentId(), "baseAssetId", it.baseAssetId(), "quoteAssetId", it.quoteAssetId(),
+            "priceScale", it.priceScale(), "quantityScale", it.quantityScale(), "tickSize", it.tickSize(),
+            "lotSize", it.lotSize(), "minQuantity", it.minQuantity(), "maxQuantity", it.maxQuantity());
+        return !isExact ? known : new Correction(known.eventSeq(), CorrectionAction.CREATE_MARKET, 0, it.symbol(),
+            "", "", known.arguments() + " " + Correction.arguments("minPrice", it.minPrice(), "maxPrice", it.maxPrice(),
+            "minNotional", it.minNotional(), "maxNotional", it.maxNotional(), "referencePrice", it.referencePrice(),
+            "maxOpenOrders", it.maxOpenOrders(), "makerFeePpm", it.makerFeePpm(), "takerFeePpm", it.takerFeePpm(),
+            "priceBandBps", it.priceBandBps(), "status", it.instrumentStatus()));
+    }
+
+    private static Correction account(final EventView event, final AccountChangedDecoder it)
+    {
+        return correction(event, CorrectionAction.UPDATE_ACCOUNT, it.accountId(), "",
+            "status", it.accountStatus(), "feeGroupId", it.feeGroupId());
+    }
+
+    private Correction status(final EventView event, final InstrumentStatusChangedDecoder it)
+    {
+        return correction(event, CorrectionAction.SET_MARKET_STATUS, 0, names.symbol(it.instrumentId()),
+            "instrumentId", it.instrumentId(), "status", it.instrumentStatus());
+    }
+
+    private Correction fees(final EventView event, final FeesChangedDecoder it)
+    {
+        final int instrumentId = FeesChangedDecoder.instrumentIdNullValue() == it.instrumentId() ?
+            0 : it.instrumentId();
+        return correction(event, CorrectionAction.SET_FEES, 0, names.symbol(instrumentId), "instrumentId", instrumentId,
+            "feeGroupId", it.feeGroupId(), "makerFeePpm", it.makerFeePpm(), "takerFeePpm", it.takerFeePpm());
+    }
+
+    private static Correction rates(final EventView event, final OrderRatesChangedDecoder it)
+    {
+        return correction(event, CorrectionAction.SET_ORDER_RATES,
+            OrderRatesChangedDecoder.accountIdNullValue() == it.accountId() ? 0 : it.accountId(), "",
+            "ordersPer10Seconds", it.ordersPer10Seconds(), "ordersPerDay", it.ordersPerDay());
+    }
+
+    private Correction limits(final EventView event, final OrderLimitsChangedDecoder it)
+    {
+        final int instrumentId = OrderLimitsChangedDecoder.instrumentIdNullValue() == it.instrumentId() ?
+            0 : it.instrumentId();
+        return correction(event, CorrectionAction.SET_ORDER_LIMITS, 0, names.symbol(instrumentId),
+            "instrumentId", instrumentId, "maxOrders", it.maxOrders(), "maxAlgoOrders", it.maxAlgoOrders(),
+            "maxIcebergOrders", it.maxIcebergOrders(), "maxOrderLists", it.maxOrderLists(),
+            "maxAmendments", it.maxAmendments());
+    }
+
+    private Correction rules(final EventView event, final InstrumentUpdatedDecoder it)
+    {
+        return correction(event, CorrectionAction.UPDATE_MARKET, 0, names.symbol(it.instrumentId()),
+            "instrumentId", it.instrumentId(), "tickSize", it.tickSize(), "minPrice", it.minPrice(),
+            "maxPrice", it.maxPrice(), "lotSize", it.lotSize(), "minQuantity", it.minQuantity(),
+            "maxQuantity", it.maxQuantity(), "minNotional", it.minNotional(), "maxNotional", it.maxNotional(),
+            "maxOpenOrders", it.maxOpenOrders(), "priceBandBps", it.priceBandBps());
+    }
+
+    private Correction approvalRule(final EventView event, final ApprovalRuleChangedDecoder it)
+    {
+        return correction(event, CorrectionAction.SET_APPROVAL_RULE, 0, names.asset(it.assetId()).code(),
+            "assetId", it.assetId(), "adjustmentsAbove", it.adjustmentsAbove(),
+            "withdrawalsAbove", it.withdrawalsAbove());
+    }
+
+    private static Correction key(final EventView event, final ApiKeyChangedDecoder it)
+    {
+        return correction(event, CorrectionAction.RESTORE_KEY, it.accountId(), "",
+            "digest", digest(it.digestHigh(), it.digestLow()), "change", it.action());
+    }
+
+    private static Correction revocation(final EventView event, final ApiKeyRevokedDecoder it)
+    {
+        return correction(event, CorrectionAction.REVOKE_KEY, it.accountId(), "",
+            "digest", digest(it.digestHigh(), it.digestLow()));
+    }
+
+    private static String digest(final long high, final long low)
+    {
+        return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
+    }
+
+    private static Correction correction(
+        final EventView event,
+        final CorrectionAction action,
+        final long accountId,
+        final String subject,
+        final Object... arguments)
+    {
+        return new Correction(
+            event.header().eventSeq(), action, accountId, subject, "", "", Correction.arguments(arguments));
+    }
+
+    List<Correction> finish()
+    {
+        // A revoked key works again until its correction is applied, so these come first.
+        final Map<Boolean, List<Correction>> byUrgency = states.values().stream()
+            .collect(Collectors.partitioningBy((state) -> CorrectionAction.REVOKE_KEY == state.action()));
+        final List<Correction> all = new ArrayList<>(byUrgency.get(true));
+        all.addAll(creations);
+        all.addAll(cancels.values());
+        all.addAll(money.finish());
+        all.addAll(byUrgency.get(false));
+        return all;
+    }
+}

@@ -1,0 +1,221 @@
+package io.lockstep.settlement.loss;
+
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.source.SettlementEvent;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Finds what the sources hold beyond the restored history, and records what no record has yet. After more than one
+ * restore the sources may hold several lost histories; each gets its own record. Single-threaded.
+ */
+final class LossRecorder
+{
+    /** Stands for a last shared event that is not known. */
+    static final long UNKNOWN = -1;
+
+    /**
+     * A lost history.
+     *
+     * @param sharedSeq the last event that it shares with the restored one.
+     * @param hash the chain hash of its next event, or 0 if no store has that.
+     */
+    private record Branch(long sharedSeq, long hash)
+    {
+        boolean isListedIn(final LossRecord record)
+        {
+            return sharedSeq == record.sharedSeq() &&
+                (0 == hash || 0 == record.branchHash() || hash == record.branchHash());
+        }
+    }
+
+    private final LossRecords records;
+    private final RestoredHistory restored;
+    private final LossSources sources;
+    private final List<String> reaches = new ArrayList<>();
+
+    LossRecorder(final LossRecords records, final RestoredHistory restored, final LossSources sources)
+    {
+        this.records = records;
+        this.restored = restored;
+        this.sources = sources;
+    }
+
+    /**
+     * @param statedSharedSeq the last event of the backup, or {@link #UNKNOWN}. It counts only if no store has the
+     *     first lost event.
+     * @return the new records.
+     */
+    List<LossRecord> record(final long statedSharedSeq) throws IOException
+    {
+        if (statedSharedSeq > restored.lastSeq())
+        {
+            throw new LossException("--shared-seq: must be at most " + restored.lastSeq() +
+                ", the cluster's last event, not " + statedSharedSeq);
+        }
+        final List<LossRecord> undone = undoneRecords();
+        final List<EventStore> forked = new ArrayList<>(Stream.concat(sources.stores().stream(), undone.stream())
+            .filter((store) -> isForked(store.name(), store.last())).toList());
+        TableStore tables = sources.tables();
+        tables = null != tables && isForked("the CQL store", tables.last()) ? tables : null;
+
+        final List<LossRecord> made = new ArrayList<>();
+        while (!forked.stream().allMatch((store) -> isRecorded(store.last())) ||
+            null != tables && !isRecorded(tables.last()))
+        {
+            final Branch branch = branch(forked, statedSharedSeq);
+            final List<EventStore> own = storesOf(branch, forked);
+            final TableStore ownTables = null != tables && agrees(tables.last(), own) ? tables : null;
+            if (!own.stream().allMatch((store) -> isRecorded(store.last())) ||
+                null != ownTables && !isRecorded(ownTables.last()))
+            {
+                made.add(write(branch, own, ownTables));
+            }
+            forked.removeAll(own);
+            tables = null == ownTables ? tables : null;
+        }
+        if (current().noneMatch((record) -> record.sharedSeq() >= statedSharedSeq) && made.isEmpty())
+        {
+            made.add(write(new Branch(UNKNOWN == statedSharedSeq ? restored.lastSeq() : statedSharedSeq, 0),
+                List.of(), null));
+        }
+        for (final LossRecord record : undone)
+        {
+            new CorrectionLog(record).supersede();
+        }
+        return made;
+    }
+
+    /** A line for each source: how far it reaches. */
+    List<String> reaches()
+    {
+        return reaches;
+    }
+
+    /**
+     * Returns the records of a restore that this one has undone before any of their corrections was applied. The stores
+     * may have been rebuilt since, so these records may be the only source.
+     */
+    private List<LossRecord> undoneRecords() throws IOException
+    {
+        final List<LossRecord> undone = new ArrayList<>();
+        for (final LossRecord record : records.all())
+        {
+            if (!record.belongsTo(restored) && record.last().eventSeq() > 0 && new CorrectionLog(record).isUntouched())
+            {
+                record.requireIntact();
+                undone.add(record);
+            }
+        }
+        return undone;
+    }
+
+    private boolean isForked(final String name, final SinkPosition last)
+    {
+        final boolean isOfThisExchange = 0 == last.eventSeq() || restored.chainId() == last.chainId();
+        final boolean isForked = isOfThisExchange && !restored.contains(last.eventSeq(), last.checkpoint().chainHash());
+        reaches.add(name + ": up to event " + last.eventSeq() +
+            (isForked ? "" : isOfThisExchange ? ", all of which the cluster has" : " of another exchange"));
+        return isForked;
+    }
+
+    private Stream<LossRecord> current()
+    {
+        return records.all().stream().filter((record) -> record.belongsTo(restored));
+    }
+
+    private boolean isRecorded(final SinkPosition last)
+    {
+        return current().anyMatch((record) -> record.covers(last));
+    }
+
+    private Branch branch(final List<EventStore> stores, final long statedSharedSeq)
+    {
+        return stores.stream().map(this::branchOf).filter(Objects::nonNull).findFirst().orElseGet(() ->
+        {
+            final long sharedSeq = UNKNOWN != statedSharedSeq ? statedSharedSeq :
+                current().mapToLong(LossRecord::sharedSeq).max().orElse(UNKNOWN);
+            if (UNKNOWN == sharedSeq)
+            {
+                throw new LossException("no source that was read has the first lost event, so pass --shared-seq: it " +
+                    "is last.common.event.seq in restore.properties, in the data.dir of each node");
+            }
+            return new Branch(sharedSeq, 0);
+        });
+    }
+
+    /** Finds the store's first event that the cluster lacks. Returns null if the event before it is lost too. */
+    private Branch branchOf(final EventStore store)
+    {
+        long low = 1;
+        long high = Math.min(store.last().eventSeq(), restored.lastSeq() + 1);
+        while (low < high)
+        {
+            final long middle = (low + high) >>> 1;
+            final SettlementEvent event = store.first(middle);
+            if (restored.contains(event.eventSeq(), event.chainHash()))
+            {
+                low = event.eventSeq() + 1;
+            }
+            else
+            {
+                high = middle;
+            }
+        }
+        final SettlementEvent first = store.first(low);
+        final long sharedSeq = first.eventSeq() - 1;
+        return sharedSeq <= restored.lastSeq() && LostHistoryReader.follows(restored.chainHash(sharedSeq), first) ?
+            new Branch(sharedSeq, first.chainHash()) : null;
+    }
+
+    /** A store that begins later in a lost history is taken to hold this one, unless an event contradicts that. */
+    private List<EventStore> storesOf(final Branch branch, final List<EventStore> stores)
+    {
+        final List<EventStore> own = new ArrayList<>(
+            stores.stream().filter((store) -> branch.equals(branchOf(store))).toList());
+        for (final EventStore store : stores)
+        {
+            if (null == branchOf(store) && agrees(SinkPosition.after(store.first(1)), own))
+            {
+                own.add(store);
+            }
+        }
+        return own;
+    }
+
+    private static boolean agrees(final SinkPosition position, final List<EventStore> stores)
+    {
+        return stores.stream().map((store) -> store.first(position.eventSeq())).noneMatch((event) -> null != event &&
+            event.eventSeq() == position.eventSeq() && event.chainHash() != position.checkpoint().chainHash());
+    }
+
+    private LossRecord write(final Branch branch, final List<EventStore> stores, final TableStore tables)
+        throws IOException
+    {
+        final boolean hasLoss = !stores.isEmpty() || null != tables;
+        if (hasLoss && restored.lastSeq() == branch.sharedSeq())
+        {
+            // Without an event of its own the cluster may be starting, and a second restore would look the same.
+            throw new LossException("the cluster has no event after " + branch.sharedSeq() +
+                "; close the exchange first: lockstep close");
+        }
+        final List<LossRecord> earlier = current().filter(branch::isListedIn).toList();
+        final List<EventStore> all = new ArrayList<>(stores);
+        all.addAll(earlier);
+        try (RecordWriter record = new RecordWriter(records, restored, branch.sharedSeq(),
+            earlier.stream().flatMap((each) -> each.ranges().stream()).toList()))
+        {
+            sources.failures().forEach(record::onUnknown);
+            final LostHistoryReader reader = new LostHistoryReader(restored, branch.sharedSeq(), all, tables, record);
+            reader.read();
+            reader.readAnswers(sources, branch.sharedSeq());
+            Stream.concat(stores.stream().map(EventStore::last), Stream.ofNullable(tables).map(TableStore::last))
+                .forEach(record::onSourceEnd);
+            return record.finish(branch.hash(), reaches);
+        }
+    }
+}

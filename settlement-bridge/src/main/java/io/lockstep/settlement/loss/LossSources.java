@@ -1,0 +1,114 @@
+package io.lockstep.settlement.loss;
+
+import io.lockstep.settlement.cql.CqlSessions;
+import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.verify.StoreReader;
+import org.agrona.CloseHelper;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The sources that could be opened, and the reasons why others could not. Single-threaded. */
+final class LossSources implements AutoCloseable
+{
+    private final List<EventStore> stores = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
+    private TopicStore topics;
+    private TableStore tables;
+
+    void add(final EventStore store)
+    {
+        stores.add(store);
+    }
+
+    void add(final TableStore store)
+    {
+        tables = store;
+    }
+
+    void openJournal(final Path directory)
+    {
+        for (final Path folder : EventJournal.generations(directory))
+        {
+            open("journal " + folder, () ->
+            {
+                final JournalStore journal = new JournalStore(folder);
+                resources.add(journal);
+                add(journal);
+                if (!journal.damage().isEmpty())
+                {
+                    failures.add(journal.name() + " is damaged after event " + journal.last().eventSeq() + ": " +
+                        journal.damage());
+                }
+            });
+        }
+    }
+
+    void openKafka(final SettlementConfiguration configuration)
+    {
+        open("Kafka", () ->
+        {
+            topics = new TopicStore(configuration);
+            resources.add(topics);
+            add(topics);
+        });
+    }
+
+    void openCql(final SettlementConfiguration configuration)
+    {
+        open("the CQL store", () ->
+        {
+            final StoreReader reader = new StoreReader(configuration, CqlSessions.open(configuration));
+            resources.add(reader);
+            add(new TableStore(reader::scan, configuration.cqlOmittedGroups()));
+        });
+    }
+
+    private void open(final String name, final Runnable opening)
+    {
+        try
+        {
+            opening.run();
+        }
+        catch (final RuntimeException ex)
+        {
+            failures.add(name + " was not read, and may know more: " + ex.getMessage());
+        }
+    }
+
+    List<EventStore> stores()
+    {
+        return stores;
+    }
+
+    /** Returns null if the CQL store was not read. */
+    TableStore tables()
+    {
+        return tables;
+    }
+
+    List<String> failures()
+    {
+        return failures;
+    }
+
+    /** Passes on the answers to {@code balance.operations} that were written since a time, if Kafka was read. */
+    void answersSince(final long timeMs, final Consumer<ConsumerRecord<byte[], byte[]>> handler)
+    {
+        if (null != topics)
+        {
+            topics.answersSince(timeMs, handler);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.quietCloseAll(resources);
+    }
+}

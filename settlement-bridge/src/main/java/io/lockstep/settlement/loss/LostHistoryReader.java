@@ -1,0 +1,202 @@
+package io.lockstep.settlement.loss;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.client.event.LegType;
+import io.lockstep.sbe.EventChain;
+import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.settlement.verify.Fields;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads one lost history into a record. Each event comes from a store that has its bytes, and is checked against the
+ * hash chain. The CQL store fills the gaps. Single-threaded.
+ */
+final class LostHistoryReader
+{
+    private static final long PROGRESS_EVENTS = 1_000_000;
+
+    private final RestoredHistory restored;
+    private final List<EventStore> stores;
+    private final TableStore tables;
+    private final RecordWriter record;
+    private final ObjectMapper json = new ObjectMapper();
+    private long lastSeq;
+    private long lastHash;
+    private boolean hasLastHash = true;
+
+    /** @param tables null if the CQL store does not hold this history. */
+    LostHistoryReader(
+        final RestoredHistory restored,
+        final long sharedSeq,
+        final List<EventStore> stores,
+        final TableStore tables,
+        final RecordWriter record)
+    {
+        this.restored = restored;
+        this.stores = stores;
+        this.tables = tables;
+        this.record = record;
+        lastSeq = sharedSeq;
+        lastHash = restored.chainHash(sharedSeq);
+    }
+
+    void read()
+    {
+        final List<EventStore> left = new ArrayList<>(stores);
+        while (!left.isEmpty())
+        {
+            final Map<EventStore, Long> nextSeqs = new HashMap<>();
+            left.forEach((store) -> nextSeqs.put(store, nextSeq(store)));
+            final EventStore store = Collections.min(left, Comparator.comparingLong(nextSeqs::get));
+            if (Long.MAX_VALUE == nextSeqs.get(store))
+            {
+                break;
+            }
+            fillUntil(nextSeqs.get(store) - 1);
+            if (!readExact(store))
+            {
+                record.onUnknown(store.name() + " is damaged: its event " + (lastSeq + 1) + " breaks the hash chain");
+                left.remove(store);
+            }
+        }
+        fillUntil(null == tables ? 0 : tables.last().eventSeq());
+    }
+
+    private long nextSeq(final EventStore store)
+    {
+        final SettlementEvent next = store.first(lastSeq + 1);
+        return null == next ? Long.MAX_VALUE : next.eventSeq();
+    }
+
+    /** Reads up to the store's end or its next gap. Returns false if it stopped at an event that is not sound. */
+    private boolean readExact(final EventStore store)
+    {
+        final long firstSeq = lastSeq + 1;
+        final boolean[] isSound = {true};
+        store.read(firstSeq, (event) ->
+        {
+            if (event.eventSeq() != lastSeq + 1)
+            {
+                isSound[0] = lastSeq >= firstSeq;
+                return false;
+            }
+            isSound[0] = !hasLastHash || follows(lastHash, event);
+            if (isSound[0])
+            {
+                take(event);
+            }
+            return isSound[0];
+        });
+        if (lastSeq >= firstSeq)
+        {
+            record.onRange(new EventRange(firstSeq, lastSeq), store.name());
+        }
+        return isSound[0];
+    }
+
+    static boolean follows(final long previousHash, final SettlementEvent event)
+    {
+        return event.chainHash() == EventChain.next(previousHash, event.buffer(), 0, event.bytes().length);
+    }
+
+    private void take(final SettlementEvent event)
+    {
+        record.onExact(event);
+        lastSeq = event.eventSeq();
+        lastHash = event.chainHash();
+        hasLastHash = true;
+        if (0 == lastSeq % PROGRESS_EVENTS)
+        {
+            System.err.println("lost event " + lastSeq);
+        }
+    }
+
+    private void fillUntil(final long endSeq)
+    {
+        final long rowsEndSeq = null == tables ? 0 : Math.min(endSeq, tables.last().eventSeq());
+        if (rowsEndSeq > lastSeq)
+        {
+            final EventRange range = new EventRange(lastSeq + 1, rowsEndSeq);
+            System.err.println("scanning the CQL store for events " + range);
+            tables.events(range, restored::hasAccount).forEach(record::onRebuilt);
+            record.onRange(range, "the rows of the CQL store");
+            record.onUnknown("events " + range + ": changes of API keys, of limits and of approval rules, " +
+                "because the CQL store has no rows for them. Revoke such keys again");
+            if (tables.completeSeq() < rowsEndSeq)
+            {
+                record.onUnknown("events " + new EventRange(Math.max(lastSeq, tables.completeSeq()) + 1, rowsEndSeq) +
+                    ": the CQL store has their trades, but may lack their other rows");
+            }
+            skipTo(rowsEndSeq);
+        }
+        if (endSeq > lastSeq)
+        {
+            record.onUnknown("events " + new EventRange(lastSeq + 1, endSeq) + ": no source has them");
+            skipTo(endSeq);
+        }
+    }
+
+    private void skipTo(final long eventSeq)
+    {
+        lastSeq = eventSeq;
+        hasLastHash = false;
+    }
+
+    /** Adds the deposits and withdrawals that the bridge has confirmed in Kafka, and whose events no source has. */
+    void readAnswers(final LossSources sources, final long sharedSeq)
+    {
+        final Map<Long, Fields> movements = new TreeMap<>();
+        sources.answersSince(TimeUnit.NANOSECONDS.toMillis(restored.timeNs(sharedSeq)), (stored) ->
+        {
+            final JsonNode answer = parse(stored.value());
+            final long eventSeq = answer.path("event_seq").asLong();
+            if (answer.path("success").asBoolean() && !answer.path("duplicate").asBoolean() && eventSeq > sharedSeq &&
+                !record.hasRead(eventSeq) &&
+                !restored.isMovement(eventSeq, answer.path("user_id").asLong(), answer.path("request_id").asText()))
+            {
+                movements.put(eventSeq, ledgerRow(answer, stored.timestamp()));
+            }
+        });
+        movements.values().forEach(new RowEventEncoder(record::onRebuilt)::balanceChanged);
+        if (!movements.isEmpty())
+        {
+            record.onUnknown("the events around " + movements.size() + " movements of money that only " +
+                KafkaTopics.BALANCE_RESULTS + " knows of");
+        }
+    }
+
+    private JsonNode parse(final byte[] value)
+    {
+        try
+        {
+            return null == value ? json.missingNode() : json.readTree(value);
+        }
+        catch (final IOException ex)
+        {
+            // Not a record of the bridge.
+            return json.missingNode();
+        }
+    }
+
+    private static Fields ledgerRow(final JsonNode answer, final long timeMs)
+    {
+        final boolean isDeposit = "TransferIn".equals(answer.path("type").asText());
+        final long units = answer.path("amount_raw").asLong();
+        return Map.<String, Object>of("event_seq", answer.path("event_seq").asLong(), "created_at", timeMs,
+            "event_type", (isDeposit ? LegType.DEPOSIT : LegType.WITHDRAWAL).word(),
+            "user_id", answer.path("user_id").asLong(), "asset_id", answer.path("asset_id").asLong(),
+            "delta_avail", isDeposit ? units : -units, "delta_frozen", 0,
+            "ref_id", answer.path("request_id").asText())::get;
+    }
+}

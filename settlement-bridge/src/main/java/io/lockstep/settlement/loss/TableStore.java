@@ -1,0 +1,106 @@
+package io.lockstep.settlement.loss;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.event.EventView;
+import io.lockstep.settlement.cql.CqlSink;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.sink.TableGroup;
+import io.lockstep.settlement.verify.Fields;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/**
+ * The CQL store as a source. It has rows instead of events, so it is read only for the events that no other source
+ * has. No table is indexed by event, so that takes a scan of each.
+ */
+final class TableStore
+{
+    /** Scans a whole table. A table that does not exist has no rows. */
+    @FunctionalInterface
+    interface Tables
+    {
+        void scan(String table, Consumer<Fields> target);
+    }
+
+    private final Tables tables;
+    private final Set<TableGroup> omitted;
+    private final List<SinkPosition> positions = new ArrayList<>();
+    private long completeSeq;
+
+    TableStore(final Tables tables, final Set<TableGroup> omitted)
+    {
+        this.tables = tables;
+        this.omitted = omitted;
+        tables.scan("settlement_progress", (row) ->
+        {
+            positions.add(new SinkPosition(Long.parseUnsignedLong(row.text("chain_id")), new Checkpoint(
+                row.number("event_seq"), row.number("position"), Long.parseUnsignedLong(row.text("chain_hash")))));
+            completeSeq = CqlSink.MAIN.equals(row.text("id")) ? row.number("event_seq") : completeSeq;
+        });
+    }
+
+    /** The last event of which the store has rows. Trades are written ahead of the other tables. */
+    SinkPosition last()
+    {
+        return positions.stream().max(Comparator.comparingLong(SinkPosition::eventSeq)).orElse(SinkPosition.EMPTY);
+    }
+
+    /** The event up to which the store has all the rows that the corrections need. */
+    long completeSeq()
+    {
+        return omitted.contains(TableGroup.LEDGER) || omitted.contains(TableGroup.HISTORY) ? 0 : completeSeq;
+    }
+
+    /**
+     * Rebuilds the events of a range from their rows, as far as the corrections need them.
+     *
+     * @param hasAccount whether the restored cluster has an account.
+     * @return the events in order. A table of current states yields only the last change of each row.
+     */
+    List<byte[]> events(final EventRange range, final LongPredicate hasAccount)
+    {
+        final List<byte[]> events = new ArrayList<>();
+        final RowEventEncoder encoder = new RowEventEncoder(events::add);
+        // A row tells its last change only. Its creation is placed first, because other events refer to it.
+        scanSince("assets", range, (row) -> encoder.assetCreated(range.firstSeq(), row));
+        scanSince("instruments", range, (row) -> encoder.instrumentCreated(range.firstSeq(), row));
+        scanSince("accounts", range, (row) ->
+        {
+            if (!hasAccount.test(row.number("user_id")))
+            {
+                encoder.accountCreated(range.firstSeq(), row);
+            }
+        });
+        scan("instruments", "event_seq", range, encoder::instrumentChanged);
+        scan("accounts", "event_seq", range, encoder::accountChanged);
+        scan("fees", "event_seq", range, encoder::feesChanged);
+        scan("order_history", "event_seq", range, encoder::orderChanged);
+        scan("settled_trades", "output_sequence", range, encoder::trade);
+        scan("balance_ledger", "event_seq", range, encoder::balanceChanged);
+        final EventView view = new EventView();
+        events.sort(Comparator.comparingLong((event) -> view.wrap(new UnsafeBuffer(event), 0).header().eventSeq()));
+        return events;
+    }
+
+    private void scanSince(final String table, final EventRange range, final Consumer<Fields> target)
+    {
+        scan(table, "event_seq", new EventRange(range.firstSeq(), Long.MAX_VALUE), target);
+    }
+
+    private void scan(final String table, final String column, final EventRange range, final Consumer<Fields> target)
+    {
+        tables.scan(table, (row) ->
+        {
+            if (range.contains(row.number(column)))
+            {
+                target.accept(row);
+            }
+        });
+    }
+}

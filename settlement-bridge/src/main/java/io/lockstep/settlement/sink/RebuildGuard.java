@@ -1,0 +1,123 @@
+package io.lockstep.settlement.sink;
+
+import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.source.EventSource;
+import io.lockstep.settlement.source.SettlementEvent;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Keeps a rebuild from wiping events that the cluster has lost, until a record lists them. Used by one sink's thread.
+ */
+final class RebuildGuard
+{
+    /** The advice for a store that holds events which the cluster lacks. */
+    static final String REMEDY = "after a restore, run lockstep loss record and then lockstep loss realign";
+
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** A replay has no end mark. After this silence the cluster is taken to have no later event. */
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+
+    private final EventSource recording;
+    private final EventJournal journal;
+    private final Consumer<String> journalDamaged;
+    private final Predicate<SinkPosition> isRecorded;
+
+    RebuildGuard(
+        final EventSource recording,
+        final EventJournal journal,
+        final Consumer<String> journalDamaged,
+        final Predicate<SinkPosition> isRecorded)
+    {
+        this.recording = recording;
+        this.journal = journal;
+        this.journalDamaged = journalDamaged;
+        this.isRecorded = isRecorded;
+    }
+
+    /**
+     * Returns why the store must not be wiped, or null if it may be.
+     *
+     * @param furthest the last event of which the store holds anything.
+     * @param isWhole false if only some of Kafka's topics are to be wiped.
+     */
+    String objection(final SinkPosition furthest, final boolean isWhole) throws Exception
+    {
+        final boolean isListed = isRecorded.test(furthest);
+        if (isListed && isWhole || !isLost(furthest))
+        {
+            return null;
+        }
+        return isListed ? "the other topics would keep events that the cluster has lost; rebuild all of them" :
+            "the store's event " + furthest.eventSeq() + " is not in the cluster's history, and no record lists it; " +
+            REMEDY;
+    }
+
+    private boolean isLost(final SinkPosition position) throws Exception
+    {
+        if (0 == position.eventSeq())
+        {
+            return false;
+        }
+        try (ArchiveEventReader all = new ArchiveEventReader(recording, SinkPosition.EMPTY))
+        {
+            long heardNs = System.nanoTime();
+            boolean hasBegun = false;
+            while (true)
+            {
+                final SettlementEvent event = all.next();
+                if (null == event)
+                {
+                    final long silenceNs = System.nanoTime() - heardNs;
+                    final boolean isAhead = journal.lastEventSeq() < position.eventSeq();
+                    if (hasBegun && silenceNs > (isAhead ? SILENCE_NS : TIMEOUT_NS))
+                    {
+                        return true;
+                    }
+                    pause(silenceNs);
+                }
+                else if (event.chainId() != position.chainId() || event.eventSeq() == position.eventSeq())
+                {
+                    // The store of another exchange holds nothing that this one could have lost.
+                    return event.chainId() == position.chainId() &&
+                        event.chainHash() != position.checkpoint().chainHash();
+                }
+                else
+                {
+                    heardNs = System.nanoTime();
+                    hasBegun = true;
+                }
+            }
+        }
+    }
+
+    /** Discards a journal that a record lists as lost. The wiped store would be filled from it otherwise. */
+    void discardLostJournal() throws InterruptedException
+    {
+        try (EventJournal.Reader reader = journal.reader())
+        {
+            final long lastSeq = journal.lastEventSeq();
+            if (0 != lastSeq && reader.seek(lastSeq) && isRecorded.test(SinkPosition.after(reader.next())))
+            {
+                journalDamaged.accept("a record lists its events as lost");
+                final long startNs = System.nanoTime();
+                while (reader.isCurrent())
+                {
+                    pause(System.nanoTime() - startNs);
+                }
+            }
+        }
+    }
+
+    private static void pause(final long waitedNs) throws InterruptedException
+    {
+        if (waitedNs > 2 * TIMEOUT_NS)
+        {
+            throw new IllegalStateException("rebuild postponed: the nodes do not answer");
+        }
+        TimeUnit.NANOSECONDS.sleep(IDLE_NS);
+    }
+}

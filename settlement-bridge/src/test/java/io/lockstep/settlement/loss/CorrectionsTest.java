@@ -1,0 +1,231 @@
+package io.lockstep.settlement.loss;
+
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.common.RejectCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Cuts random runs of the real core, and applies the corrections to a second core that stopped at the cut. */
+class CorrectionsTest
+{
+    private static final int COMMANDS = 1_500;
+    private static final int RUNS = Integer.getInteger("loss.runs", 8);
+
+    @TempDir
+    private Path directory;
+
+    static LongStream seeds()
+    {
+        return LongStream.rangeClosed(1, RUNS);
+    }
+
+    private RestoreFixture cut(final long seed)
+    {
+        return new RestoreFixture(directory, seed, new SplittableRandom(seed).nextInt(COMMANDS - 100), COMMANDS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldBringTheRestoredCoreToTheLostState(final long seed) throws IOException
+    {
+        try (RestoreFixture restore = cut(seed))
+        {
+            final LossRecord record = restore.recordAll();
+
+            assertEquals(restore.sharedSeq, record.sharedSeq());
+            assertEquals(List.of(), restore.apply(record));
+            assertCorrected(restore);
+            assertEquals(
+                new HistoryOutcome(restore.lost).settings, new HistoryOutcome(restore.restoredEvents()).settings);
+            assertFalse(restore.records.hasOpenCorrections());
+        }
+    }
+
+    private static void assertCorrected(final RestoreFixture restore)
+    {
+        final HistoryOutcome lost = new HistoryOutcome(restore.lost);
+        final HistoryOutcome corrected = new HistoryOutcome(restore.restoredEvents());
+        assertEquals(lost.totals, corrected.totals);
+        assertEquals(lost.pendingWithdrawals, corrected.pendingWithdrawals);
+        assertEquals(List.of(), corrected.openOrders.entrySet().stream()
+            .filter((order) -> !order.getValue().equals(lost.openOrders.get(order.getKey()))).toList(),
+            "orders that would trade a second time");
+        assertTrue(corrected.idFloor > lost.highestId);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void shouldFillTheGapBeforeTheJournalFromTheRows(final long seed) throws IOException
+    {
+        try (RestoreFixture restore = cut(seed))
+        {
+            final int third = (restore.lost.size() - restore.sharedSeq) / 3;
+            final LossRecord record = restore.record(restore.sharedSeq, restore.tables(restore.lost.size() - third / 2),
+                restore.store(restore.lost.size() - third, restore.lost.size())).get(0);
+
+            assertTrue(Files.readString(record.folder().resolve("README.txt")).contains("changes of API keys"));
+            assertEquals(List.of(), restore.apply(record).stream().filter((open) -> !open.contains("MARKET") &&
+                !open.contains("UNKNOWN_INSTRUMENT")).toList(), "only a market lacks fields in its row");
+            assertCorrected(restore);
+        }
+    }
+
+    @Test
+    void shouldAddWhatALaterSourceKnowsWithoutCountingAnythingTwice() throws IOException
+    {
+        try (RestoreFixture restore = cut(2))
+        {
+            final EventStore half = restore.store(1, (restore.sharedSeq + restore.lost.size()) / 2);
+            final LossRecord first = restore.record(LossRecorder.UNKNOWN, null, half).get(0);
+            assertEquals(List.of(), restore.record(LossRecorder.UNKNOWN, null, half));
+            assertEquals(List.of(), restore.apply(first));
+
+            final LossRecord second = restore.recordAll();
+
+            assertEquals(List.of(new EventRange(half.last().eventSeq() + 1, restore.lost.size())), second.ranges());
+            assertEquals(List.of(), restore.apply(second));
+            assertCorrected(restore);
+        }
+    }
+
+    @Test
+    void shouldTakeARetryOfALostWithdrawalAsADuplicate() throws IOException
+    {
+        try (RestoreFixture restore = new RestoreFixture(directory, 1, 0, COMMANDS))
+        {
+            final LossRecord record = restore.recordAll();
+            final List<Correction> withdrawals = corrections(record, CorrectionAction.WITHDRAW);
+            restore.apply(record);
+            assertEquals(RejectCode.NONE, restore.send(ExchangeCommands::openExchange).code());
+
+            assertFalse(withdrawals.isEmpty());
+            for (final Correction it : withdrawals)
+            {
+                assertEquals(new CommandSender.Result(RejectCode.NONE, true), restore.send((to) ->
+                    to.withdraw(it.accountId(), it.integer("assetId"), it.number("units"), it.transferId())));
+            }
+            assertCorrected(restore);
+        }
+    }
+
+    private static List<Correction> corrections(final LossRecord record, final CorrectionAction action)
+        throws IOException
+    {
+        final CorrectionLog log = new CorrectionLog(record);
+        return log.openIds().stream().map(log::correction).filter((it) -> action == it.action()).toList();
+    }
+
+    @Test
+    void shouldNotRepeatACorrectionWhoseOutcomeAndTransferIdAreForgotten() throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            final LossRecord record = restore.recordAll();
+            restore.apply(record);
+            Files.delete(record.folder().resolve("corrections.log"));
+            restore.pass(Duration.ofDays(8));
+
+            assertEquals(List.of(), restore.apply(record));
+            assertEquals(new HistoryOutcome(restore.lost).totals, new HistoryOutcome(restore.restoredEvents()).totals);
+        }
+    }
+
+    @Test
+    void shouldKeepAFailedCorrectionOpenUntilItSucceeds() throws IOException
+    {
+        try (RestoreFixture restore = new RestoreFixture(directory, 1, 0, COMMANDS))
+        {
+            final LossRecord record = restore.recordAll();
+            final Correction deposit = corrections(record, CorrectionAction.DEPOSIT).stream()
+                .filter((it) -> new HistoryOutcome(restore.restoredEvents()).settings.containsKey(
+                "account " + it.accountId())).findFirst().orElseThrow();
+            assertEquals(RejectCode.NONE, restore.send((to) -> to.deposit(
+                deposit.accountId(), deposit.integer("assetId"), deposit.number("units") + 1, deposit.transferId()))
+                .code());
+
+            final List<String> open = restore.apply(record);
+
+            assertEquals(1, open.size(), open::toString);
+            assertTrue(open.get(0).endsWith(deposit.transferId() + ": FAILED, DUPLICATE_TRANSFER_ID"), open::toString);
+            assertTrue(restore.records.hasOpenCorrections());
+            assertEquals(open, restore.apply(record));
+        }
+    }
+
+    @Test
+    void shouldLeaveOutADeletedLineAndRefuseAChangedOne() throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            final LossRecord record = restore.recordAll();
+            final Path file = record.folder().resolve("corrections.csv");
+            final List<String> lines = Files.readAllLines(file);
+            final int eventCount = restore.restoredEvents().size();
+
+            Files.write(file, List.of(lines.get(0), lines.get(1) + "0"));
+            assertTrue(assertThrows(LossException.class, () -> restore.apply(record)).getMessage().contains("line 2"));
+            Files.write(file, List.of(lines.get(0)));
+
+            assertEquals(List.of(), restore.apply(record));
+            assertEquals(eventCount, restore.restoredEvents().size());
+            assertTrue(Files.readString(record.folder().resolve("corrections.log")).contains("1.1,PRUNED"));
+        }
+    }
+
+    @Test
+    void shouldRefuseAnOpenExchangeAndAChangedRecord() throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            final LossRecord record = restore.recordAll();
+            restore.send(ExchangeCommands::openExchange);
+            assertTrue(assertThrows(LossException.class, () -> restore.apply(record)).getMessage().contains("closed"));
+
+            restore.send((to) -> to.closeExchange(ClosureReason.OPERATOR, 0));
+            assertEquals(List.of(), restore.apply(record));
+
+            Files.writeString(record.folder().resolve("money.csv"), "1", StandardOpenOption.APPEND);
+            assertTrue(assertThrows(LossException.class, () -> restore.apply(record)).getMessage()
+                .contains("money.csv is missing or was changed"));
+        }
+    }
+
+    @Test
+    void shouldCarryARecordOverToASecondRestoreOfAnotherBackup() throws IOException
+    {
+        final LossRecord first;
+        try (RestoreFixture restore = new RestoreFixture(directory, 4, 300, COMMANDS))
+        {
+            first = restore.recordAll();
+        }
+        try (RestoreFixture restore = new RestoreFixture(directory, 4, 900, COMMANDS))
+        {
+            assertTrue(assertThrows(LossException.class, () -> restore.apply(first)).getMessage().contains("undone"));
+
+            // The stores have been rebuilt, so only the first record has the lost events.
+            final LossRecord second = restore.record(restore.sharedSeq, (TableStore)null).get(0);
+
+            assertEquals(List.of(), new CorrectionLog(first).openIds());
+            assertEquals(List.of(), restore.apply(second));
+            assertCorrected(restore);
+        }
+    }
+}

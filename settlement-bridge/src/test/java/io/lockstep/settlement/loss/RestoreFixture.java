@@ -1,0 +1,163 @@
+package io.lockstep.settlement.loss;
+
+import io.lockstep.client.DirectClients;
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.service.SteppedExchange;
+import io.lockstep.settlement.export.RecordedEvent;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.settlement.verify.MemoryTables;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** A random run of the real core, and a second core that was restored from a backup taken during that run. */
+final class RestoreFixture implements AutoCloseable
+{
+    final List<SettlementEvent> lost;
+    final int sharedSeq;
+    final LossRecords records;
+    private final SteppedExchange restored;
+    private final CommandSender sender;
+
+    RestoreFixture(final Path lossDir, final long seed, final int backupAfter, final int commandCount)
+    {
+        System.out.println("seed " + seed + ", backup after " + backupAfter + " of " + commandCount + " commands");
+        final SteppedExchange original = new SteppedExchange(seed, commandCount).advance(commandCount);
+        lost = events(original);
+        restored = new SteppedExchange(seed, commandCount).advance(backupAfter);
+        sharedSeq = restored.events().size();
+        // Two restores of one backup never have the same time.
+        restored.restartAt(original.nowNs() + new LossRecords(lossDir).all().size() + 1);
+        sender = new CommandSender((listener) -> DirectClients.connect(restored, listener));
+        assertEquals(RejectCode.NONE, send((to) -> to.closeExchange(ClosureReason.RESTORE, 1L << 20)).code());
+        records = new LossRecords(lossDir);
+    }
+
+    private static List<SettlementEvent> events(final SteppedExchange exchange)
+    {
+        final List<byte[]> events = exchange.events();
+        final long chainId = new EventView().wrap(new UnsafeBuffer(events.get(0)), 0).genesis().chainId();
+        final List<SettlementEvent> all = new ArrayList<>();
+        for (final byte[] event : events)
+        {
+            all.add(new SettlementEvent(all.size() + 1, 0,
+                new UnsafeBuffer(event).getLong(event.length - Long.BYTES, ByteOrder.LITTLE_ENDIAN), chainId, event));
+        }
+        return all;
+    }
+
+    List<SettlementEvent> restoredEvents()
+    {
+        return events(restored);
+    }
+
+    CommandSender.Result send(final ToLongFunction<ExchangeCommands> command)
+    {
+        return sender.send(command);
+    }
+
+    void pass(final Duration duration)
+    {
+        restored.restartAt(restored.nowNs() + duration.toNanos());
+    }
+
+    /** A store that has the lost history's events from one to another. */
+    EventStore store(final int firstSeq, final int lastSeq)
+    {
+        final List<SettlementEvent> events = lost.subList(firstSeq - 1, lastSeq);
+        return new EventStore()
+        {
+            @Override
+            public String name()
+            {
+                return "store " + firstSeq;
+            }
+
+            @Override
+            public SinkPosition last()
+            {
+                return SinkPosition.after(events.get(events.size() - 1));
+            }
+
+            @Override
+            public void read(final long fromSeq, final Predicate<SettlementEvent> handler)
+            {
+                int index = (int)Math.max(0, fromSeq - firstSeq);
+                while (index < events.size() && handler.test(events.get(index)))
+                {
+                    index++;
+                }
+            }
+        };
+    }
+
+    /** A CQL store that the bridge has filled up to an event. */
+    TableStore tables(final int lastSeq)
+    {
+        return new TableStore(new MemoryTables(lost.subList(0, lastSeq))::scan, Set.of());
+    }
+
+    List<LossRecord> record(final long statedSharedSeq, final TableStore tables, final EventStore... stores)
+        throws IOException
+    {
+        try (LossSources sources = new LossSources())
+        {
+            List.of(stores).forEach(sources::add);
+            sources.add(tables);
+            return record(statedSharedSeq, sources);
+        }
+    }
+
+    List<LossRecord> record(final long statedSharedSeq, final LossSources sources) throws IOException
+    {
+        try (RestoredHistory history = history())
+        {
+            return new LossRecorder(records, history, sources).record(statedSharedSeq);
+        }
+    }
+
+    /** Records from one store that has all events. */
+    LossRecord recordAll() throws IOException
+    {
+        return record(LossRecorder.UNKNOWN, null, store(1, lost.size())).get(0);
+    }
+
+    /** Returns the corrections that stay open. */
+    List<String> apply(final LossRecord record) throws IOException
+    {
+        try (RestoredHistory history = history())
+        {
+            new CorrectionApplier(history, sender, "alice").apply(record);
+        }
+        final CorrectionLog log = new CorrectionLog(record);
+        return log.openIds().stream().map(log::describe).toList();
+    }
+
+    private RestoredHistory history() throws IOException
+    {
+        final RestoredHistory history = new RestoredHistory(records.directory());
+        restoredEvents().forEach((event) ->
+            history.onEvent(new RecordedEvent().wrap(event.buffer(), 0, event.bytes().length, event.chainHash()), 0));
+        return history;
+    }
+
+    @Override
+    public void close()
+    {
+        sender.close();
+    }
+}
