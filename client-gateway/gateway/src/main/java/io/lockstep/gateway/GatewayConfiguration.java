@@ -113,7 +113,13 @@ public final class GatewayConfiguration
     private static final Setting<Path> AERON_DIR =
         KEYS.addOptional("aeron.dir", Rule.path(), "a new one", "directory of the Aeron media driver");
     private static final Setting<Path> API_KEYS_FILE = KEYS.addRequired("api.keys.file",
-        Rule.path(), "API key file, readable by its owner only; the gateway adds the keys that it creates");
+        Rule.path(), "file of sealing keys and of the API keys to import, readable by its owner only");
+    private static final Setting<String> API_KEYS_IMPORT = KEYS.add(
+        "api.keys.import", Rule.matching("true or false", Pattern.compile("true|false")), "true",
+        "false ignores the API keys in api.keys.file; for an added gateway, whose copy may hold revoked keys");
+    private static final Setting<Long> API_KEYS_MAX_AGE_MS = KEYS.add(
+        "api.keys.max.age.ms", Rule.number(500, 3_600_000, "milliseconds"), "10000",
+        "how long a gateway that lags or is cut off from the cluster still accepts API keys");
 
     private static final Setting<String> TESTING = KEYS.add(
         "testing", Rule.matching("true or false", Pattern.compile("true|false")), "false",
@@ -345,6 +351,16 @@ public final class GatewayConfiguration
     Path apiKeysFile()
     {
         return values.get(API_KEYS_FILE);
+    }
+
+    boolean importsApiKeys()
+    {
+        return Boolean.parseBoolean(values.get(API_KEYS_IMPORT));
+    }
+
+    long apiKeysMaxAgeMs()
+    {
+        return values.get(API_KEYS_MAX_AGE_MS);
     }
 
     /**

@@ -44,6 +44,8 @@ final class GatewayMetrics
         "Balance changes that the read model missed. Any value above 0 is a bug.");
     private static final Metric HEAP_NEEDED = LIST.gauge("lockstep_gateway_heap_needed_bytes",
         "Estimated heap that the gateway needs for its current read model.");
+    private static final Metric UNREADABLE_KEYS = LIST.gauge("lockstep_gateway_unreadable_api_keys",
+        "Valid API keys that this gateway refuses, because it lacks their sealing key.");
     private static final Metric WEBSOCKETS = LIST.gauge("lockstep_gateway_websockets", "Open WebSocket connections.");
     private static final Metric WEBSOCKET_LIMIT = LIST.gauge(
         "lockstep_gateway_websockets_limit", "Limit on open WebSocket connections: websocket.max.connections.");
@@ -74,7 +76,7 @@ final class GatewayMetrics
         this.process = new ProcessMetrics(Map.of("aeron.dir", Path.of(connection.aeronDirectoryName())));
     }
 
-    String text(final int webSockets)
+    String text(final int webSockets, final long unreadableKeys)
     {
         final Scrape scrape = new Scrape(LIST);
         final ClusterStatus status = agent.status();
@@ -87,6 +89,7 @@ final class GatewayMetrics
             .add(MODEL_AGE, status.ageMs() / 1e3)
             .add(VERSION_GAPS, status.versionGaps())
             .add(HEAP_NEEDED, HeapEstimator.neededBytes(agent.modelBytes()))
+            .add(UNREADABLE_KEYS, unreadableKeys)
             .add(WEBSOCKETS, webSockets)
             .add(WEBSOCKET_LIMIT, configuration.webSocketLimits().maxConnections());
         addCertificate(scrape);

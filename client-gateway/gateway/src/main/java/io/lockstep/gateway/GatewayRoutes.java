@@ -47,7 +47,7 @@ import io.lockstep.gateway.api.order.OrderResource;
 import io.lockstep.gateway.api.order.PreventedMatchResource;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.limits.RateLimits;
-import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ListenKeyRegistry;
 
 import java.util.concurrent.Executor;
@@ -69,7 +69,7 @@ public final class GatewayRoutes
      */
     public static ApiRequestFilter create(
         final AsyncClusterClient port,
-        final ApiKeyFile keys,
+        final ApiKeyStore keys,
         final Executor fileExecutor,
         final ListenKeyRegistry listenKeys,
         final RateLimits limits,
@@ -106,7 +106,7 @@ public final class GatewayRoutes
         new AmendmentResource(port).addTo(router);
         new PreventedMatchResource(port).addTo(router);
         new AccountResource(port, history).addTo(router);
-        new ListenKeyResource(listenKeys, keys).addTo(router);
+        new ListenKeyResource(port, listenKeys, keys).addTo(router);
         new LegacyResource(port, clientOrderIds, history).addTo(router);
         new TransferResource(port).addTo(router);
         new AdminResource(port).addTo(router);

@@ -9,6 +9,7 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.gateway.stream.StreamHub;
@@ -63,6 +64,7 @@ public final class GatewayServer implements AutoCloseable
     private final ThreadPoolExecutor fileExecutor;
     private final ThreadPoolExecutor historyExecutor;
     private final CqlHistoryStore storedHistory;
+    private final ApiKeyKeeper apiKeys;
     private final ClusterConnection connection;
     private final WebSocketAcceptor webSockets;
     private final HttpServer server;
@@ -74,7 +76,7 @@ public final class GatewayServer implements AutoCloseable
      */
     public GatewayServer(final GatewayConfiguration configuration) throws IOException
     {
-        final ApiKeyFile keys = ApiKeyFile.load(configuration.apiKeysFile());
+        final ApiKeyFile keyFile = ApiKeyFile.load(configuration.apiKeysFile());
         final SslContext tls = tlsOf(configuration);
         warmUp(configuration.rehearsalOrders());
         final ClusterAgent agent = new ClusterAgent(
@@ -85,6 +87,8 @@ public final class GatewayServer implements AutoCloseable
             SystemNanoClock.INSTANCE,
             new SystemEpochMicroClock()::microTime);
         configuration.syntheticPastSeed().ifPresent(agent::enableSyntheticPast);
+        apiKeys = new ApiKeyKeeper(configuration, keyFile, agent);
+        final ApiKeyStore keys = apiKeys.store();
         final StreamHub hub = new StreamHub();
         final LongSupplier epochMicros = new SystemEpochMicroClock()::microTime;
         agent.observe(new StreamPublisher(hub, epochMicros));
@@ -107,7 +111,7 @@ public final class GatewayServer implements AutoCloseable
                     configuration.egressHost(), configuration.aeronDirectory(), configuration.replyTimeoutMs(),
                     configuration.maxInFlight(), configuration.modelFile(), configuration.eventArchive()),
                 agent, (waking) -> idleStrategyOf(configuration, waking));
-            final ListenKeyRegistry listenKeys = new ListenKeyRegistry(SystemEpochClock.INSTANCE);
+            final ListenKeyRegistry listenKeys = new ListenKeyRegistry(SystemEpochClock.INSTANCE, keys);
             final ApiRequestFilter gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
                 new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros);
@@ -115,7 +119,7 @@ public final class GatewayServer implements AutoCloseable
                 hub, new StreamNameResolver(agent, hub, listenKeys), gate, configuration.webSocketLimits(),
                 epochMicros);
             final GatewayMetrics metrics = new GatewayMetrics(configuration, agent, opened, gate.counts());
-            final Supplier<String> metricsText = () -> metrics.text(webSockets.size());
+            final Supplier<String> metricsText = () -> metrics.text(webSockets.size(), apiKeys.unreadableCount());
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);
             gate.addRoutes(new OperationsResource(
                 configuration.watchedProcesses(), metricsText, fileExecutor, epochMicros)::addTo);
@@ -131,16 +135,17 @@ public final class GatewayServer implements AutoCloseable
             throw ex;
         }
         connection = opened;
+        apiKeys.start(webSockets);
         if (null != storedHistory)
         {
             // Connect now, so that the first history query does not wait for the CQL driver to start.
             historyExecutor.execute(storedHistory::isThere);
         }
-        LOGGER.info("listening on {}:{} with {} API keys", configuration.httpHost(), server.port(), keys.size());
+        LOGGER.info("listening on {}:{} with {} API keys", configuration.httpHost(), server.port(), keys.file().size());
     }
 
     private void addBadDays(
-        final boolean isTesting, final ClusterAgent agent, final ApiKeyFile keys, final ApiRequestFilter gate)
+        final boolean isTesting, final ClusterAgent agent, final ApiKeyStore keys, final ApiRequestFilter gate)
     {
         if (isTesting)
         {
@@ -188,6 +193,7 @@ public final class GatewayServer implements AutoCloseable
     public void close()
     {
         server.stopListening();
+        apiKeys.close();
         connection.close();
         webSockets.close();
         server.close();

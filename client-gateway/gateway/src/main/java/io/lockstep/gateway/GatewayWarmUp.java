@@ -14,6 +14,7 @@ import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.security.SignedPayload;
@@ -66,9 +67,10 @@ public final class GatewayWarmUp implements AsyncClusterClient
 
     private GatewayWarmUp()
     {
+        final ApiKeyStore keys = ApiKeyStore.of(ApiKeyFile.of(key));
         channel = new EmbeddedChannel(new ConnectionInitializer(
             1, MAX_BODY_BYTES, GatewayRoutes.create(
-            this, ApiKeyFile.of(key), Runnable::run, new ListenKeyRegistry(() -> 0), RateLimits.UNLIMITED,
+            this, keys, Runnable::run, new ListenKeyRegistry(() -> 0, keys), RateLimits.UNLIMITED,
             HistoryPager.RECENT,
             "XXXX", () -> 0), null));
     }

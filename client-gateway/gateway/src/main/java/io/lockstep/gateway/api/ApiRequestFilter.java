@@ -13,10 +13,11 @@ import io.lockstep.gateway.limits.AddressRateLimiter;
 import io.lockstep.gateway.limits.QueryTimeLimiter;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.limits.RateUsage;
+import io.lockstep.gateway.model.KeyDigest;
 import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKey;
-import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.gateway.security.SignedPayload;
@@ -32,7 +33,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 import static io.lockstep.gateway.api.Router.sync;
 
@@ -42,10 +42,11 @@ import static io.lockstep.gateway.api.Router.sync;
  */
 public final class ApiRequestFilter implements RequestDispatcher
 {
-    private static final Pattern KEY = Pattern.compile("^[A-Za-z0-9]{1,128}$");
+    /** The operations page is needed most while the cluster is down, and it shows nothing of an account. */
+    private static final String TAKES_STALE_KEYS = "GET /api/v1/admin/overview";
 
     private final Router router;
-    private final ApiKeyFile keys;
+    private final ApiKeyStore keys;
     private final RequestRateLimiter meter;
     private final LongSupplier epochMicros;
     private final BooleanSupplier isBusy;
@@ -82,7 +83,7 @@ public final class ApiRequestFilter implements RequestDispatcher
     }
 
     /** Creates a gate without rate limits. */
-    public ApiRequestFilter(final Router router, final ApiKeyFile keys, final LongSupplier epochMicros)
+    public ApiRequestFilter(final Router router, final ApiKeyStore keys, final LongSupplier epochMicros)
     {
         this(
             router, keys, new RequestRateLimiter(RateLimits.UNLIMITED, () -> 0, OrderRateTracker::new), () -> false,
@@ -95,7 +96,7 @@ public final class ApiRequestFilter implements RequestDispatcher
      */
     public ApiRequestFilter(
         final Router router,
-        final ApiKeyFile keys,
+        final ApiKeyStore keys,
         final RequestRateLimiter meter,
         final BooleanSupplier isBusy,
         final LongSupplier epochMicros)
@@ -141,8 +142,13 @@ public final class ApiRequestFilter implements RequestDispatcher
             }
             else
             {
-                final ApiKey key =
-                    route.isSigned() ? prove(call, request) : find(request.apiKey(), request.address());
+                final ApiKey key = find(request.apiKey(), request.address(), !TAKES_STALE_KEYS.equals(route.name()));
+                if (route.isSigned())
+                {
+                    final SignedPayload payload = request.signedPayload();
+                    call.signedBytes(payload::joined);
+                    key.authenticate(payload);
+                }
                 readParams(call.params(), request);
                 admit(call, route, key);
             }
@@ -168,7 +174,7 @@ public final class ApiRequestFilter implements RequestDispatcher
             if (null != route.permission())
             {
                 admit(call, route, route.isSigned() ?
-                    current(request.signer().get()) : find(request.apiKey(), request.address()));
+                    current(request.signer().get()) : find(request.apiKey(), request.address(), true));
             }
             handle(call, route, request.apiKey());
         });
@@ -264,6 +270,7 @@ public final class ApiRequestFilter implements RequestDispatcher
     /** Returns the key of a logged-on session, or throws if it has been revoked or changed since the logon. */
     public ApiKey current(final ApiKey key)
     {
+        keys.requireFresh();
         if (!isCurrent(key))
         {
             throw ApiErrors.notPermitted("apiKey: was revoked or changed since the session was logged on");
@@ -274,18 +281,23 @@ public final class ApiRequestFilter implements RequestDispatcher
     /** False once the key has been revoked or changed. */
     public boolean isCurrent(final ApiKey key)
     {
-        return key == keys.find(key.key());
+        return key == keys.find(key.digest());
     }
 
-    private ApiKey find(final String apiKey, final InetAddress address)
+    private ApiKey find(final String apiKey, final InetAddress address, final boolean needsFreshKeys)
     {
-        if (null == apiKey || !KEY.matcher(apiKey).matches())
+        if (null == apiKey || !ApiKey.FORMAT.matcher(apiKey).matches())
         {
             throw ApiErrors.noKey();
+        }
+        if (needsFreshKeys)
+        {
+            keys.requireFresh();
         }
         final ApiKey key = keys.find(apiKey);
         if (null == key)
         {
+            keys.requireReadable(KeyDigest.of(apiKey));
             throw ApiErrors.notPermitted("X-MBX-APIKEY: no such key");
         }
         if (!key.permits(address))
@@ -302,16 +314,9 @@ public final class ApiRequestFilter implements RequestDispatcher
      */
     public ApiKey prove(final String apiKey, final SignedPayload payload, final InetAddress address)
     {
-        final ApiKey key = find(apiKey, address);
+        final ApiKey key = find(apiKey, address, true);
         key.authenticate(payload);
         return key;
-    }
-
-    private ApiKey prove(final HttpCall call, final RawRequest request)
-    {
-        final SignedPayload payload = request.signedPayload();
-        call.signedBytes(payload::joined);
-        return prove(request.apiKey(), payload, request.address());
     }
 
     private void admit(final HttpCall call, final Router.Route route, final ApiKey key)

@@ -52,6 +52,28 @@ public final class ClusterFacade
             });
     }
 
+    /** As {@link #submit}, for a request without a signature, whose copies cannot be told from new requests. */
+    public CompletableFuture<Outcome> submitUnsigned(final HttpCall call, final ClusterCommand command)
+    {
+        return port.submit(call.requester(), command, null, call.expiresAtUs(), call.handOff());
+    }
+
+    /**
+     * Completes once the model has every change that the cluster had made before, through any gateway. Any query to the
+     * cluster will do: after its reply, a read waits until the model has caught up with that reply.
+     */
+    public CompletableFuture<Void> catchUp(final HttpCall call)
+    {
+        return submit(call, new ClusterCommand.QueryOrder(1, 1, 1, null)).thenCompose((outcome) ->
+        {
+            if (Outcome.Kind.APPLIED != outcome.kind() && Outcome.Kind.REJECTED != outcome.kind())
+            {
+                throw ApiErrors.busy("the exchange has not answered a query");
+            }
+            return read(call, (model) -> null);
+        });
+    }
+
     /** Sends a command that must be applied. Any other outcome fails the future with its error response. */
     public CompletableFuture<Outcome> execute(final HttpCall call, final ClusterCommand command)
     {

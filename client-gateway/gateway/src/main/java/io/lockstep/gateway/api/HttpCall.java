@@ -14,7 +14,6 @@ import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.Permission;
-import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.RejectCode;
 import io.netty.channel.Channel;
@@ -291,7 +290,7 @@ public final class HttpCall
         readTimeLimits = limits;
     }
 
-    Requester requester()
+    public Requester requester()
     {
         return requester;
     }
@@ -417,12 +416,10 @@ public final class HttpCall
         reason = text;
     }
 
-    /** Attributes a change to this request's API key and reason. The key is truncated to fit the audit record. */
+    /** Attributes a change to this request's API key and reason. */
     public ClusterCommand attributed(final ClusterCommand.Change change)
     {
-        final String name = key.key();
-        final int length = Math.min(name.length(), AttributedCommandEncoder.requestedByLength());
-        return change.by(name.substring(0, length), reason);
+        return change.by(key.name(), reason);
     }
 
     /**
@@ -443,11 +440,6 @@ public final class HttpCall
     public boolean isLimitedToAddresses()
     {
         return !key.addresses().texts().isEmpty();
-    }
-
-    public boolean isSignedBy(final ApiKey other)
-    {
-        return key.key().equals(other.key());
     }
 
     void answerTimes(final ResponseTimeUnit unit)

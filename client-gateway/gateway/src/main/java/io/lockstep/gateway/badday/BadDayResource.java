@@ -11,7 +11,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.security.ApiKey;
-import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.websocket.WebSocketAcceptor;
 import io.lockstep.projection.OrderState;
@@ -33,10 +33,10 @@ public final class BadDayResource
 
     private final BadDayRegistry days = new BadDayRegistry();
     private final ClusterFacade cluster;
-    private final ApiKeyFile keys;
+    private final ApiKeyStore keys;
     private final EpochClock clock;
 
-    public BadDayResource(final AsyncClusterClient port, final ApiKeyFile keys, final EpochClock clock)
+    public BadDayResource(final AsyncClusterClient port, final ApiKeyStore keys, final EpochClock clock)
     {
         this.cluster = new ClusterFacade(port);
         this.keys = keys;

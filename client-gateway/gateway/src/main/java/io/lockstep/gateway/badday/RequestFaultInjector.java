@@ -7,7 +7,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.RequestDispatcher;
 import io.lockstep.gateway.security.ApiKey;
-import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ApiKeyStore;
 
 import java.net.InetAddress;
 import java.util.Map;
@@ -20,11 +20,11 @@ final class RequestFaultInjector implements RequestInterceptor
     private static final Pattern BINANCE_PATH = Pattern.compile("/(api/v3|[sfd]api)/");
 
     private final BadDayRegistry days;
-    private final ApiKeyFile keys;
+    private final ApiKeyStore keys;
     private final RequestDispatcher gate;
     private final AtomicLong heldChars = new AtomicLong();
 
-    RequestFaultInjector(final BadDayRegistry days, final ApiKeyFile keys, final RequestDispatcher gate)
+    RequestFaultInjector(final BadDayRegistry days, final ApiKeyStore keys, final RequestDispatcher gate)
     {
         this.days = days;
         this.keys = keys;

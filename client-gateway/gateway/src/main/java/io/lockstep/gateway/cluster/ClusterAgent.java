@@ -6,6 +6,9 @@ import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.Requester.Lane;
 import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.model.SealedKeys;
+import io.lockstep.gateway.security.KeyReplica;
 import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.metrics.Histogram;
 import io.lockstep.projection.ReferenceData;
@@ -20,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -31,7 +35,7 @@ import java.util.function.Supplier;
  * Read-your-writes: the agent tracks the highest eventSeq of any reply, and runs a read only once the model has reached
  * that event and is at a command boundary.
  */
-public final class ClusterAgent implements Agent, AsyncClusterClient
+public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
 {
     private static final int REQUEST_LIMIT = 64;
     private static final int LINK_POLL_LIMIT = 256;
@@ -61,6 +65,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient
     private final NanoClock clock;
     private final LongSupplier epochMicros;
     private ClusterLink link;
+    private Supplier<String> whyKeysAreStale = () -> null;
     private volatile Thread thread;
     private volatile boolean isConnected;
     private volatile boolean isClosed;
@@ -112,6 +117,37 @@ public final class ClusterAgent implements Agent, AsyncClusterClient
         feed.model().enableSyntheticPast(seed);
     }
 
+    /**
+     * Makes the agent confirm its keys at an interval, and report not ready while they are stale. Without traffic it
+     * could not tell an idle cluster from a stalled event stream. Call this before the agent runs.
+     *
+     * @param whyStale supplies null while the keys are recent enough.
+     */
+    public void confirmKeys(final long intervalNs, final Supplier<String> whyStale)
+    {
+        answers.probeEvery(intervalNs);
+        whyKeysAreStale = whyStale;
+    }
+
+    @Override
+    public SealedKeys sealedKeys()
+    {
+        return feed.model().apiKeys();
+    }
+
+    @Override
+    public long keysAgeNs()
+    {
+        return answers.confirmations().ageNs(clock.nanoTime());
+    }
+
+    /** Call this before the agent runs. */
+    @Override
+    public void listenToKeys(final BiConsumer<SealedKey, SealedKey> listener)
+    {
+        feed.model().listenToKeys(listener);
+    }
+
     /** Receives the cluster's replies. The link must call it on the agent's thread. */
     ExchangeListener listener()
     {
@@ -141,11 +177,15 @@ public final class ClusterAgent implements Agent, AsyncClusterClient
         final long nowNs = clock.nanoTime();
         lastCycleNs = nowNs;
         int work = pollLink();
-        onConnection(link.isConnected());
+        onConnection(link.isConnected(), nowNs);
         work += sendUnsent(nowNs);
         work += takeRequests(nowNs);
         work += feed.poll();
         feed.track(nowNs, answers.seenEventSeq(), answers.isProbed());
+        if (feed.hasCaughtUp() && null == feed.fault())
+        {
+            answers.confirmations().onModel(feed.eventSeq());
+        }
         work += answers.finishWaiting(feed.eventSeq(), nowNs, readTimeoutNs);
         work += reads.poll(nowNs);
         return work;
@@ -309,7 +349,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient
         {
             return "the read model is catching up";
         }
-        return ageMs > MAX_AGE_MS ? "the read model is " + ageMs + " ms behind" : null;
+        return ageMs > MAX_AGE_MS ? "the read model is " + ageMs + " ms behind" : whyKeysAreStale.get();
     }
 
     private void admit(final PendingRequest request, final boolean isReady, final Executor handOff)
@@ -460,7 +500,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient
         return true;
     }
 
-    private void onConnection(final boolean connected)
+    private void onConnection(final boolean connected, final long nowNs)
     {
         if (connected != isConnected)
         {
@@ -468,7 +508,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient
         }
         if (connected)
         {
-            answers.probe(link);
+            answers.probe(link, nowNs);
         }
     }
 

@@ -35,9 +35,12 @@ final class OutcomeAssembler implements ExchangeListener
     private final Long2ObjectHashMap<PendingRequest> pending = new Long2ObjectHashMap<>();
     private final Deque<PendingRequest> waitingForModel = new ArrayDeque<>();
     private final CancelTimestampCache cancelTimes = new CancelTimestampCache();
+    private final ConfirmationTracker confirmations = new ConfirmationTracker();
     private final ReadModel model;
     private final BiConsumer<PendingRequest, Outcome> finisher;
     private long probeCorrelationId = NO_PROBE;
+    private long probeSentNs;
+    private long probeIntervalNs = Long.MAX_VALUE;
     private long progressEventSeq;
     private long progressNs;
     private boolean isProbeDue = true;
@@ -68,15 +71,26 @@ final class OutcomeAssembler implements ExchangeListener
         }
     }
 
-    /** Sends the probe if one is due: at start-up, after a reconnect, or after the last probe was lost. */
-    void probe(final ClusterLink link)
+    void probeEvery(final long intervalNs)
     {
-        if (isProbeDue)
+        probeIntervalNs = intervalNs;
+    }
+
+    ConfirmationTracker confirmations()
+    {
+        return confirmations;
+    }
+
+    /** Sends the probe if one is due: at start-up, after a reconnect or a lost probe, and at the interval. */
+    void probe(final ClusterLink link, final long nowNs)
+    {
+        if (isProbeDue || NO_PROBE == probeCorrelationId && nowNs - probeSentNs >= probeIntervalNs)
         {
             final long correlationId = link.probe();
             if (correlationId >= 0)
             {
                 probeCorrelationId = correlationId;
+                probeSentNs = nowNs;
                 isProbeDue = false;
             }
         }
@@ -388,6 +402,7 @@ final class OutcomeAssembler implements ExchangeListener
     {
         probeCorrelationId = NO_PROBE;
         isProbed = true;
+        confirmations.onReply(probeSentNs, seenEventSeq);
     }
 
     private void see(final long eventSeq)

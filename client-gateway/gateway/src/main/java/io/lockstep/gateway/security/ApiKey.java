@@ -1,18 +1,35 @@
 package io.lockstep.gateway.security;
 
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.sbe.client.AttributedCommandEncoder;
 
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
+import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** An API key: its account, its permissions, and the credential that verifies its signatures. Immutable. */
 public final class ApiKey
 {
     /** The account id of a key that belongs to no account. */
     public static final long NO_ACCOUNT = 0;
+    /** What a request may send as its key. */
+    public static final Pattern FORMAT = Pattern.compile("^[A-Za-z0-9]{1,128}$");
+
+    private static final String DIGEST_PREFIX = "key:";
+    private static final Pattern DIGEST_NAME =
+        Pattern.compile(DIGEST_PREFIX + "[0-9a-f]{" + KeyDigest.HEX_LENGTH + '}');
+    private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+    private static final int RANDOM_LENGTH = 64;
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final String key;
+    private final KeyDigest digest;
     private final Credential credential;
     private final long accountId;
     private final Set<Permission> permissions;
@@ -24,7 +41,7 @@ public final class ApiKey
         this(key, HmacSecret.of(secret), accountId, permissions, KeyOptions.DEFAULT);
     }
 
-    ApiKey(
+    public ApiKey(
         final String key,
         final Credential credential,
         final long accountId,
@@ -32,18 +49,39 @@ public final class ApiKey
         final KeyOptions options)
     {
         this.key = key;
+        this.digest = KeyDigest.of(key);
         this.credential = credential;
         this.accountId = accountId;
         this.permissions = permissions.isEmpty() ? EnumSet.noneOf(Permission.class) : EnumSet.copyOf(permissions);
         this.options = options;
     }
 
-    ApiKey with(final Credential newCredential)
+    /** Text for a new key or secret. */
+    public static String randomText()
+    {
+        final byte[] bytes = new byte[Integer.BYTES * RANDOM_LENGTH];
+        RANDOM.nextBytes(bytes);
+        final StringBuilder text = new StringBuilder(RANDOM_LENGTH);
+        for (final IntBuffer numbers = ByteBuffer.wrap(bytes).asIntBuffer(); numbers.hasRemaining(); )
+        {
+            text.append(ALPHABET.charAt(Integer.remainderUnsigned(numbers.get(), ALPHABET.length())));
+        }
+        return text.toString();
+    }
+
+    /** The digest of an API key, or of the key that has this {@link #name()}. */
+    public static KeyDigest digestOf(final String keyOrName)
+    {
+        return DIGEST_NAME.matcher(keyOrName).matches() ?
+            KeyDigest.parse(keyOrName, DIGEST_PREFIX.length()) : KeyDigest.of(keyOrName);
+    }
+
+    public ApiKey with(final Credential newCredential)
     {
         return new ApiKey(key, newCredential, accountId, permissions, options);
     }
 
-    ApiKey with(final KeyOptions newOptions)
+    public ApiKey with(final KeyOptions newOptions)
     {
         return new ApiKey(key, credential, accountId, permissions, newOptions);
     }
@@ -52,6 +90,44 @@ public final class ApiKey
     public String key()
     {
         return key;
+    }
+
+    public KeyDigest digest()
+    {
+        return digest;
+    }
+
+    /**
+     * How the audit trail shows the key. The trail reaches Kafka and the database, and a key with READ opens its
+     * account's stream without a secret. So only the keys of staff that lack READ appear as they are.
+     */
+    public String name()
+    {
+        final boolean isShown = !permits(Permission.READ) &&
+            (permits(Permission.ADMIN) || permits(Permission.CASHIER)) && FORMAT.matcher(key).matches();
+        return isShown ?
+            key.substring(0, Math.min(key.length(), AttributedCommandEncoder.requestedByLength())) :
+            DIGEST_PREFIX + digest.hex();
+    }
+
+    /** Whether the other key, which may be null, admits exactly the same requests. */
+    public boolean isSameAs(final ApiKey other)
+    {
+        return null != other && accountId == other.accountId && permissions.equals(other.permissions) &&
+            Arrays.equals(ApiKeyCodec.encode(this), ApiKeyCodec.encode(other));
+    }
+
+    /** The permissions as the cluster stores them: one bit for each ordinal. */
+    public int permissionBits()
+    {
+        return permissions.stream().mapToInt((permission) -> 1 << permission.ordinal()).sum();
+    }
+
+    static Set<Permission> permissionsOf(final int bits)
+    {
+        final Set<Permission> permissions = EnumSet.allOf(Permission.class);
+        permissions.removeIf((permission) -> 0 == (bits & 1 << permission.ordinal()));
+        return permissions;
     }
 
     /** The key's account, or {@link #NO_ACCOUNT}. */
@@ -135,7 +211,7 @@ public final class ApiKey
         return options.requiresRouteSignature();
     }
 
-    KeyOptions options()
+    public KeyOptions options()
     {
         return options;
     }

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.security;
 
+import io.lockstep.gateway.model.KeyDigest;
 import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.SettingsException;
@@ -18,8 +19,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -34,10 +37,12 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The gateway's API keys, backed by a file that only its owner may read. Lookups are thread-safe. Changes are
- * serialized, and block until the file is fsynced; only then do they take effect.
+ * The gateway's key file, which only its owner may read. It has the sealing keys, and API keys: all of them below
+ * feature level 7, and from then on those to import. Lookups are thread-safe. Changes are serialized, and block until
+ * the file is fsynced; only then do they take effect.
  */
 public final class ApiKeyFile
 {
@@ -48,7 +53,7 @@ public final class ApiKeyFile
         "((?i)secret|ed25519|rsa|account|permissions|addresses|clientOrderIdRule|requireRouteSignature)");
     private static final Rule<Long> ACCOUNT = Rule.number(0, Long.MAX_VALUE, "");
     private static final Rule<Set<Permission>> PERMISSIONS =
-        Rule.of("one or more of READ, TRADE, CASHIER, ADMIN", ApiKeyFile::permissionsOf);
+        Rule.of("one or more of READ, TRADE, CASHIER, ADMIN, SUPPORT", ApiKeyFile::permissionsOf);
     private static final Rule<Credential> ED25519_KEY = Rule.of(
         "an Ed25519 public key in PEM, without its first and last line",
         (pem) -> PublicKeyCredential.of(KeyType.ED25519, pem));
@@ -61,15 +66,15 @@ public final class ApiKeyFile
         Rule.of(ClientOrderIdRule.CHOICES, (text) -> ClientOrderIdRule.named(text.toUpperCase(Locale.ROOT)));
     private static final Rule<Boolean> FLAG = Rule.of(
         "true or false", (text) -> Map.of("true", true, "false", false).get(text.toLowerCase(Locale.ROOT)));
-    private static final char[] ALPHABET =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789".toCharArray();
-    private static final int KEY_LENGTH = 64;
+    private static final String SEALING_KEYS = "sealing.keys";
+    private static final String CLUSTER_KEY = "cluster.key";
 
     private final Path file;
     private final Map<String, ApiKey> keys = new ConcurrentHashMap<>();
-    private final SecureRandom random = new SecureRandom();
-
+    private final Map<KeyDigest, ApiKey> byDigest = new ConcurrentHashMap<>();
     private final List<Consumer<ApiKey>> voidListeners = new CopyOnWriteArrayList<>();
+    private List<String> sealingKeys = List.of();
+    private boolean isIgnored;
 
     private ApiKeyFile(final Path file)
     {
@@ -96,16 +101,21 @@ public final class ApiKeyFile
         final Map<String, Map<String, PropertiesParser.Entry>> partsByKey = new TreeMap<>();
         for (final PropertiesParser.Entry entry : PropertiesParser.parse(TextFile.read(file)))
         {
+            if (SEALING_KEYS.equalsIgnoreCase(entry.key()))
+            {
+                keyFile.sealingKeys = sealingKeysOf(entry);
+                continue;
+            }
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
             {
                 throw entry.error("must be key.<apiKey>.secret, .ed25519, .rsa, .account, .permissions, " +
-                    ".addresses, .clientOrderIdRule or .requireRouteSignature");
+                    ".addresses, .clientOrderIdRule or .requireRouteSignature; or " + SEALING_KEYS);
             }
             partsByKey.computeIfAbsent(name.group(1), (key) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
         }
-        partsByKey.forEach((key, parts) -> keyFile.keys.put(key, keyOf(file, key, parts)));
+        partsByKey.forEach((key, parts) -> keyFile.put(keyOf(file, key, parts)));
         return keyFile;
     }
 
@@ -113,8 +123,70 @@ public final class ApiKeyFile
     public static ApiKeyFile of(final ApiKey key)
     {
         final ApiKeyFile keys = new ApiKeyFile(null);
-        keys.keys.put(key.key(), key);
+        keys.put(key);
         return keys;
+    }
+
+    /** The message never repeats the value, which is secret. */
+    private static List<String> sealingKeysOf(final PropertiesParser.Entry entry)
+    {
+        final List<String> texts = Arrays.stream(entry.value().split(",", -1)).map(String::strip).toList();
+        if (!texts.stream().allMatch((text) -> CLUSTER_KEY.equals(text) || text.matches("[A-Za-z0-9+/]{43}=")))
+        {
+            throw entry.error("must be a list whose entries are 32 bytes in Base64, or " + CLUSTER_KEY);
+        }
+        return texts;
+    }
+
+    /**
+     * Returns the sealer for this file's sealing keys. The principal's secret is always the last of them, so that an
+     * exchange without the line has a sealing key too.
+     */
+    public KeySealer sealer(final byte[] principalSecret)
+    {
+        return new KeySealer(Stream.concat(sealingKeys.stream(), Stream.of(CLUSTER_KEY))
+            .map((text) -> CLUSTER_KEY.equals(text) ? principalSecret : Base64.getDecoder().decode(text)).toList());
+    }
+
+    /** Returns a copy that has the sealing keys, but no API key. Do not change it. */
+    public ApiKeyFile withoutKeys()
+    {
+        final ApiKeyFile copy = new ApiKeyFile(null);
+        copy.sealingKeys = sealingKeys;
+        copy.isIgnored = true;
+        return copy;
+    }
+
+    boolean isIgnored()
+    {
+        return isIgnored;
+    }
+
+    private void put(final ApiKey key)
+    {
+        keys.put(key.key(), key);
+        byDigest.put(key.digest(), key);
+    }
+
+    private void remove(final String key)
+    {
+        final ApiKey removed = keys.remove(key);
+        if (null != removed)
+        {
+            byDigest.remove(removed.digest());
+        }
+    }
+
+    /** Returns null for an unknown key. */
+    public ApiKey find(final KeyDigest digest)
+    {
+        return byDigest.get(digest);
+    }
+
+    /** A live view of the keys. */
+    public Collection<ApiKey> unordered()
+    {
+        return Collections.unmodifiableCollection(keys.values());
     }
 
     /** Returns null for an unknown key. */
@@ -143,59 +215,21 @@ public final class ApiKeyFile
     public NewKey create(final long accountId, final Set<Permission> permissions, final KeyOptions options)
         throws IOException
     {
-        final String secret = randomText();
-        return new NewKey(add(HmacSecret.of(secret), accountId, permissions, options), secret);
+        final String secret = ApiKey.randomText();
+        return new NewKey(
+            add(new ApiKey(ApiKey.randomText(), HmacSecret.of(secret), accountId, permissions, options)), secret);
     }
 
     /**
-     * Durably creates a key for an Ed25519 or RSA public key in PEM format.
+     * Durably adds a key, and returns its identifier.
      *
-     * @param accountId may be {@link ApiKey#NO_ACCOUNT}.
-     * @return the new key's name; null if the public key is invalid.
-     * @throws IOException if the file could not be written; the key is then not created.
+     * @throws IOException if the file could not be written; the key is then not added.
      */
-    public String create(
-        final String publicKey, final long accountId, final Set<Permission> permissions, final KeyOptions options)
-        throws IOException
+    public synchronized String add(final ApiKey key) throws IOException
     {
-        final Credential credential = PublicKeyCredential.of(publicKey);
-        return null == credential ? null : add(credential, accountId, permissions, options);
-    }
-
-    private synchronized String add(
-        final Credential credential,
-        final long accountId,
-        final Set<Permission> permissions,
-        final KeyOptions options) throws IOException
-    {
-        final ApiKey created = new ApiKey(randomText(), credential, accountId, permissions, options);
-        write(contentWith(created.key(), created));
-        keys.put(created.key(), created);
-        return created.key();
-    }
-
-    /**
-     * Replaces a key's credential with a new HMAC secret, and invalidates the old one at once.
-     *
-     * @return the new secret, which is revealed only this once; null for an unknown key.
-     * @throws IOException if the file could not be written; the key is then unchanged.
-     */
-    public NewKey rotate(final String key) throws IOException
-    {
-        final String secret = randomText();
-        return change(key, (old) -> old.with(HmacSecret.of(secret))) ? new NewKey(key, secret) : null;
-    }
-
-    /**
-     * Replaces a key's credential with a public key in PEM format, and invalidates the old one at once.
-     *
-     * @return false for an unknown key or an invalid public key.
-     * @throws IOException if the file could not be written; the key is then unchanged.
-     */
-    public boolean rotate(final String key, final String publicKey) throws IOException
-    {
-        final Credential credential = PublicKeyCredential.of(publicKey);
-        return null != credential && change(key, (old) -> old.with(credential));
+        write(contentWith(Set.of(key.key()), key), ".new");
+        put(key);
+        return key.key();
     }
 
     /**
@@ -218,8 +252,19 @@ public final class ApiKeyFile
         return change(key, (old) -> null);
     }
 
-    /** Replaces a key with the function's result; a null result removes the key. */
-    private synchronized boolean change(final String name, final UnaryOperator<ApiKey> change) throws IOException
+    /** Removes keys that the cluster has revoked. Several gateways may do so in one file at the same time. */
+    public synchronized void drop(final Set<String> revoked) throws IOException
+    {
+        write(contentWith(revoked, null), "." + ProcessHandle.current().pid() + ".new");
+        revoked.forEach(this::remove);
+    }
+
+    /**
+     * Replaces a key with the function's result; a null result removes the key. Returns false for an unknown key.
+     *
+     * @throws IOException if the file could not be written; the key is then unchanged.
+     */
+    public synchronized boolean change(final String name, final UnaryOperator<ApiKey> change) throws IOException
     {
         final ApiKey old = keys.get(name);
         if (null == old)
@@ -227,14 +272,14 @@ public final class ApiKeyFile
             return false;
         }
         final ApiKey changed = change.apply(old);
-        write(contentWith(name, changed));
+        write(contentWith(Set.of(name), changed), ".new");
         if (null == changed)
         {
-            keys.remove(name);
+            remove(name);
         }
         else
         {
-            keys.put(name, changed);
+            put(changed);
         }
         voidListeners.forEach((listener) -> listener.accept(old));
         return true;
@@ -260,20 +305,21 @@ public final class ApiKeyFile
     }
 
     /**
-     * Rereads the file, to preserve manual edits, and returns its content without the lines of {@code oldName}. The
+     * Rereads the file, to preserve manual edits, and returns its content without the lines of {@code oldKeys}. The
      * lines of {@code added} are appended unless it is null.
      */
-    private byte[] contentWith(final String oldName, final ApiKey added) throws IOException
+    private byte[] contentWith(final Set<String> oldKeys, final ApiKey added) throws IOException
     {
         if (!Files.exists(file))
         {
             final Map<String, ApiKey> all = new TreeMap<>(keys);
-            all.remove(oldName);
+            all.keySet().removeAll(oldKeys);
             if (null != added)
             {
                 all.put(added.key(), added);
             }
             final StringBuilder text = new StringBuilder("# API keys of the gateway: for its owner only\n");
+            text.append(sealingKeys.isEmpty() ? "" : SEALING_KEYS + '=' + String.join(",", sealingKeys) + '\n');
             all.values().forEach((key) -> text.append(linesOf(key)));
             return text.toString().getBytes(StandardCharsets.UTF_8);
         }
@@ -282,12 +328,13 @@ public final class ApiKeyFile
         // ISO-8859-1 round-trips every byte, even invalid UTF-8.
         final Charset exact = StandardCharsets.UTF_8.equals(charset) ? StandardCharsets.ISO_8859_1 : charset;
         // Trim the blank lines that preceded the removed key.
-        final byte[] rest = PropertiesParser.without(new String(present, exact), (name) -> isOf(oldName, name))
+        final byte[] rest = PropertiesParser.without(new String(present, exact), (name) -> isOf(oldKeys, name))
             .replaceFirst("\n{2,}$", "\n").getBytes(exact);
         if (PropertiesParser.parse(TextFile.decode(file.toString(), rest)).stream()
-            .anyMatch((entry) -> isOf(oldName, entry.key())))
+            .anyMatch((entry) -> isOf(oldKeys, entry.key())))
         {
-            throw new IOException(file + ": cannot isolate the lines of key " + oldName + "; remove them by hand");
+            throw new IOException(
+                file + ": cannot isolate the lines of key " + String.join(", ", oldKeys) + "; remove them by hand");
         }
         if (null == added)
         {
@@ -300,10 +347,10 @@ public final class ApiKeyFile
         return content;
     }
 
-    private static boolean isOf(final String key, final String name)
+    private static boolean isOf(final Set<String> keys, final String name)
     {
         final Matcher matcher = NAME.matcher(name);
-        return matcher.matches() && key.equals(matcher.group(1));
+        return matcher.matches() && keys.contains(matcher.group(1));
     }
 
     private Charset charsetOf(final byte[] present) throws IOException
@@ -333,11 +380,11 @@ public final class ApiKeyFile
     }
 
     /** Replaces the file atomically and fsyncs it. A symbolic link is followed, not replaced. */
-    private void write(final byte[] content) throws IOException
+    private void write(final byte[] content, final String temporarySuffix) throws IOException
     {
         final Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         final Path directory = target.getParent();
-        final Path temporary = directory.resolve(target.getFileName() + ".new");
+        final Path temporary = directory.resolve(target.getFileName() + temporarySuffix);
         Files.deleteIfExists(temporary);
         final Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try (FileChannel channel =
@@ -426,15 +473,5 @@ public final class ApiKeyFile
             }
         }
         return permissions;
-    }
-
-    private String randomText()
-    {
-        final StringBuilder text = new StringBuilder(KEY_LENGTH);
-        for (int i = 0; i < KEY_LENGTH; i++)
-        {
-            text.append(ALPHABET[random.nextInt(ALPHABET.length)]);
-        }
-        return text.toString();
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.security;
 
+import io.lockstep.gateway.model.SealedKey;
 import org.agrona.concurrent.EpochClock;
 
 import java.security.SecureRandom;
@@ -11,31 +12,50 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
- * Issues listen keys: bearer tokens for an account's user data stream, so they are long and random. Each API key has at
- * most one, so revoking an API key closes no other key's stream. A listen key expires an hour after its last renewal.
- * Thread-safe.
+ * Resolves listen keys: bearer tokens for an account's user data stream, so they are long and unpredictable. Each API
+ * key has its own, so revoking an API key closes no other key's stream. A listen key expires an hour after its last
+ * renewal. The cluster has the listen keys of the API keys that it stores. This class issues the others, which only
+ * this gateway knows. Thread-safe.
  */
 public final class ListenKeyRegistry
 {
     public static final long LIFE_MS = TimeUnit.MINUTES.toMillis(60);
 
     private static final int KEY_BYTES = 32;
+    private static final Pattern FORMAT = Pattern.compile("^[0-9a-f]{64}$");
 
     private final SecureRandom random = new SecureRandom();
     private final Map<ApiKey, String> names = new HashMap<>();
     private final Map<String, ListenKey> byName = new ConcurrentHashMap<>();
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
     private final EpochClock clock;
+    private final ApiKeyStore keys;
 
     private record ListenKey(ApiKey owner, long endMs)
     {
     }
 
-    public ListenKeyRegistry(final EpochClock clock)
+    public ListenKeyRegistry(final EpochClock clock, final ApiKeyStore keys)
     {
         this.clock = clock;
+        this.keys = keys;
+        keys.whenVoid(this::close);
+        keys.whenListenKeyClosed((name) -> listeners.forEach((listener) -> listener.accept(name)));
+    }
+
+    /** Whether a name has the format of a listen key, valid or not. */
+    public static boolean isListenKey(final String name)
+    {
+        return FORMAT.matcher(name).matches();
+    }
+
+    /** See {@link ApiKeyStore#requireFresh}. */
+    public void requireFresh()
+    {
+        keys.requireFresh();
     }
 
     /** Registers a listener for listen keys that are closed explicitly. It may be called on any thread. */
@@ -92,14 +112,22 @@ public final class ListenKeyRegistry
     /** Returns the API key that opened a listen key; null if there is no such listen key. */
     public ApiKey ownerOf(final String name)
     {
-        final ListenKey known = byName.get(name);
+        final ListenKey known = find(name);
         return null == known ? null : known.owner();
     }
 
     /** Returns a listen key's account; {@link ApiKey#NO_ACCOUNT} if the listen key is unknown or expired. */
     public long accountOf(final String name)
     {
-        final ListenKey known = byName.get(name);
+        final ListenKey known = find(name);
         return null != known && clock.time() < known.endMs() ? known.owner().accountId() : ApiKey.NO_ACCOUNT;
+    }
+
+    private ListenKey find(final String name)
+    {
+        final SealedKey sealed = keys.findByListenKey(name);
+        final ApiKey owner = null == sealed ? null : keys.find(sealed.digest());
+        return null == owner ?
+            byName.get(name) : new ListenKey(owner, TimeUnit.NANOSECONDS.toMillis(sealed.listenExpireTimeNs()));
     }
 }

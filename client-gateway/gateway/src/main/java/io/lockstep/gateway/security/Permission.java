@@ -1,6 +1,6 @@
 package io.lockstep.gateway.security;
 
-/** An operation class that an API key can be granted. */
+/** An operation class that an API key can be granted. The cluster stores the ordinals, so add at the end. */
 public enum Permission
 {
     /** Read the key's own account. */

@@ -9,13 +9,11 @@ import io.lockstep.projection.Instrument;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /** Resolves a stream name, such as btcusdt@trade, or a listen key to its topic. Thread-safe. */
 public final class StreamNameResolver
 {
     private static final int MAX_LENGTH = 64;
-    private static final Pattern LISTEN_KEY = Pattern.compile("^[0-9a-f]{64}$");
 
     private final AsyncClusterClient port;
     private final StreamHub hub;
@@ -31,7 +29,7 @@ public final class StreamNameResolver
     /** Whether a name has the format of a listen key, valid or not. */
     public static boolean isListenKey(final String name)
     {
-        return LISTEN_KEY.matcher(name).matches();
+        return ListenKeyRegistry.isListenKey(name);
     }
 
     /** Whether a name is a listen key that has expired, was closed, or never existed. */
@@ -57,6 +55,7 @@ public final class StreamNameResolver
     {
         if (isListenKey(name))
         {
+            listenKeys.requireFresh();
             final ApiKey owner = listenKeys.ownerOf(name);
             if (null == owner || hasEnded(name))
             {

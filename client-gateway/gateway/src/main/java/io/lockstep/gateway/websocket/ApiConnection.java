@@ -134,7 +134,14 @@ final class ApiConnection extends WebSocketConnection
     void endKey(final ApiKey key)
     {
         context().executor().execute(() -> List.copyOf(readers.keySet()).stream()
-            .filter((subscriptionId) -> key == readers.get(subscriptionId)).forEach(this::end));
+            .filter((id) -> key.digest().equals(readers.get(id).digest()) && !gate.isCurrent(readers.get(id)))
+            .forEach(this::end));
+    }
+
+    @Override
+    boolean readsAccounts()
+    {
+        return !readers.isEmpty();
     }
 
     private void end(final String subscriptionId)

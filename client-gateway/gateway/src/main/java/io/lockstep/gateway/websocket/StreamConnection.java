@@ -108,6 +108,12 @@ final class StreamConnection extends WebSocketConnection
     }
 
     @Override
+    boolean readsAccounts()
+    {
+        return !listenKeys.isEmpty();
+    }
+
+    @Override
     void endListenKey(final String name)
     {
         if (listenKeys.contains(name))

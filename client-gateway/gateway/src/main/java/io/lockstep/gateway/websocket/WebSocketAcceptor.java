@@ -133,6 +133,12 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
         Handshake.accept(context, request, limits.maxMessageBytes());
     }
 
+    /** Closes the connections that read an account, for when the gateway may have missed a revocation. */
+    public void endAccountStreams(final String reason)
+    {
+        connections.forEach((connection) -> connection.endAccountStreams(reason));
+    }
+
     public int size()
     {
         return connections.size();

@@ -90,6 +90,24 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     {
     }
 
+    /** Whether an API key or a listen key has opened one of its streams. */
+    boolean readsAccounts()
+    {
+        return false;
+    }
+
+    /** Closes the connection if it reads an account, so that its client tries again. Callable from any thread. */
+    final void endAccountStreams(final String reason)
+    {
+        context.executor().execute(() ->
+        {
+            if (readsAccounts())
+            {
+                close(WebSocketCloseStatus.TRY_AGAIN_LATER, reason);
+            }
+        });
+    }
+
     /** Ends the stream of a closed listen key. Callable from any thread. */
     void endListenKey(final String name)
     {

@@ -8,6 +8,7 @@ import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.MoneyMovement;
 import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.security.Permission;
@@ -113,9 +114,11 @@ public final class HttpFixture implements AutoCloseable
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         keys = ApiKeyFile.load(file);
         final LongSupplier epochMicros = () -> (System.currentTimeMillis() + clockAheadMs) * 1_000;
-        final ListenKeyRegistry listenKeys = new ListenKeyRegistry(() -> System.currentTimeMillis() + listenKeyAgeMs);
+        final ApiKeyStore keyStore = ApiKeyStore.of(keys);
+        final ListenKeyRegistry listenKeys =
+            new ListenKeyRegistry(() -> System.currentTimeMillis() + listenKeyAgeMs, keyStore);
         gate = GatewayRoutes.create(
-            cluster, keys, Runnable::run, listenKeys, rateLimits,
+            cluster, keyStore, Runnable::run, listenKeys, rateLimits,
             new HistoryPager(hasStore ? older : null, Runnable::run), "XTST", epochMicros);
         webSockets =
             new WebSocketAcceptor(hub, new StreamNameResolver(cluster, hub, listenKeys), gate, limits, epochMicros);

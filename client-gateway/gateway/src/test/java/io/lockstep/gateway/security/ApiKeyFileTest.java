@@ -83,17 +83,17 @@ class ApiKeyFileTest
         Files.write(file, lines.getBytes(Charset.forName(charset)));
         final ApiKeyFile keys = ApiKeyFile.load(file);
 
-        final ApiKeyFile.NewKey rotated = keys.rotate("a");
+        assertTrue(keys.change("a", (old) -> old.with(Credential.ofSecret("new"))));
         assertTrue(keys.configure("a", (old) -> old.with(AddressAllowList.of(List.of("10.0.0.0/8", "::1")))));
         final ApiKeyFile again = ApiKeyFile.load(file);
-        assertEquals(rotated.secret(), again.find("a").credential().text());
+        assertEquals("new", again.find("a").credential().text());
         assertEquals(7, again.find("a").accountId());
         assertEquals("10.0.0.0/8,::1", again.find("a").addresses().toString());
 
         assertTrue(again.revoke("a"));
         assertNull(again.find("a"));
         assertFalse(again.revoke("a"));
-        assertNull(again.rotate("a"));
+        assertFalse(again.change("a", (old) -> old));
         assertEquals(before + after, Files.readString(file, Charset.forName(charset)));
         assertEquals(List.of("b"), ApiKeyFile.load(file).all().stream().map(ApiKey::key).toList());
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNameResolver;
@@ -117,7 +118,8 @@ class WebSocketFuzzTest
             "(?i:_*b_*t_*c_*u_*s_*d_*t_*)@(trade|aggTrade|bookTicker|depth(5|10|20)?(@1000?ms)?|miniTicker|avgPrice|" +
             "ticker(_1h|_4h|_1d)?|kline_(1s|(1|3|5|15|30)m|(1|2|4|6|8|12)h|[13]d|1w|1M)(@\\+08:00)?)");
         final StreamNameResolver names =
-            new StreamNameResolver(http.cluster, new StreamHub(), new ListenKeyRegistry(() -> 0));
+            new StreamNameResolver(
+            http.cluster, new StreamHub(), new ListenKeyRegistry(() -> 0, ApiKeyStore.of(http.keys)));
         new Fuzzer("stream names")
             .samples("btcusdt@trade", "BTC_USDT@depth20@100ms", "btcusdt@kline_1d@+08:00", "!ticker_1h@arr")
             .tokens("@", "_", "@100ms", "@1000ms", "@+08:00", "kline_", "depth", "1", "5", "!", "@arr", "avgPrice")

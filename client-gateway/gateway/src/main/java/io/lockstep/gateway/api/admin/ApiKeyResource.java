@@ -5,20 +5,18 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
-import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
-import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.SealedKey;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKey;
-import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ClientOrderIdRule;
+import io.lockstep.gateway.security.Credential;
 import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.Permission;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -30,11 +28,10 @@ import java.util.function.UnaryOperator;
 import static io.lockstep.gateway.api.Router.sync;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** The admin routes that list, create, configure, rotate and revoke this gateway's API keys. */
+/** The admin routes that list, create, configure, rotate and revoke API keys. */
 public final class ApiKeyResource
 {
     private static final String PATH = "/api/v1/admin/api-keys";
-    private static final String STEP = "ChangeKey";
     private static final long MAX_ID = (1L << 53) - 1;
     private static final String ANYWHERE = "ANY";
     private static final String ID_RULE = "clientOrderIdRule";
@@ -42,44 +39,48 @@ public final class ApiKeyResource
     private static final List<String> OPTIONS = List.of("addresses", ID_RULE, ROUTE_SIGNATURE);
 
     private final ClusterFacade cluster;
-    private final ApiKeyFile keys;
+    private final ApiKeyStore keys;
     private final Executor fileExecutor;
-    private final KeyChangeDeduplicator changes = new KeyChangeDeduplicator();
+    private final FileKeyChanger inFile;
+    private final ClusterKeyChanger inCluster;
 
-    /** A change of the key file. It blocks, and returns the response. */
-    private interface Change
-    {
-        Changed make() throws IOException;
-    }
-
-    private record Changed(String apiKey, JsonWriter answer)
-    {
-    }
-
-    public ApiKeyResource(final AsyncClusterClient port, final ApiKeyFile keys, final Executor fileExecutor)
+    /** @param fileExecutor has one thread, and runs blocking or long work. */
+    public ApiKeyResource(final AsyncClusterClient port, final ApiKeyStore keys, final Executor fileExecutor)
     {
         this.cluster = new ClusterFacade(port);
         this.keys = keys;
         this.fileExecutor = fileExecutor;
+        this.inFile = new FileKeyChanger(keys.file(), fileExecutor);
+        this.inCluster = new ClusterKeyChanger(port, keys);
     }
 
     public void addTo(final Router router)
     {
-        router.signed("GET", PATH, Permission.ADMIN, sync(this::list));
+        router.signed("GET", PATH, Permission.SUPPORT, sync(this::list));
         router.signed("POST", PATH, Permission.ADMIN, once(this::create));
-        router.signed("PUT", PATH, Permission.ADMIN, once(sync(this::configure)));
-        router.signed("DELETE", PATH, Permission.ADMIN, once(sync(this::revoke)));
-        router.signed("POST", PATH + "/rotation", Permission.ADMIN, once(sync(this::rotate)));
+        router.signed("PUT", PATH, Permission.ADMIN, once(this::configure));
+        router.signed("DELETE", PATH, Permission.ADMIN, once(this::revoke));
+        router.signed("POST", PATH + "/rotation", Permission.ADMIN, once(this::rotate));
     }
 
     private void list(final HttpCall call)
     {
         final long accountId = call.params().optionalId("accountId", -1);
         call.params().requireAllRead();
-        final JsonWriter json = new JsonWriter().beginArray();
-        keys.all().stream().filter((key) -> accountId < 0 || accountId == key.accountId()).forEach((key) ->
-            write(json.beginObject().field("apiKey", key.key()), key).endObject());
-        call.reply(json.endArray());
+        try
+        {
+            fileExecutor.execute(() -> call.run(() ->
+            {
+                final JsonWriter json = new JsonWriter().beginArray();
+                keys.all(accountId).forEach((key) ->
+                    write(call, json.beginObject().field("apiKey", call.shownKey(key.key())), key).endObject());
+                call.reply(json.endArray());
+            }));
+        }
+        catch (final RejectedExecutionException ex)
+        {
+            throw ApiErrors.busy("too many keys are being listed or written");
+        }
     }
 
     private CompletableFuture<Void> create(final HttpCall call)
@@ -98,19 +99,13 @@ public final class ApiKeyResource
         {
             throw ApiErrors.invalid("accountId", "READ and TRADE need an account");
         }
-        return requireAccount(call, accountId).thenRun(() -> change(call, () ->
-        {
-            if (null == publicKey)
-            {
-                return created(keys.create(accountId, permissions, options));
-            }
-            final String created = keys.create(publicKey, accountId, permissions, options);
-            if (null == created)
-            {
-                throw badPublicKey();
-            }
-            return described(created);
-        }));
+        final String secret = null == publicKey ? ApiKey.randomText() : null;
+        final Credential credential = credentialOf(secret, publicKey);
+        return requireAccount(call, accountId)
+            .thenCompose((ignore) -> changer(call))
+            .thenCompose((changer) ->
+                changer.create(call, (apiKey) -> new ApiKey(apiKey, credential, accountId, permissions, options)))
+            .thenAccept((changed) -> answer(call, changed, secret));
     }
 
     /** A key created before its account would belong to whichever customer later gets that id. */
@@ -124,21 +119,11 @@ public final class ApiKeyResource
             .thenCompose((exists) -> exists ? completedFuture(null) : requireNewAccount(call, accountId));
     }
 
-    /**
-     * Checks again for an account that another cluster session may just have created. Any query to the cluster will do:
-     * after its reply, a read waits until the model has caught up with that reply.
-     */
+    /** Checks again for an account that another cluster session may just have created. */
     private CompletableFuture<Void> requireNewAccount(final HttpCall call, final long accountId)
     {
-        return cluster.submit(call, new QueryOrder(accountId, 1, 1, null))
-            .thenCompose((outcome) ->
-            {
-                if (Outcome.Kind.APPLIED != outcome.kind() && Outcome.Kind.REJECTED != outcome.kind())
-                {
-                    throw ApiErrors.busy("the exchange has not said whether account " + accountId + " exists");
-                }
-                return cluster.read(call, (model) -> null != model.account(accountId));
-            })
+        return cluster.catchUp(call)
+            .thenCompose((ignore) -> cluster.read(call, (model) -> null != model.account(accountId)))
             .thenAccept((exists) ->
             {
                 if (!exists)
@@ -148,120 +133,84 @@ public final class ApiKeyResource
             });
     }
 
-    private void rotate(final HttpCall call)
+    private CompletableFuture<Void> rotate(final HttpCall call)
     {
-        final ApiKey key = mandatoryKey(call.params());
+        final String apiKey = call.params().mandatory("apiKey");
         final String publicKey = call.params().optional("publicKey");
         call.params().requireAllRead();
-        change(call, () ->
-        {
-            if (null == publicKey)
-            {
-                final ApiKeyFile.NewKey rotated = keys.rotate(key.key());
-                requireThere(null != rotated);
-                return created(rotated);
-            }
-            if (!keys.rotate(key.key(), publicKey))
-            {
-                throw badPublicKey();
-            }
-            return described(key.key());
-        });
+        final String secret = null == publicKey ? ApiKey.randomText() : null;
+        final Credential credential = credentialOf(secret, publicKey);
+        return changer(call)
+            .thenCompose((changer) -> changer.change(call, apiKey, true, (old) -> old.with(credential)))
+            .thenAccept((changed) -> answer(call, changed, secret));
     }
 
-    private void configure(final HttpCall call)
+    private CompletableFuture<Void> configure(final HttpCall call)
     {
-        final ApiKey key = mandatoryKey(call.params());
+        final String apiKey = call.params().mandatory("apiKey");
         if (OPTIONS.stream().noneMatch(call.params()::has))
         {
             throw ApiErrors.mandatory("addresses");
         }
         final UnaryOperator<KeyOptions> update = sentOptions(call.params());
         call.params().requireAllRead();
-        change(call, () ->
-        {
-            requireThere(keys.configure(key.key(), update));
-            return described(key.key());
-        });
+        return changer(call)
+            .thenCompose((changer) ->
+                changer.change(call, apiKey, false, (old) -> old.with(update.apply(old.options()))))
+            .thenAccept((changed) -> answer(call, changed, null));
     }
 
-    private void revoke(final HttpCall call)
+    private CompletableFuture<Void> revoke(final HttpCall call)
     {
-        final ApiKey key = mandatoryKey(call.params());
+        final String apiKey = call.params().mandatory("apiKey");
         call.params().requireAllRead();
-        if (call.isSignedBy(key))
+        final KeyDigest digest = ApiKey.digestOf(apiKey);
+        if (call.key().digest().equals(digest))
         {
             throw ApiErrors.invalid("apiKey", "signs this request; revoke it with another ADMIN key");
         }
-        change(call, () ->
-        {
-            requireThere(keys.revoke(key.key()));
-            return new Changed(key.key(), new JsonWriter().beginObject().field("apiKey", key.key()).endObject());
-        });
+        return changer(call)
+            .thenCompose((changer) -> changer.revoke(call, apiKey, digest))
+            .thenAccept((changed) -> answer(call, changed, null));
     }
 
-    private void change(final HttpCall call, final Change change)
+    private CompletableFuture<KeyChanger> changer(final HttpCall call)
     {
-        try
-        {
-            fileExecutor.execute(() -> call.run(() ->
-            {
-                try
-                {
-                    // The executor has one thread, so two copies of a request cannot both pass this check.
-                    if (!answerCopy(call))
-                    {
-                        final Changed changed = change.make();
-                        changes.add(call.requestKey(STEP), changed.apiKey());
-                        call.reply(changed.answer());
-                    }
-                }
-                catch (final IOException ex)
-                {
-                    throw new UncheckedIOException("api keys file cannot be written", ex);
-                }
-            }));
-        }
-        catch (final RejectedExecutionException ex)
-        {
-            throw ApiErrors.busy("too many keys are being written");
-        }
+        return inCluster.isInCharge(call).thenApply((isInCluster) -> isInCluster ? inCluster : inFile);
     }
 
+    /** A request that has changed the file may be copied after the cluster has taken the keys over. */
     private Router.Handler once(final Router.Handler handler)
     {
-        return (call) -> answerCopy(call) ? completedFuture(null) : handler.handle(call);
+        return (call) ->
+        {
+            final String changed = inFile.changedBy(call);
+            if (null == changed)
+            {
+                return handler.handle(call);
+            }
+            answer(call, new KeyChanger.Changed(changed, true), null);
+            return completedFuture(null);
+        };
     }
 
     /**
-     * If the request is a copy of an earlier one, replies with the key's current state and returns true. The response
-     * omits the secret, because anyone who saw the request can replay it.
+     * Replies with the key's current state. The answer to a copy omits the secret, because anyone who saw the request
+     * can replay it.
      */
-    private boolean answerCopy(final HttpCall call)
+    private void answer(final HttpCall call, final KeyChanger.Changed changed, final String secret)
     {
-        final String name = changes.find(call.requestKey(STEP));
-        if (null != name)
+        final JsonWriter json = new JsonWriter().beginObject().field("apiKey", changed.apiKey());
+        if (changed.isCopy())
         {
-            final ApiKey key = keys.find(name);
-            final JsonWriter json = new JsonWriter().beginObject().field("apiKey", name).field("duplicate", true);
-            call.reply((null == key ? json : write(json, key)).endObject());
+            json.field("duplicate", true);
         }
-        return null != name;
-    }
-
-    private ApiKey mandatoryKey(final Params params)
-    {
-        final ApiKey key = keys.find(params.mandatory("apiKey"));
-        requireThere(null != key);
-        return key;
-    }
-
-    private static void requireThere(final boolean isThere)
-    {
-        if (!isThere)
+        else if (null != secret)
         {
-            throw ApiErrors.invalid("apiKey", "this gateway has no such key");
+            json.field("secret", secret);
         }
+        final ApiKey key = keys.find(changed.apiKey());
+        call.reply((null == key ? json : write(call, json, key)).endObject());
     }
 
     /** Replaces the options that the request names, and keeps the others. */
@@ -298,35 +247,35 @@ public final class ApiKeyResource
         return addresses;
     }
 
-    private static ApiException badPublicKey()
+    private static Credential credentialOf(final String secret, final String publicKey)
     {
-        return ApiErrors.invalid(
-            "publicKey", "must be an Ed25519 public key, or an RSA public key of 2048 to 4096 bits, in PEM");
+        final Credential credential = null == secret ? Credential.ofPublicKey(publicKey) : Credential.ofSecret(secret);
+        if (null == credential)
+        {
+            throw ApiErrors.invalid(
+                "publicKey", "must be an Ed25519 public key, or an RSA public key of 2048 to 4096 bits, in PEM");
+        }
+        return credential;
     }
 
-    private Changed created(final ApiKeyFile.NewKey created)
-    {
-        return new Changed(created.key(), write(
-            new JsonWriter().beginObject().field("apiKey", created.key()).field("secret", created.secret()),
-            keys.find(created.key())).endObject());
-    }
-
-    private Changed described(final String name)
-    {
-        return new Changed(
-            name, write(new JsonWriter().beginObject().field("apiKey", name), keys.find(name)).endObject());
-    }
-
-    private static JsonWriter write(final JsonWriter json, final ApiKey key)
+    private JsonWriter write(final HttpCall call, final JsonWriter json, final ApiKey key)
     {
         json.field("accountId", key.accountId()).beginArray("permissions");
         key.permissions().forEach((permission) -> json.value(permission.name()));
         json.endArray().beginArray("addresses");
         key.addresses().texts().forEach(json::value);
-        return json.endArray()
+        json.endArray()
             .field("signature", key.type().name())
             .field(ID_RULE, key.clientOrderIdRule().name())
-            .field(ROUTE_SIGNATURE, key.requiresRouteSignature());
+            .field(ROUTE_SIGNATURE, key.requiresRouteSignature())
+            .field("name", call.shownKey(key.name()));
+        final SealedKey sealed = keys.sealed(key.digest());
+        if (null != sealed && !sealed.isRevoked())
+        {
+            json.field("issuedTime", call.time(sealed.issuedTimeNs()));
+        }
+        return null == sealed || sealed.issuedBy().isEmpty() ?
+            json : json.field("issuedBy", call.shownKey(sealed.issuedBy()));
     }
 
     private static Permission permissionOf(final String name)
@@ -338,6 +287,6 @@ public final class ApiKeyResource
                 return permission;
             }
         }
-        throw ApiErrors.invalid("permissions", "must be of READ, TRADE, CASHIER, ADMIN");
+        throw ApiErrors.invalid("permissions", "must be of READ, TRADE, CASHIER, ADMIN, SUPPORT");
     }
 }

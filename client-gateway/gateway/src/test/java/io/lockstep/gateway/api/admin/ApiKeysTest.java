@@ -106,7 +106,7 @@ class ApiKeysTest
         final String all = http.signed("GET", PATH, "", http.admin).body();
         assertTrue(all.contains("{\"apiKey\":\"alice\",\"accountId\":1001,\"permissions\":[\"READ\",\"TRADE\"]," +
             "\"addresses\":[],\"signature\":\"HMAC\",\"clientOrderIdRule\":\"IDEMPOTENT\"," +
-            "\"requireRouteSignature\":false}"), all);
+            "\"requireRouteSignature\":false,\"name\":\"key:2bd806c97f0e00af1a1fc3328fa763a9\"}"), all);
         assertFalse(all.contains(http.alice.secret()), all);
         final String some = http.signed("GET", PATH, "accountId=0", http.admin).body();
         assertFalse(some.contains("alice"), some);

@@ -1,0 +1,83 @@
+package io.lockstep.gateway;
+
+import io.lockstep.client.PrincipalKey;
+import io.lockstep.gateway.cluster.ClusterAgent;
+import io.lockstep.gateway.cluster.KeyMigrator;
+import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.ApiKeyStore;
+import io.lockstep.gateway.websocket.WebSocketAcceptor;
+import io.lockstep.settings.KeyLine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.Base64;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sets up a gateway's API keys, and runs their background work: the migration of the key file, and the end of account
+ * streams once the gateway may have missed a revocation.
+ */
+final class ApiKeyKeeper implements AutoCloseable
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(ApiKeyKeeper.class);
+    private static final long TICK_MS = 200;
+    private static final long MAX_PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int MIN_PROBES_PER_MAX_AGE = 4;
+
+    /** Two threads, because a migration blocks. */
+    private final ScheduledExecutorService executor =
+        Executors.newScheduledThreadPool(2, (task) -> new Thread(task, "api-keys"));
+    private final ApiKeyStore store;
+    private final KeyMigrator migrator;
+    private boolean wasFresh;
+
+    /** Call it before the agent runs. */
+    ApiKeyKeeper(final GatewayConfiguration configuration, final ApiKeyFile file, final ClusterAgent agent)
+        throws IOException
+    {
+        final long maxAgeNs = TimeUnit.MILLISECONDS.toNanos(configuration.apiKeysMaxAgeMs());
+        // It names the fault of an invalid file.
+        PrincipalKey.read(configuration.keyFile());
+        final byte[] principalSecret = Base64.getDecoder().decode(KeyLine.read(configuration.keyFile()).secret());
+        store = new ApiKeyStore(
+            configuration.importsApiKeys() ? file : file.withoutKeys(), file.sealer(principalSecret), agent, maxAgeNs);
+        migrator = new KeyMigrator(agent, store);
+        agent.confirmKeys(Math.min(MAX_PROBE_INTERVAL_NS, maxAgeNs / MIN_PROBES_PER_MAX_AGE), store::whyStale);
+    }
+
+    ApiKeyStore store()
+    {
+        return store;
+    }
+
+    long unreadableCount()
+    {
+        return migrator.unreadableCount();
+    }
+
+    void start(final WebSocketAcceptor webSockets)
+    {
+        executor.scheduleWithFixedDelay(migrator::poll, 0, TICK_MS, TimeUnit.MILLISECONDS);
+        executor.scheduleWithFixedDelay(() -> watch(webSockets), 0, TICK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void watch(final WebSocketAcceptor webSockets)
+    {
+        final String whyStale = store.whyStale();
+        if (null != whyStale && wasFresh)
+        {
+            LOGGER.warn("refusing API keys and closing account streams: {}", whyStale);
+            webSockets.endAccountStreams("the gateway has lost touch with the cluster");
+        }
+        wasFresh = null == whyStale;
+    }
+
+    @Override
+    public void close()
+    {
+        executor.shutdownNow();
+    }
+}

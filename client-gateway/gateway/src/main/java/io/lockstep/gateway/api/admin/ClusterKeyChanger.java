@@ -1,0 +1,171 @@
+package io.lockstep.gateway.api.admin;
+
+import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.api.ClusterFacade;
+import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.KeyCommands;
+import io.lockstep.gateway.cluster.KeyImporter;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectCodeMapper;
+import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.gateway.security.ApiKeyStore;
+import io.lockstep.gateway.security.KeySealer;
+import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.ApiKeyAction;
+import io.lockstep.sbe.common.RejectCode;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * Changes API keys through the cluster, so that every gateway learns of it. Even a request for an unknown key goes to
+ * the cluster, because it may be the copy of one that was applied before the key was revoked.
+ */
+final class ClusterKeyChanger implements KeyChanger
+{
+    private static final int MAX_ATTEMPTS = 8;
+
+    private final ClusterFacade cluster;
+    private final ApiKeyStore keys;
+    private final KeyImporter importer;
+
+    ClusterKeyChanger(final AsyncClusterClient port, final ApiKeyStore keys)
+    {
+        this.cluster = new ClusterFacade(port);
+        this.keys = keys;
+        this.importer = new KeyImporter(port, keys);
+    }
+
+    /** Whether changes go through the cluster. If that is not known yet, the import of the request's key tells. */
+    CompletableFuture<Boolean> isInCharge(final HttpCall call)
+    {
+        return keys.isReplicated() ? completedFuture(true) :
+            importer.ensure(call.requester(), call.key()).thenApply((ignore) -> keys.isReplicated());
+    }
+
+    @Override
+    public CompletableFuture<Changed> create(final HttpCall call, final Function<String, ApiKey> maker)
+    {
+        final RequestKey request = call.requestKey("NameApiKey");
+        final ApiKey key = maker.apply(keys.sealer().apiKeyFor(request.high(), request.low()));
+        final PlainCommand command = KeyCommands.put("CreateApiKey", ApiKeyAction.CREATE, key, seal(key), 0);
+        return cluster.submit(call, call.attributed(command)).thenCompose((outcome) -> end(call, key.key(), outcome));
+    }
+
+    @Override
+    public CompletableFuture<Changed> change(
+        final HttpCall call, final String apiKey, final boolean isRotation, final UnaryOperator<ApiKey> change)
+    {
+        final ApiKeyAction action = isRotation ? ApiKeyAction.ROTATE : ApiKeyAction.CONFIGURE;
+        return cluster.catchUp(call)
+            .thenCompose((ignore) -> importFirst(call, keys.file().find(apiKey), change))
+            .thenCompose((ignore) -> attempt(call, KeyDigest.of(apiKey), action, change, 1))
+            .thenCompose((outcome) -> end(call, apiKey, outcome));
+    }
+
+    /** A key of the file that is too long for the cluster may fit once it is changed. */
+    private CompletableFuture<Boolean> importFirst(
+        final HttpCall call, final ApiKey ofFile, final UnaryOperator<ApiKey> change)
+    {
+        return null == ofFile ? completedFuture(false) : importer.ensure(call.requester(), ofFile).thenCompose(
+            (isImported) ->
+            {
+                if (isImported)
+                {
+                    return completedFuture(true);
+                }
+                final ApiKey changed = change.apply(ofFile);
+                seal(changed);
+                return importer.ensure(call.requester(), changed);
+            });
+    }
+
+    /** The sealed bytes hold the whole key, so the change is made again if another one has overtaken it. */
+    private CompletableFuture<Outcome> attempt(
+        final HttpCall call,
+        final KeyDigest digest,
+        final ApiKeyAction action,
+        final UnaryOperator<ApiKey> change,
+        final int number)
+    {
+        keys.requireReadable(digest);
+        final String name = "ChangeApiKey" + number;
+        final SealedKey sealed = keys.sealed(digest);
+        final ApiKey old = null == sealed ? null : keys.sealer().open(sealed);
+        final ApiKey key = null == old ? null : change.apply(old);
+        final ClusterCommand command = null == key ?
+            unknownKey(call, new PlainCommand(name, OrderState.NONE, false, null)) :
+            call.attributed(KeyCommands.put(name, action, key, seal(key), sealed.version()));
+        return cluster.submit(call, command).thenCompose((outcome) ->
+            RejectCode.API_KEY_CHANGED != outcome.reject() || MAX_ATTEMPTS == number ? completedFuture(outcome) :
+            cluster.read(call, (model) -> number + 1)
+                .thenCompose((next) -> attempt(call, digest, action, change, next)));
+    }
+
+    @Override
+    public CompletableFuture<Changed> revoke(final HttpCall call, final String apiKey, final KeyDigest digest)
+    {
+        final CompletableFuture<Void> known = isValid(digest) ? completedFuture(null) : cluster.catchUp(call);
+        final PlainCommand command = KeyCommands.revoke(digest);
+        return known
+            .thenCompose((ignore) ->
+                cluster.submit(call, isValid(digest) ? call.attributed(command) : unknownKey(call, command)))
+            .thenCompose((outcome) -> end(call, apiKey, outcome));
+    }
+
+    private boolean isValid(final KeyDigest digest)
+    {
+        final SealedKey sealed = keys.sealed(digest);
+        return null == sealed ? null != keys.file().find(digest) : !sealed.isRevoked();
+    }
+
+    private static ClusterCommand unknownKey(final HttpCall call, final ClusterCommand unsent)
+    {
+        return new ClusterCommand.RejectRequest(OrderState.NONE, call.requestKey(unsent), RejectCode.UNKNOWN_API_KEY);
+    }
+
+    /** A read waits for the command's events, and those put the change in force. */
+    private CompletableFuture<Changed> end(final HttpCall call, final String apiKey, final Outcome outcome)
+    {
+        if (ClusterFacade.isRejected(outcome))
+        {
+            throw errorOf(outcome.reject());
+        }
+        return cluster.readOrElse(
+            call, (model) -> new Changed(apiKey, outcome.isReplay() || outcome.isDuplicate()),
+            ClusterFacade::outcomeUnknown);
+    }
+
+    private static ApiException errorOf(final RejectCode reject)
+    {
+        return RejectCodeMapper.errorOf(reject, RejectCodeMapper.Request.COMMAND, switch (reject)
+        {
+            case UNKNOWN_API_KEY -> "apiKey: the exchange has no such key";
+            case API_KEY_CHANGED -> "apiKey: other requests keep changing the key";
+            case BUSY -> "the exchange has reached its limit of API keys";
+            default -> null;
+        });
+    }
+
+    private byte[] seal(final ApiKey key)
+    {
+        final byte[] sealed = keys.sealer().seal(key);
+        if (sealed.length > KeySealer.MAX_SEALED_LENGTH)
+        {
+            throw ApiErrors.invalid(
+                "addresses", "a sealed key has at most " + KeySealer.MAX_SEALED_LENGTH + " bytes, and with these " +
+                key.addresses().texts().size() + " addresses it has " + sealed.length + "; list networks instead");
+        }
+        return sealed;
+    }
+}

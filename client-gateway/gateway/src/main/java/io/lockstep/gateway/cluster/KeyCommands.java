@@ -1,0 +1,53 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.client.ApiKeyRequest;
+import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.projection.OrderState;
+import io.lockstep.sbe.common.ApiKeyAction;
+import io.lockstep.sbe.common.ListenKeyAction;
+
+/** Builds the cluster's commands for API keys and listen keys. */
+public final class KeyCommands
+{
+    private KeyCommands()
+    {
+    }
+
+    /**
+     * @param name the command's name in logs and in its idempotency key.
+     * @param version the version that the command replaces; 0 for a new key.
+     */
+    public static PlainCommand put(
+        final String name, final ApiKeyAction action, final ApiKey key, final byte[] sealed, final long version)
+    {
+        final ApiKeyRequest request = new ApiKeyRequest()
+            .action(action)
+            .digest(key.digest().high(), key.digest().low())
+            .name(key.name())
+            .accountId(key.accountId())
+            .permissions(key.permissionBits())
+            .keyVersion(version)
+            .sealed(sealed);
+        return new PlainCommand(name, OrderState.NONE, false, (client) -> client.putApiKey(request));
+    }
+
+    public static PlainCommand revoke(final KeyDigest digest)
+    {
+        return new PlainCommand(
+            "RevokeApiKey", OrderState.NONE, false, (client) -> client.revokeApiKey(digest.high(), digest.low()));
+    }
+
+    public static PlainCommand changeListenKey(final ListenKeyAction action, final SealedKey key)
+    {
+        final ApiKeyRequest request = new ApiKeyRequest()
+            .digest(key.digest().high(), key.digest().low())
+            .accountId(key.accountId())
+            .keyVersion(key.version());
+        return new PlainCommand(
+            "ChangeListenKey", key.accountId(), false,
+            (client) -> client.changeListenKey(action, request, key.listenOpenedTimeNs()));
+    }
+}

@@ -1,0 +1,277 @@
+package io.lockstep.gateway.security;
+
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.SealedKey;
+import org.agrona.collections.MutableReference;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The API keys that are in force at this gateway. The cluster's record of a key decides, even if it says that the key
+ * is revoked. The key file decides for keys that the cluster does not know, which below feature level 7 is all of them.
+ * <p>
+ * A key stays the same object until it changes, so a session can tell whether its key is still in force. Thread-safe.
+ */
+public final class ApiKeyStore
+{
+    private final ApiKeyFile file;
+    private final KeySealer sealer;
+    private final KeyReplica replica;
+    private final long maxAgeNs;
+    /** The keys that have been used. The others stay sealed, which takes less memory. */
+    private final Map<KeyDigest, Opened> opened = new ConcurrentHashMap<>();
+    private final Set<KeyDigest> changedInFile = ConcurrentHashMap.newKeySet();
+    private final List<Consumer<ApiKey>> voidListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<String>> listenKeyListeners = new CopyOnWriteArrayList<>();
+    private volatile boolean hasClusterKeys;
+
+    private record Opened(ApiKey key, long version)
+    {
+    }
+
+    /**
+     * @param replica null for a store without a cluster.
+     * @param maxAgeNs how far the replica may lag before no key is accepted.
+     */
+    public ApiKeyStore(final ApiKeyFile file, final KeySealer sealer, final KeyReplica replica, final long maxAgeNs)
+    {
+        this.file = file;
+        this.sealer = sealer;
+        this.replica = replica;
+        this.maxAgeNs = maxAgeNs;
+        file.whenVoid(this::onFileChange);
+        if (null != replica)
+        {
+            replica.listenToKeys(this::onClusterChange);
+        }
+    }
+
+    /** Returns a store that has only the file's keys. */
+    public static ApiKeyStore of(final ApiKeyFile file)
+    {
+        return new ApiKeyStore(file, null, null, 0);
+    }
+
+    public ApiKeyFile file()
+    {
+        return file;
+    }
+
+    /** Null for a store without a cluster. */
+    public KeySealer sealer()
+    {
+        return sealer;
+    }
+
+    /** Whether the cluster is known to store keys. From then on every change goes through it. */
+    public boolean isReplicated()
+    {
+        return hasClusterKeys || null != replica && replica.sealedKeys().size() > 0;
+    }
+
+    /** Records that the cluster has answered a key command, even if the replica does not show it yet. */
+    public void onClusterHasKeys()
+    {
+        hasClusterKeys = true;
+    }
+
+    /** Returns null for a key that is unknown, revoked or unreadable. It does not check the replica's age. */
+    public ApiKey find(final String apiKey)
+    {
+        return null == replica ? file.find(apiKey) : find(KeyDigest.of(apiKey));
+    }
+
+    public ApiKey find(final KeyDigest digest)
+    {
+        final SealedKey sealed = sealed(digest);
+        if (null == sealed || !sealed.isRevoked() && changedInFile.contains(digest))
+        {
+            return file.find(digest);
+        }
+        if (!sealer.hasSealingKeyOf(sealed))
+        {
+            return null;
+        }
+        final Opened known = opened.get(digest);
+        return null != known && known.version() == sealed.version() ? known.key() : refresh(digest, true);
+    }
+
+    /** The cluster's record of a key, or null. */
+    public SealedKey sealed(final KeyDigest digest)
+    {
+        return null == replica ? null : replica.sealedKeys().find(digest);
+    }
+
+    /** A live view of the cluster's records. */
+    public Collection<SealedKey> allSealed()
+    {
+        return null == replica ? List.of() : replica.sealedKeys().all();
+    }
+
+    /**
+     * The keys in force, sorted. It visits every key, so do not call it on an event loop.
+     *
+     * @param accountId negative for all accounts.
+     */
+    public List<ApiKey> all(final long accountId)
+    {
+        final Stream<ApiKey> ofCluster = allSealed().stream()
+            .filter((key) -> accountId < 0 || accountId == key.accountId())
+            .map((key) -> sealer.open(key)).filter(Objects::nonNull);
+        final Stream<ApiKey> ofFile = file.unordered().stream()
+            .filter((key) -> (accountId < 0 || accountId == key.accountId()) && null == sealed(key.digest()));
+        return Stream.concat(ofCluster, ofFile).sorted(Comparator.comparing(ApiKey::key)).toList();
+    }
+
+    /** Why the gateway may have missed a revocation, or null if its keys are recent enough. */
+    public String whyStale()
+    {
+        if (null == replica)
+        {
+            return null;
+        }
+        final long ageNs = replica.keysAgeNs();
+        if (KeyReplica.NEVER_CONFIRMED == ageNs)
+        {
+            return "the API keys have not been read from the cluster yet";
+        }
+        if (!isReplicated())
+        {
+            return file.isIgnored() ?
+                "api.keys.import is false, and the cluster has no API keys: they need feature level 7" : null;
+        }
+        return ageNs <= maxAgeNs ? null :
+            "the cluster last confirmed the API keys " + TimeUnit.NANOSECONDS.toMillis(ageNs) +
+            " ms ago; api.keys.max.age.ms is " + TimeUnit.NANOSECONDS.toMillis(maxAgeNs);
+    }
+
+    /** Throws a busy error if the gateway may have missed a revocation. */
+    public void requireFresh()
+    {
+        final String reason = whyStale();
+        if (null != reason)
+        {
+            throw ApiErrors.busy(reason);
+        }
+    }
+
+    /** For a key that was not found: throws a busy error if it is valid, so that its owner tries another gateway. */
+    public void requireReadable(final KeyDigest digest)
+    {
+        final SealedKey sealed = sealed(digest);
+        if (null != sealed && !sealed.isRevoked() && !sealer.hasSealingKeyOf(sealed))
+        {
+            throw ApiErrors.busy("this gateway lacks the sealing key of the API key; see sealing.keys");
+        }
+    }
+
+    /** The record whose listen key this is, even an expired one; null if there is none. */
+    public SealedKey findByListenKey(final String listenKey)
+    {
+        final SealedKey sealed =
+            ListenKeyRegistry.isListenKey(listenKey) ? sealed(KeyDigest.parse(listenKey, 0)) : null;
+        final String expected = null == sealed ? null : sealer.listenKeyOf(sealed);
+        return null != expected && MessageDigest.isEqual(
+            expected.getBytes(StandardCharsets.US_ASCII), listenKey.getBytes(StandardCharsets.US_ASCII)) ?
+            sealed : null;
+    }
+
+    /** The listen key that the cluster has for a key, or null. */
+    public String listenKeyOf(final ApiKey key)
+    {
+        final SealedKey sealed = sealed(key.digest());
+        return null == sealed ? null : sealer.listenKeyOf(sealed);
+    }
+
+    /**
+     * The keys that were changed or revoked in the file since the start. Another gateway's file may still have the old
+     * key, so this file decides until the cluster has the change.
+     */
+    public Set<KeyDigest> changedInFile()
+    {
+        return Set.copyOf(changedInFile);
+    }
+
+    public void onFileChangeReplicated(final KeyDigest digest)
+    {
+        changedInFile.remove(digest);
+        refresh(digest, false);
+    }
+
+    /** Registers a listener for revoked or changed API keys. It gets the old key, on any thread. */
+    public void whenVoid(final Consumer<ApiKey> listener)
+    {
+        voidListeners.add(listener);
+    }
+
+    /** Registers a listener for the cluster's listen keys that are closed. It may be called on any thread. */
+    void whenListenKeyClosed(final Consumer<String> listener)
+    {
+        listenKeyListeners.add(listener);
+    }
+
+    private void onFileChange(final ApiKey old)
+    {
+        if (null != replica)
+        {
+            changedInFile.add(old.digest());
+        }
+        voidListeners.forEach((listener) -> listener.accept(old));
+    }
+
+    private void onClusterChange(final SealedKey old, final SealedKey key)
+    {
+        refresh(key.digest(), false);
+        final boolean isClosed = null != old && old.listenOpenedTimeNs() != key.listenOpenedTimeNs();
+        final String listenKey = isClosed ? sealer.listenKeyOf(old) : null;
+        if (null != listenKey)
+        {
+            listenKeyListeners.forEach((listener) -> listener.accept(listenKey));
+        }
+    }
+
+    /**
+     * Brings an opened key up to the cluster's record, and announces the key that this replaces. The record is read
+     * under the map's lock, so a request cannot put back a key that an event has just voided.
+     *
+     * @param isNeeded whether to open a key that nobody uses yet.
+     */
+    private ApiKey refresh(final KeyDigest digest, final boolean isNeeded)
+    {
+        final MutableReference<ApiKey> voided = new MutableReference<>();
+        final Opened current = opened.compute(digest, (ignore, known) ->
+        {
+            final SealedKey sealed = sealed(digest);
+            final ApiKey old = null == known ? file.find(digest) : known.key();
+            if (null == sealed || null == old && !isNeeded || null != known && known.version() == sealed.version())
+            {
+                return known;
+            }
+            final ApiKey key = sealer.open(sealed);
+            if (null != key && key.isSameAs(old))
+            {
+                return new Opened(old, sealed.version());
+            }
+            voided.set(old);
+            return null == key ? null : new Opened(key, sealed.version());
+        });
+        if (null != voided.get())
+        {
+            voidListeners.forEach((listener) -> listener.accept(voided.get()));
+        }
+        return null == current ? null : current.key();
+    }
+}

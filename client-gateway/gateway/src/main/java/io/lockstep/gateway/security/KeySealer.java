@@ -1,0 +1,196 @@
+package io.lockstep.gateway.security;
+
+import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.sbe.client.PutApiKeyEncoder;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Encrypts API keys with AES-256-GCM before they leave the gateway, and derives the values that all gateways must agree
+ * on. The first sealing key seals, and all of them open. Thread-safe.
+ * <pre>
+ * | format 1 | sealing key id 4 | nonce 12 | ciphertext | tag 16 |
+ * </pre>
+ * The tag also covers the key's digest, account and permissions. So nobody without a sealing key can move a secret to
+ * another key, or give a key more rights.
+ */
+public final class KeySealer
+{
+    public static final int MAX_SEALED_LENGTH = PutApiKeyEncoder.sealedKeyLength();
+
+    private static final String HMAC = "HmacSHA256";
+    private static final byte FORMAT = 1;
+    private static final int ID_OFFSET = 1;
+    private static final int NONCE_OFFSET = ID_OFFSET + Integer.BYTES;
+    private static final int NONCE_LENGTH = 12;
+    private static final int HEADER_LENGTH = NONCE_OFFSET + NONCE_LENGTH;
+    private static final int TAG_LENGTH = 16;
+
+    private final SecureRandom random = new SecureRandom();
+    private final List<SealingKey> keys = new ArrayList<>();
+
+    /** The keys that are derived from one secret, each for one purpose. */
+    private record SealingKey(int id, SecretKeySpec cipherKey, byte[] listenKeys, byte[] apiKeys)
+    {
+        static SealingKey of(final byte[] secret)
+        {
+            // The secret is the message here, not the key. It may be a principal's, which also answers any challenge.
+            final byte[] root = hmac(ascii("lockstep sealing key"), secret);
+            return new SealingKey(
+                ByteBuffer.wrap(hmac(root, ascii("id"))).getInt(), new SecretKeySpec(hmac(root, ascii("seal")), "AES"),
+                hmac(root, ascii("listen keys")), hmac(root, ascii("api keys")));
+        }
+    }
+
+    /** @param secrets at least one. */
+    public KeySealer(final List<byte[]> secrets)
+    {
+        secrets.forEach((secret) -> keys.add(SealingKey.of(secret)));
+    }
+
+    /** The result may be longer than {@link #MAX_SEALED_LENGTH}, and the cluster cannot store it then. */
+    public byte[] seal(final ApiKey key)
+    {
+        final byte[] plain = ApiKeyCodec.encode(key);
+        final byte[] nonce = new byte[NONCE_LENGTH];
+        random.nextBytes(nonce);
+        final byte[] sealed = ByteBuffer.allocate(HEADER_LENGTH + plain.length + TAG_LENGTH)
+            .put(FORMAT).putInt(keys.get(0).id()).put(nonce).array();
+        try
+        {
+            final Cipher cipher = cipher(Cipher.ENCRYPT_MODE, keys.get(0), sealed);
+            cipher.updateAAD(context(key.digest(), key.accountId(), key.permissionBits()));
+            cipher.doFinal(plain, 0, plain.length, sealed, HEADER_LENGTH);
+            return sealed;
+        }
+        catch (final GeneralSecurityException ex)
+        {
+            throw new IllegalStateException("AES-GCM is part of every JDK", ex);
+        }
+    }
+
+    /** Returns null if none of the sealing keys has sealed exactly this key. */
+    public ApiKey open(final SealedKey key)
+    {
+        final SealingKey sealingKey = sealingKeyOf(key);
+        if (null == sealingKey)
+        {
+            return null;
+        }
+        try
+        {
+            final Cipher cipher = cipher(Cipher.DECRYPT_MODE, sealingKey, key.sealed());
+            cipher.updateAAD(context(key.digest(), key.accountId(), key.permissions()));
+            return ApiKeyCodec.decode(
+                cipher.doFinal(key.sealed(), HEADER_LENGTH, key.sealed().length - HEADER_LENGTH), key.accountId(),
+                ApiKey.permissionsOf(key.permissions()));
+        }
+        catch (final AEADBadTagException ex)
+        {
+            return null;
+        }
+        catch (final GeneralSecurityException ex)
+        {
+            throw new IllegalStateException("AES-GCM is part of every JDK", ex);
+        }
+    }
+
+    /** Whether this gateway has the sealing key that the sealed bytes name. */
+    public boolean hasSealingKeyOf(final SealedKey key)
+    {
+        return null != sealingKeyOf(key);
+    }
+
+    /** Whether the key is sealed under one of the sealing keys that only open. */
+    public boolean needsResealing(final SealedKey key)
+    {
+        return hasSealingKeyOf(key) && keys.get(0) != sealingKeyOf(key);
+    }
+
+    /**
+     * The key's listen key: its digest, then 128 bits that only a gateway can compute. No listen key is stored. Null if
+     * the key has none, or cannot be opened.
+     */
+    String listenKeyOf(final SealedKey key)
+    {
+        final SealingKey sealingKey = sealingKeyOf(key);
+        if (null == sealingKey || 0 == key.listenOpenedTimeNs())
+        {
+            return null;
+        }
+        final String digest = key.digest().hex();
+        final byte[] proof = hmac(sealingKey.listenKeys(), ascii(digest + key.listenOpenedTimeNs()));
+        return digest + HexFormat.of().formatHex(proof, 0, KeyDigest.HEX_LENGTH / 2);
+    }
+
+    /** The API key that a request creates. Every gateway derives the same one, so it can answer a copy. */
+    public String apiKeyFor(final long requestHigh, final long requestLow)
+    {
+        return HexFormat.of().formatHex(hmac(
+            keys.get(0).apiKeys(),
+            ByteBuffer.allocate(2 * Long.BYTES).putLong(requestHigh).putLong(requestLow).array()));
+    }
+
+    private SealingKey sealingKeyOf(final SealedKey key)
+    {
+        final byte[] sealed = key.sealed();
+        if (sealed.length >= HEADER_LENGTH + TAG_LENGTH && FORMAT == sealed[0])
+        {
+            final int id = ByteBuffer.wrap(sealed).getInt(ID_OFFSET);
+            for (final SealingKey candidate : keys)
+            {
+                if (id == candidate.id())
+                {
+                    return candidate;
+                }
+            }
+        }
+        return null;
+    }
+
+    private static Cipher cipher(final int mode, final SealingKey key, final byte[] sealed)
+        throws GeneralSecurityException
+    {
+        final Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(
+            mode, key.cipherKey(), new GCMParameterSpec(TAG_LENGTH * Byte.SIZE, sealed, NONCE_OFFSET, NONCE_LENGTH));
+        return cipher;
+    }
+
+    private static byte[] context(final KeyDigest digest, final long accountId, final int permissions)
+    {
+        return ByteBuffer.allocate(3 * Long.BYTES + Integer.BYTES)
+            .putLong(digest.high()).putLong(digest.low()).putLong(accountId).putInt(permissions).array();
+    }
+
+    private static byte[] hmac(final byte[] key, final byte[] message)
+    {
+        try
+        {
+            final Mac mac = Mac.getInstance(HMAC);
+            mac.init(new SecretKeySpec(key, HMAC));
+            return mac.doFinal(message);
+        }
+        catch (final GeneralSecurityException ex)
+        {
+            throw new IllegalStateException(HMAC + " is part of every JDK", ex);
+        }
+    }
+
+    private static byte[] ascii(final String text)
+    {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}

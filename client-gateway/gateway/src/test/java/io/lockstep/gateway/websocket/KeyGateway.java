@@ -1,0 +1,118 @@
+package io.lockstep.gateway.websocket;
+
+import io.lockstep.gateway.GatewayConfiguration;
+import io.lockstep.gateway.GatewayServer;
+import io.lockstep.gateway.api.HttpFixture;
+import io.lockstep.gateway.security.ApiKeyFile.NewKey;
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A gateway with a key file of its own, and a client for it. */
+final class KeyGateway implements AutoCloseable
+{
+    private static final AtomicLong LAST_TIME_MS = new AtomicLong();
+
+    final int port;
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final GatewayServer server;
+
+    /** Writes the key file, unless its text is null. The gateway is not ready yet on return. */
+    KeyGateway(final TestCluster cluster, final Path keyFile, final String text, final Map<String, String> settings)
+    {
+        port = cluster.freePort();
+        final Properties properties = new Properties();
+        properties.setProperty("http.port", "" + port);
+        properties.setProperty("http.rehearsal.orders", "0");
+        properties.setProperty("cluster.ingress", cluster.ingressEndpoints());
+        properties.setProperty("cluster.archives", cluster.archiveEndpoints());
+        properties.setProperty("cluster.key.file", cluster.keyFile(TestPrincipals.GATEWAY).toString());
+        properties.setProperty("api.keys.file", keyFile.toString());
+        properties.setProperty("api.keys.max.age.ms", "600000");
+        properties.setProperty("read.timeout.ms", "20000");
+        properties.putAll(settings);
+        try
+        {
+            if (null != text)
+            {
+                Files.writeString(keyFile, text);
+                Files.setPosixFilePermissions(keyFile, PosixFilePermissions.fromString("rw-------"));
+            }
+            server = new GatewayServer(new GatewayConfiguration(properties));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    static String lines(final NewKey key, final long accountId, final String permissions)
+    {
+        final String prefix = "key." + key.key() + '.';
+        return prefix + "secret=" + key.secret() + '\n' + prefix + "account=" + accountId + '\n' +
+            prefix + "permissions=" + permissions + '\n';
+    }
+
+    /** The path and query of a request that is no copy of any other. */
+    static String sign(final String path, final String query, final NewKey key)
+    {
+        final String timed = query + (query.isEmpty() ? "" : "&") + "recvWindow=60000&timestamp=" +
+            LAST_TIME_MS.updateAndGet((last) -> Math.max(last + 1, System.currentTimeMillis()));
+        return path + '?' + timed + "&signature=" + HttpFixture.sign(timed, key);
+    }
+
+    KeyGateway awaitReady()
+    {
+        Await.until("the gateway is ready", () -> 200 == send("GET", "/readyz", null).statusCode());
+        return this;
+    }
+
+    /** The HTTP status of a read that the key signs. */
+    int statusFor(final NewKey key)
+    {
+        return signed("GET", "/api/v3/account", "", key).statusCode();
+    }
+
+    void awaitStatus(final int status, final NewKey key)
+    {
+        Await.until(key + " gets " + status, () -> status == statusFor(key));
+    }
+
+    HttpResponse<String> signed(final String method, final String path, final String query, final NewKey key)
+    {
+        return send(method, sign(path, query, key), key);
+    }
+
+    HttpResponse<String> send(final String method, final String pathAndQuery, final NewKey key)
+    {
+        final HttpRequest.Builder request = HttpRequest.newBuilder()
+            .uri(URI.create("http://127.0.0.1:" + port + pathAndQuery))
+            .timeout(Duration.ofSeconds(60))
+            .method(method, HttpRequest.BodyPublishers.noBody());
+        if (null != key)
+        {
+            request.header("X-MBX-APIKEY", key.key());
+        }
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+    }
+
+    @Override
+    public void close()
+    {
+        server.close();
+    }
+}
