@@ -58,7 +58,7 @@ services:
       - node2:/var/lib/lockstep
       - ${LOCKSTEP_EVENT_ARCHIVE:-event-archive}:/var/lib/lockstep-archive
 
-  gateway:
+  gateway: &gateway
     <<: *process
     command: [gateway, /etc/lockstep/gateway.properties]
     # The heap plus 1 GB.
@@ -78,6 +78,26 @@ services:
       - ${LOCKSTEP_EVENT_ARCHIVE:-event-archive}:/var/lib/lockstep-archive:ro
     healthcheck:
       test: ["CMD", "/opt/lockstep/bin/ready", "3001"]
+      interval: 5s
+      timeout: 3s
+      retries: 12
+      start_period: 60s
+
+  # It takes all API keys from the cluster, so it is ready only after genesis.
+  gateway2:
+    <<: *gateway
+    networks:
+      cluster: {aliases: [gateway2-of-cluster]}
+      stores: {}
+      edge: {}
+    ports: ["127.0.0.1:3008:3001"]
+    volumes:
+      - ./config/gateway2.properties:/etc/lockstep/gateway.properties:ro
+      - gateway2:/var/lib/lockstep
+      - ${LOCKSTEP_EVENT_ARCHIVE:-event-archive}:/var/lib/lockstep-archive:ro
+    healthcheck:
+      # Alive is enough, or "up --wait" would wait for genesis.
+      test: ["CMD", "/opt/lockstep/bin/ready", "3001", "/livez"]
       interval: 5s
       timeout: 3s
       retries: 12
@@ -152,7 +172,7 @@ services:
       retries: 12
       start_period: 60s
 
-# The nodes can reach neither the stores nor the internet. Only the gateway's port is published, on loopback.
+# The nodes can reach neither the stores nor the internet. Only the gateways' ports are published, on loopback.
 networks:
   cluster:
     internal: true
@@ -165,6 +185,7 @@ volumes:
   node1: {}
   node2: {}
   gateway: {}
+  gateway2: {}
   bridge: {}
   event-archive: {}
   kafka: {}

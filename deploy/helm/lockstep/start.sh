@@ -1,4 +1,4 @@
-# Starts the process of a pod: start.sh node|gateway|bridge
+# Starts the process of a pod: start.sh node|gateway|bridge [added]
 set -euo pipefail
 umask 077
 settings="/tmp/$1.properties"
@@ -11,10 +11,14 @@ else
   own="cluster.egress.host=$POD_IP"
 fi
 if [[ "$1" == gateway ]]; then
-  # The gateway appends keys to its own copy. Remounting the volume may have made that group-readable.
+  # The gateway edits its own copy. Remounting the volume may have made that group-readable.
   keys=/var/lib/lockstep/api-keys.properties
   [[ -e "$keys" ]] || cp /run/secrets/api-keys "$keys"
   chmod 600 "$keys"
+fi
+if [[ "${2:-}" == added ]]; then
+  # The first gateway imports the keys. The Secret may still have keys that were revoked there.
+  own="api.keys.import=false"$'\n'"$own"
 fi
 { cat "/etc/lockstep/$1.properties"; echo "$own"; } > "$settings"
 exec /opt/lockstep/bin/run "$1" "$settings"

@@ -27,6 +27,8 @@ node:
     start.requires.peers: 2
 
 gateway:
+  # Each runs on another machine, behind one Service.
+  replicas: 2
   heap: 1g
   # At least heap + sharedMemory + 0.5 GB. For heap and disk, see docs/operating/sizing.md.
   memory: 2Gi

@@ -1,4 +1,5 @@
-{{- /* The pod of a process: dict root, process, port, keys (files of the Secret by the names they get).
+{{- /* The pod of a process: dict root, process, port, keys (files of the Secret by the names they get), and
+isAdded for a gateway other than the first.
 A node has no livenessProbe: it stops only if it exits or an operator stops it. */}}
 {{- define "lockstep.pod" -}}
 {{- $values := index .root.Values .process }}
@@ -6,6 +7,9 @@ A node has no livenessProbe: it stops only if it exits or an operator stops it. 
 {{- $probe := dict "port" "http" "scheme" (hasKey $values.settings "http.tls.certificate.file" | ternary "HTTPS" "HTTP") -}}
 metadata:
   labels: {{- $labels | nindent 4 }}
+    {{- if .isAdded }}
+    lockstep.io/added: "true"
+    {{- end }}
   {{- if ne .process "node" }}
   annotations:
     # Changed settings restart the pod. A node picks them up only when an operator restarts it.
@@ -33,7 +37,7 @@ spec:
   containers:
   - name: {{ .process }}
     image: {{ $values.image | default .root.Values.image }}
-    command: [bash, /etc/lockstep/start.sh, {{ .process }}]
+    command: [bash, /etc/lockstep/start.sh, {{ .process }}{{ if .isAdded }}, added{{ end }}]
     env:
     - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
     {{- if eq .process "node" }}

@@ -77,6 +77,11 @@ public final class UpCommand implements Callable<Integer>
             "function lost. The setting persists across restarts.")
     private Path eventArchive;
 
+    @Option(names = "--gateways", paramLabel = "N",
+        description = "Run 1 to " + PortLayout.MAX_GATEWAYS + " gateways, which share all API keys. The second " +
+            "listens 7 ports above the first. The setting persists across restarts. Default: 1")
+    private Integer gateways;
+
     @Option(names = "--no-stores",
         description = "Do not start Cassandra, Kafka and the bridge. A later up starts them, and they catch up from " +
             "the first event.")
@@ -101,6 +106,11 @@ public final class UpCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
+        if (null != gateways && (gateways < 1 || gateways > PortLayout.MAX_GATEWAYS))
+        {
+            throw new ParameterException(
+                spec.commandLine(), "--gateways must be 1 to " + PortLayout.MAX_GATEWAYS + ", not " + gateways);
+        }
         final Instance instance = instanceOption.instance();
         final Progress progress = new Progress(System.out);
         final LocalExchange exchange = new LocalExchange(SourceTree.find(), instance, progress, new SbeGenesis());
@@ -120,6 +130,10 @@ public final class UpCommand implements Callable<Integer>
             if (changesTesting)
             {
                 instance.setForTesting(isTesting);
+            }
+            if (null != gateways)
+            {
+                exchange.setGatewayCount(gateways);
             }
             final Set<String> names = names(instance);
             report(instance, exchange, AbortShutdownHook.during(exchange::abort, () -> exchange.up(names)));
@@ -207,7 +221,8 @@ public final class UpCommand implements Callable<Integer>
         out.println();
         if (exchange.runningNames().contains(Instance.GATEWAY))
         {
-            out.println("gateway  http://127.0.0.1:" + at.gateway());
+            instance.gatewayNames().stream().filter(exchange.runningNames()::contains).forEach((name) ->
+                out.printf("%-8s http://127.0.0.1:%s%n", name, at.gateway(Instance.gatewayNumber(name))));
             out.println("keys     " + instance.apiKeysFile().getParent());
         }
         if (exchange.runningNames().contains(Instance.MARKET))

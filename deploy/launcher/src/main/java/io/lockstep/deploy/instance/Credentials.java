@@ -8,8 +8,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Generates an instance's secrets: cluster principals, the gateway's initial API keys and store passwords. Existing
- * files are kept, because nodes and gateway may already use them. Not thread-safe.
+ * Generates an instance's secrets: cluster principals, the gateways' sealing key and initial API keys, and store
+ * passwords. Existing files are kept, because nodes and gateways may already use them. Not thread-safe.
  */
 public final class Credentials
 {
@@ -80,7 +80,8 @@ public final class Credentials
         {
             return;
         }
-        final StringBuilder lines = new StringBuilder();
+        final StringBuilder lines =
+            new StringBuilder("sealing.keys=" + Base64.getEncoder().encodeToString(bytes(SECRET_LENGTH)) + '\n');
         for (final String permission : List.of("ADMIN", "CASHIER"))
         {
             final String key = hex(API_KEY_LENGTH);

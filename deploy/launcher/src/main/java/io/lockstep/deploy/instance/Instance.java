@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.stream.IntStream;
 
 /** The directory layout and process names of one local installation. It starts no processes. Immutable. */
 public final class Instance
@@ -35,11 +36,12 @@ public final class Instance
     public static final String NODE = "node";
 
     private static final String MARKER = "instance.properties";
+    private static final String GATEWAY_COUNT = "gateways";
     private static final String TESTING_MARKER = "testing";
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "sandbox", "settings", "shm",
-        EventArchiveLink.FILE, TESTING_MARKER, "tmp", "unfinished");
+        EventArchiveLink.FILE, GATEWAY_COUNT, TESTING_MARKER, "tmp", "unfinished");
 
     private final Path dir;
     private final String dirOption;
@@ -67,6 +69,19 @@ public final class Instance
     public static String node(final int node)
     {
         return NODE + node;
+    }
+
+    /** The process name of a gateway, counted from 1. */
+    public static String gateway(final int number)
+    {
+        return 1 == number ? GATEWAY : GATEWAY + number;
+    }
+
+    /** The inverse of {@link #gateway(int)}; 0 for any other process. */
+    public static int gatewayNumber(final String name)
+    {
+        return GATEWAY.equals(name) ? 1 :
+            name.startsWith(GATEWAY) ? Integer.parseInt(name.substring(GATEWAY.length())) : 0;
     }
 
     /** The inverse of {@link #node(int)}. */
@@ -107,7 +122,7 @@ public final class Instance
             names.add(node(i));
         }
         names.add(BRIDGE);
-        names.add(GATEWAY);
+        names.addAll(gatewayNames());
         if (settings().marketSeed().isPresent())
         {
             names.add(MARKET);
@@ -155,6 +170,33 @@ public final class Instance
             {
                 properties.store(writer, "Decided when this instance was set up; its data depends on it.");
             }
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** The process names of the gateways. No data depends on their number, so it is no saved setting. */
+    public List<String> gatewayNames()
+    {
+        final Path file = dir.resolve(GATEWAY_COUNT);
+        try
+        {
+            final int count = Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) : 1;
+            return IntStream.rangeClosed(1, count).mapToObj(Instance::gateway).toList();
+        }
+        catch (final IOException | NumberFormatException ex)
+        {
+            throw new CommandFailure("cannot read the number of gateways from " + file + "; delete that file", ex);
+        }
+    }
+
+    public void setGatewayCount(final int count)
+    {
+        try
+        {
+            Files.writeString(dir.resolve(GATEWAY_COUNT), count + "\n");
         }
         catch (final IOException ex)
         {
@@ -275,7 +317,7 @@ public final class Instance
         return dir.resolve("keys").resolve(principal + ".key");
     }
 
-    /** The gateway's API key store. The gateway appends to it. */
+    /** The gateways' sealing key, and the API keys that the first gateway imports. */
     public Path apiKeysFile()
     {
         return dir.resolve("keys").resolve("api-keys.properties");

@@ -31,6 +31,8 @@ public record PortLayout(
     public static final int HTTP_OFFSET = 6;
     /** Number of consecutive ports that {@link #from(int)} reserves. */
     public static final int SPAN = 40;
+    /** The ports of the further gateways lie between the market's and the nodes'. */
+    public static final int MAX_GATEWAYS = 4;
 
     private static final int MARKET_OFFSET = 6;
     private static final int NODE_COUNT = 3;
@@ -102,6 +104,12 @@ public record PortLayout(
     public int market()
     {
         return gateway + MARKET_OFFSET;
+    }
+
+    /** The HTTP port of a gateway, counted from 1. The others are derived from the first's. */
+    public int gateway(final int number)
+    {
+        return 1 == number ? gateway : market() + number - 1;
     }
 
     public int nodeHttp(final int node)

@@ -195,26 +195,29 @@ public final class ExchangeParts
     }
 
     /**
+     * @param number counted from 1.
      * @param hasStores whether the stores also run on this machine. They then limit the order rate, so a short
      *     compilation matters more than the gateway's peak throughput.
      * @param options additional JVM options.
      */
-    public ProcessSpec gateway(final boolean hasStores, final String... options)
+    public ProcessSpec gateway(final int number, final boolean hasStores, final String... options)
     {
+        final String name = Instance.gateway(number);
         final InstanceSettings settings = instance.settings();
-        final Path config = instance.config("gateway.properties");
-        final JvmCommandBuilder java = java(Instance.GATEWAY);
+        final Path config = instance.config(name + ".properties");
+        final JvmCommandBuilder java = java(name);
         final List<String> command = (hasStores ? java.frugalCompiler() : java.lateCompiler())
             .options(GatewayHeapSizer.options(System.getenv()))
             // Listen on IPv6 too: many clients resolve localhost to ::1 first.
             .options("-Djava.net.preferIPv4Stack=false")
             .options(options)
-            .classesFrom(archives, Instance.GATEWAY, true)
+            .classesFrom(archives, Instance.GATEWAY, 1 == number)
             .main(classpath("client-gateway/gateway"), "io.lockstep.gateway.GatewayServer",
                 config.toString());
-        return spec(Instance.GATEWAY, command, LOOPBACK, settings.ports().gateway(), () ->
+        return spec(name, command, LOOPBACK, settings.ports().gateway(number), () ->
             TextFile.writeProperties(
-                config, renderGateway(instance, settings) + (instance.isForTesting() ? "testing=true\n" : ""),
+                config,
+                renderGateway(instance, settings, number) + (instance.isForTesting() ? "testing=true\n" : ""),
                 instance.ownSettings(Instance.GATEWAY)));
     }
 
@@ -288,7 +291,7 @@ public final class ExchangeParts
             settings.ports().nodes().size() - 1, tuning.moreKeys() + new EventArchiveLink(instance).setting());
     }
 
-    static String renderGateway(final Instance instance, final InstanceSettings settings)
+    static String renderGateway(final Instance instance, final InstanceSettings settings, final int number)
     {
         return """
             http.host=127.0.0.1,localhost
@@ -300,10 +303,10 @@ public final class ExchangeParts
             model.file=%s
             cql.contact=127.0.0.1:%d
             operations.processes=%s
-            %s""".formatted(settings.ports().gateway(), cluster(instance, settings.ports(), "gateway"),
-            instance.aeronDir(Instance.GATEWAY), instance.apiKeysFile(),
-            instance.data(Instance.GATEWAY).resolve("read-model"), settings.ports().cql(),
-            processes(settings.ports()),
+            %s%s""".formatted(settings.ports().gateway(number), cluster(instance, settings.ports(), "gateway"),
+            instance.aeronDir(Instance.gateway(number)), instance.apiKeysFile(),
+            instance.data(Instance.gateway(number)).resolve("read-model"), settings.ports().cql(),
+            processes(settings.ports()), 1 == number ? "" : "api.keys.import=false\n",
             settings.marketSeed().isEmpty() ? "" :
                 "candles.synthetic.seed=" + settings.marketSeed().getAsLong() + "\n");
     }

@@ -13,6 +13,7 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,12 +123,22 @@ public final class LocalExchange
     /** A running gateway learns the seed of the market's past only at its start. */
     private void restartGateway()
     {
-        if (supervisor.livePid(Instance.GATEWAY).isPresent())
+        for (final String name : instance.gatewayNames())
         {
-            final ProcessSpec gateway = spec(Instance.GATEWAY);
-            supervisor.stop(Instance.GATEWAY, STOP_TIMEOUT_MS);
-            supervisor.awaitReady(List.of(start(gateway)), Await.TIMEOUT_MS);
+            if (supervisor.livePid(name).isPresent())
+            {
+                final ProcessSpec gateway = spec(name);
+                supervisor.stop(name, STOP_TIMEOUT_MS);
+                supervisor.awaitReady(List.of(start(gateway)), Await.TIMEOUT_MS);
+            }
         }
+    }
+
+    /** Sets the number of gateways that {@link #up} starts, and stops those beyond it. */
+    public void setGatewayCount(final int count)
+    {
+        instance.gatewayNames().stream().skip(count).forEach((name) -> supervisor.stop(name, STOP_TIMEOUT_MS));
+        instance.setGatewayCount(count);
     }
 
     private void save(final InstanceSettings settings)
@@ -172,8 +183,10 @@ public final class LocalExchange
     private Optional<Integer> takenPort(final String name)
     {
         final String host = StoreLayout.host(StoreLayout.replicaOf(name));
-        return instance.settings().ports().byProcess().get(StoreLayout.storeOf(name)).stream()
-            .filter((port) -> !Ports.isFree(host, port)).findFirst();
+        final PortLayout ports = instance.settings().ports();
+        final int gateway = Instance.gatewayNumber(name);
+        return (gateway > 0 ? List.of(ports.gateway(gateway)) : ports.byProcess().get(StoreLayout.storeOf(name)))
+            .stream().filter((port) -> !Ports.isFree(host, port)).findFirst();
     }
 
     /**
@@ -189,7 +202,7 @@ public final class LocalExchange
         isStartingStores = names.contains(Instance.BRIDGE);
         // Build all command lines first, to fail fast on a missing JDK or jar.
         final List<ProcessSpec> nodes = specs(missing, (name) -> name.startsWith(Instance.NODE));
-        final List<ProcessSpec> gateway = specs(missing, Instance.GATEWAY::equals);
+        final List<ProcessSpec> gateway = specs(missing, instance.gatewayNames()::contains);
         final List<ProcessSpec> market = specs(missing, Instance.MARKET::equals);
         final List<ProcessSpec> stores = specs(missing, instance.settings().stores().processes()::contains);
         final List<ProcessSpec> bridge = specs(missing, Instance.BRIDGE::equals);
@@ -241,10 +254,8 @@ public final class LocalExchange
             ensureGenesis();
         }
         supervisor.awaitReady(gateway, Await.TIMEOUT_MS);
-        if (!gateway.isEmpty())
-        {
-            progress.say("orders can be sent to http://127.0.0.1:" + instance.settings().ports().gateway());
-        }
+        gateway.forEach((spec) -> progress.say("orders can be sent to http://127.0.0.1:" +
+            instance.settings().ports().gateway(Instance.gatewayNumber(spec.name()))));
     }
 
     private List<ProcessSpec> specs(final List<String> names, final Predicate<String> which)
@@ -257,12 +268,15 @@ public final class LocalExchange
         final ExchangeParts parts = new ExchangeParts(sources, instance);
         final int replica = StoreLayout.replicaOf(name);
         final boolean hasStores = isStartingStores || supervisor.livePid(Instance.BRIDGE).isPresent();
+        if (Instance.gatewayNumber(name) > 0)
+        {
+            return parts.gateway(Instance.gatewayNumber(name), hasStores, gatewayOptions);
+        }
         return switch (StoreLayout.storeOf(name))
         {
             case Instance.CASSANDRA -> new CassandraSpecFactory(sources, instance, System.getenv()).spec(replica);
             case Instance.KAFKA -> new KafkaSpecFactory(sources, instance).spec(replica);
             case Instance.BRIDGE -> parts.bridge();
-            case Instance.GATEWAY -> parts.gateway(hasStores, gatewayOptions);
             case Instance.MARKET -> parts.market();
             default -> parts.node(Instance.nodeId(name), hasStores).by(nodeStarter.apply(Instance.nodeId(name)));
         };
@@ -353,7 +367,9 @@ public final class LocalExchange
 
     private List<String> stopOrder()
     {
-        final List<String> names = new ArrayList<>(List.of(Instance.MARKET, Instance.GATEWAY, Instance.BRIDGE));
+        final List<String> names = new ArrayList<>(List.of(Instance.MARKET));
+        names.addAll(instance.gatewayNames());
+        names.add(Instance.BRIDGE);
         final int leader = new NodeStatus(instance).leader();
         for (int i = 0; i < instance.settings().ports().nodes().size(); i++)
         {

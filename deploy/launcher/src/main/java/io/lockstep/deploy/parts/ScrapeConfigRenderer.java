@@ -2,6 +2,7 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
+
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,13 +18,15 @@ final class ScrapeConfigRenderer
     static void write(final Instance instance, final Path monitoring)
     {
         TextFile.write(instance.config("prometheus.yml"), render(
-            instance.settings().ports(), monitoring.resolve("alerts.yml")));
+            instance.settings().ports(), instance.gatewayNames().size(), monitoring.resolve("alerts.yml")));
     }
 
-    static String render(final PortLayout ports, final Path rules)
+    static String render(final PortLayout ports, final int gatewayCount, final Path rules)
     {
         final String nodes = IntStream.range(0, ports.nodes().size())
             .mapToObj((node) -> target(ports.nodeHttp(node))).collect(Collectors.joining(", "));
+        final String gateways = IntStream.rangeClosed(1, gatewayCount)
+            .mapToObj((number) -> target(ports.gateway(number))).collect(Collectors.joining(", "));
         return """
             # prometheus --config.file=THIS_FILE --storage.tsdb.path=FOLDER
             global: {scrape_interval: 5s, evaluation_interval: 5s}
@@ -33,7 +36,7 @@ final class ScrapeConfigRenderer
             - {job_name: lockstep-gateway, static_configs: [{targets: [%s]}]}
             - {job_name: lockstep-bridge, static_configs: [{targets: [%s]}]}
             """.formatted(
-            rules.toString().replace("'", "''"), nodes, target(ports.gateway()), target(ports.bridge()));
+            rules.toString().replace("'", "''"), nodes, gateways, target(ports.bridge()));
     }
 
     private static String target(final int port)

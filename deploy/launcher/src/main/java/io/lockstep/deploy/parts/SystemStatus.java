@@ -5,6 +5,7 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.Readiness;
 import io.lockstep.deploy.process.Supervisor;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,9 +84,9 @@ public final class SystemStatus
             case Instance.CASSANDRA -> ports.cql();
             case Instance.KAFKA -> ports.kafka();
             case Instance.BRIDGE -> ports.bridge();
-            case Instance.GATEWAY -> ports.gateway();
             case Instance.MARKET -> ports.market();
-            default -> ports.nodeHttp(Instance.nodeId(name));
+            default -> Instance.gatewayNumber(name) > 0 ?
+                ports.gateway(Instance.gatewayNumber(name)) : ports.nodeHttp(Instance.nodeId(name));
         };
     }
 

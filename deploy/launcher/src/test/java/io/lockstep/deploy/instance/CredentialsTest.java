@@ -1,7 +1,7 @@
 package io.lockstep.deploy.instance;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class CredentialsTest
 {
@@ -74,7 +75,8 @@ class CredentialsTest
         new Credentials().createMissing(instance);
 
         final Properties keys = load(instance.apiKeysFile());
-        assertEquals(6, keys.size());
+        assertEquals(7, keys.size());
+        assertEquals(32, Base64.getDecoder().decode(keys.getProperty("sealing.keys")).length);
         for (final String permission : List.of("ADMIN", "CASHIER"))
         {
             final String[] line = Files.readString(instance.apiKeyFile(permission)).strip().split(":");

@@ -67,9 +67,9 @@ class ComposeFileTest
             assertTrue(service.containsKey("healthcheck"), name + " has no health check");
             assertTrue(service.containsKey("networks"), name + " is on the default network");
             assertTrue(service.containsKey("volumes"), name + " has no volume");
-            assertEquals("gateway".equals(name), service.containsKey("ports"), name + " and published ports");
+            assertEquals(name.startsWith("gateway"), service.containsKey("ports"), name + " and published ports");
         }
-        assertEquals(Set.of("node0", "node1", "node2", "gateway", "bridge", "kafka", "scylla"), names);
+        assertEquals(Set.of("node0", "node1", "node2", "gateway", "gateway2", "bridge", "kafka", "scylla"), names);
         for (final String network : Set.of("cluster", "stores"))
         {
             assertEquals(true, Json.asObject(Json.asObject(file.get("networks")).get(network)).get("internal"));
@@ -143,7 +143,7 @@ class ComposeFileTest
         assertTrue(dockerfile.contains("\nENTRYPOINT [\"" + entryPoint + "\"]\n"), entryPoint);
         assertTrue(dockerfile.contains("\nCOPY --from=build /opt/lockstep " + home + "\n"), home);
         assertTrue(isProgram(entryPoint, home), entryPoint);
-        for (final String name : List.of("node0", "node1", "node2", "gateway", "bridge"))
+        for (final String name : List.of("node0", "node1", "node2", "gateway", "gateway2", "bridge"))
         {
             final Map<String, Object> service = service(name);
             assertEquals(pom(installers, "//image.name"), service.get("image"), name);
@@ -166,7 +166,7 @@ class ComposeFileTest
     @Test
     void shouldUseOnlyFilesThatTheContainerHas() throws IOException
     {
-        for (final String name : List.of("node0", "node1", "node2", "gateway", "bridge"))
+        for (final String name : List.of("node0", "node1", "node2", "gateway", "gateway2", "bridge"))
         {
             final Map<String, Object> service = service(name);
             assertEquals(true, service.get("read_only"), name);
@@ -186,7 +186,7 @@ class ComposeFileTest
     @Test
     void shouldLeaveRoomBesideTheHeap() throws IOException, InterruptedException
     {
-        for (final String name : List.of("node0", "gateway", "bridge"))
+        for (final String name : List.of("node0", "gateway", "gateway2", "bridge"))
         {
             final Map<String, Object> service = service(name);
             final Matcher heap = HEAP.matcher(javaOf(Map.of(), texts(service.get("command"))));
@@ -259,8 +259,10 @@ class ComposeFileTest
             assertEquals(expected, node.stringPropertyNames());
             assertEquals(Integer.toString(i), node.getProperty("node.id"));
         }
-        assertEquals(keys(ExchangeParts.renderGateway(instance, settings)),
+        assertEquals(keys(ExchangeParts.renderGateway(instance, settings, 1)),
             config("gateway.properties").stringPropertyNames());
+        assertEquals(keys(ExchangeParts.renderGateway(instance, settings, 2)),
+            config("gateway2.properties").stringPropertyNames());
         assertEquals(keys(ExchangeParts.renderBridge(instance, settings)),
             config("bridge.properties").stringPropertyNames());
     }
@@ -269,7 +271,7 @@ class ComposeFileTest
     @Test
     void shouldLetTheNodesAnswer() throws IOException
     {
-        for (final String service : Set.of("gateway", "bridge"))
+        for (final String service : Set.of("gateway", "gateway2", "bridge"))
         {
             final Object cluster = Json.asObject(service(service).get("networks")).get("cluster");
             assertEquals(List.of(config(service + ".properties").getProperty("cluster.egress.host")),

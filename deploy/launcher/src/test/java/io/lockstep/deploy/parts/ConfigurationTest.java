@@ -1,12 +1,12 @@
 package io.lockstep.deploy.parts;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.StoreLayout;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.Yaml;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ConfigurationTest
 {
@@ -52,7 +53,7 @@ class ConfigurationTest
     @Test
     void shouldRenderEveryKeyOfTheGateway() throws IOException
     {
-        final Properties gateway = load(ExchangeParts.renderGateway(instance, settings));
+        final Properties gateway = load(ExchangeParts.renderGateway(instance, settings, 1));
         assertEquals(Set.of("http.host", "http.port", "cluster.ingress", "cluster.archives",
             "cluster.egress.host", "cluster.key.file",
             "aeron.dir", "api.keys.file", "cql.contact", "http.max.connections", "websocket.max.connections",

@@ -3,6 +3,7 @@ package io.lockstep.deploy.checker;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.common.SelfTradePrevention;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -34,6 +35,7 @@ final class AccountClient
     private final long accountId;
     private final boolean hasBinanceRule;
     private final Map<Protocol, Transport> transports;
+    private final Transport otherGateway;
     private final ClientHistory history;
     private final Random random;
     private final Deque<Request> toCopyLater = new ArrayDeque<>();
@@ -41,15 +43,26 @@ final class AccountClient
     private long lastTimestampMs;
     private long lastId;
 
+    /**
+     * @param transports lead to the account's {@link #homeGateway}.
+     * @param otherGateway sends HTTP requests to the other gateway.
+     */
     AccountClient(
         final long accountId, final boolean hasBinanceRule, final Map<Protocol, Transport> transports,
-        final ClientHistory history, final Random random)
+        final Transport otherGateway, final ClientHistory history, final Random random)
     {
         this.accountId = accountId;
         this.hasBinanceRule = hasBinanceRule;
         this.transports = transports;
+        this.otherGateway = otherGateway;
         this.history = history;
         this.random = random;
+    }
+
+    /** 1 or 2. Each gateway gets accounts of both client order id rules, with and without streams. */
+    static int homeGateway(final long accountId)
+    {
+        return 1 + (int)(accountId / 4 % 2);
     }
 
     static long clockErrorMs(final long accountId)
@@ -119,16 +132,32 @@ final class AccountClient
         return send(request, null);
     }
 
+    /** As behind a load balancer, a copy may reach the other gateway, and a gateway that is down is skipped. */
     private CompletableFuture<ActionResult> send(final Request request, final RunCounters.Note note)
     {
+        if (Protocol.HTTP != request.protocol())
+        {
+            return send(request, note, true);
+        }
+        final boolean isAtHome = RunCounters.Note.COPIES != note || 0 == request.id() % 2;
+        return send(request, note, isAtHome).thenCompose((verdict) ->
+            ActionResult.Outcome.NOT_SENT == verdict.outcome() ?
+                send(request, note, !isAtHome) : CompletableFuture.completedFuture(verdict));
+    }
+
+    private CompletableFuture<ActionResult> send(
+        final Request request, final RunCounters.Note note, final boolean isAtHome)
+    {
+        final int home = homeGateway(accountId);
+        final int gateway = !request.protocol().isGateway() ? 0 : isAtHome ? home : 3 - home;
         final CompletableFuture<ActionResult> answer = new CompletableFuture<>();
         final long sentNs = System.nanoTime();
-        transports.get(request.protocol()).send(request, (verdicts, text) ->
+        (isAtHome ? transports.get(request.protocol()) : otherGateway).send(request, (verdicts, text) ->
         {
             final ActionResult verdict = verdicts.get(verdicts.size() - 1);
             if (ActionResult.Outcome.NOT_SENT != verdict.outcome())
             {
-                history.add(new Attempt(request, sentNs, System.nanoTime(), verdicts), text);
+                history.add(new Attempt(request, sentNs, System.nanoTime(), verdicts, gateway), text);
                 if (!answer.isDone())
                 {
                     history.tally().onAnswer(request, verdict);

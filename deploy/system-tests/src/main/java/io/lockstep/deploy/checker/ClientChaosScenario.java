@@ -10,6 +10,7 @@ import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,9 +98,10 @@ public final class ClientChaosScenario
         exchange.writeSettings(Instance.GATEWAY,
             "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
         exchange.startGatewayWith(QUICK_COMPILER);
+        exchange.setGatewayCount(2);
         exchange.start(Instance.KAFKA);
         exchange.up(instance.processNames().stream().filter((name) -> name.startsWith(Instance.NODE) ||
-            Instance.GATEWAY.equals(name)).collect(Collectors.toSet()));
+            Instance.gatewayNumber(name) > 0).collect(Collectors.toSet()));
         final SinkControlClient sinks = new SinkControlClient(instance);
         sinks.give("cql", "pause", "chaos clients");
         exchange.startBridge(QUICK_COMPILER);
@@ -122,16 +124,20 @@ public final class ClientChaosScenario
         markets.create(instance);
         try (ClientHistory history = new ClientHistory(file))
         {
-            try (ClientPool clients = new ClientPool(instance, webSockets, markets, history, random))
+            final List<Finding> ofKeys;
+            try (ClientPool clients = new ClientPool(instance, webSockets, markets, history, random);
+                KeyRevoker revoker = new KeyRevoker(instance, markets.accountId(0), history))
             {
                 clients.start();
+                revoker.start();
                 trade(clients, history, random);
+                ofKeys = revoker.finish();
                 clients.finish();
             }
             final RunCounters tally = history.tally();
             history.streams().forEach((stream) -> tally.add(RunCounters.Note.STREAM_MESSAGES,
                 stream.reports.size() + stream.positions.size() + stream.updates.size() + stream.lists.size()));
-            final boolean isTrue = judge(history);
+            final boolean isTrue = judge(history, ofKeys);
             history.failures().stream().limit(FINDINGS_SHOWN_BY_RULE).forEach(failures::add);
             tally.missing().forEach((what) -> failures.add("never happened: " + what));
             failures.forEach(progress::say);
@@ -185,11 +191,11 @@ public final class ClientChaosScenario
         }
     }
 
-    private boolean judge(final ClientHistory history)
+    private boolean judge(final ClientHistory history, final List<Finding> ofKeys)
     {
         final long lastSeq = Json.number(new NodeStatus(instance).of(faults.awaitCluster()).get("eventSeq"));
-        final List<Finding> findings =
-            HistoryChecker.findings(history.attempts(), history.streams(), events.read(lastSeq));
+        final List<Finding> findings = new ArrayList<>(ofKeys);
+        findings.addAll(HistoryChecker.findings(history.attempts(), history.streams(), events.read(lastSeq)));
         for (final Finding finding : findings)
         {
             history.write("finding: " + finding);

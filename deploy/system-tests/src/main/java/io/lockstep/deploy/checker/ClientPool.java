@@ -6,6 +6,8 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
+import org.agrona.CloseHelper;
+
 import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
 
 /** The concurrent clients of one seed, each with its own account and thread. */
 final class ClientPool implements AutoCloseable
@@ -36,7 +37,7 @@ final class ClientPool implements AutoCloseable
     private final List<ScenarioPlayer> scenarios = new ArrayList<>();
     private final List<WebSocketTransport> sockets = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
-    private final HttpTransport http;
+    private final List<HttpTransport> gateways = new ArrayList<>();
     private final SbeTransport sbe;
     private final KafkaTransport kafka;
     private volatile int holdCount;
@@ -58,22 +59,28 @@ final class ClientPool implements AutoCloseable
                 binanceAccounts.add(markets.accountId(i));
             }
         }
-        http = new HttpTransport(ports.gateway(), (request) ->
-            request.actions().get(0) instanceof Action.Money ? cashier : keys.get(request.accountId()), history);
+        for (final int port : List.of(ports.gateway(1), ports.gateway(2)))
+        {
+            awaitKeys(new GatewayJsonClient(port));
+            gateways.add(new HttpTransport(port, (request) ->
+                request.actions().get(0) instanceof Action.Money ? cashier : keys.get(request.accountId()), history));
+        }
         sbe = new SbeTransport(instance, history);
         kafka = new KafkaTransport(ports.kafka(), history);
         for (int i = 0; i < Markets.CLIENTS; i++)
         {
             final long accountId = markets.accountId(i);
+            final int home = AccountClient.homeGateway(accountId);
             final Random own = new Random(random.nextLong());
             // User data streams cost more than all requests together, so only half the accounts subscribe. That half
             // covers both client order id rules and every clock skew.
             sockets.add(new WebSocketTransport(
-                webSockets, ports.gateway(), accountId, keys.get(accountId), history, i % 4 < 2));
+                webSockets, ports.gateway(home), accountId, keys.get(accountId), history, i % 4 < 2));
             scenarios.add(new ScenarioPlayer(new AccountClient(accountId, binanceAccounts.contains(accountId),
                 Map.of(
-                    Protocol.HTTP, http, Protocol.WEBSOCKET, sockets.get(i), Protocol.SBE, sbe, Protocol.KAFKA, kafka),
-                history, own),
+                    Protocol.HTTP, gateways.get(home - 1), Protocol.WEBSOCKET, sockets.get(i), Protocol.SBE, sbe,
+                    Protocol.KAFKA, kafka),
+                gateways.get(2 - home), history, own),
                 markets, i, own));
         }
     }
@@ -105,6 +112,17 @@ final class ClientPool implements AutoCloseable
             throw new CommandFailure("no API key for account " + accountId + ": " + reply.get());
         }
         return createKey(api, admin, accountId, false);
+    }
+
+    private void awaitKeys(final GatewayJsonClient api)
+    {
+        for (final ApiKey key : keys.values())
+        {
+            if (!Await.until(Transport.TIMEOUT_MS, () -> 200 == api.signed(key, "GET", "/api/v3/account").code()))
+            {
+                throw new CommandFailure("a gateway does not accept a key that was made at the first");
+            }
+        }
     }
 
     void start()
@@ -145,7 +163,7 @@ final class ClientPool implements AutoCloseable
     /** Closes all HTTP connections, and about a third of the WebSocket connections. */
     void cutConnections(final Random random)
     {
-        http.cut();
+        gateways.forEach(HttpTransport::cut);
         sockets.stream().filter((socket) -> 0 == random.nextInt(3)).forEach(WebSocketTransport::cut);
     }
 
@@ -189,7 +207,8 @@ final class ClientPool implements AutoCloseable
         isStopped = true;
         threads.forEach(Thread::interrupt);
         sockets.forEach(WebSocketTransport::cut);
-        CloseHelper.closeAll(http, sbe, kafka);
+        CloseHelper.closeAll(gateways);
+        CloseHelper.closeAll(sbe, kafka);
         history.tally().add(RunCounters.Note.SBE_RESENDS, sbe.resendCount());
     }
 }

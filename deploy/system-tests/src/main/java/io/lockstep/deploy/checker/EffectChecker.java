@@ -2,8 +2,10 @@ package io.lockstep.deploy.checker;
 
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.OrderStatus;
+
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,10 @@ final class EffectChecker
     private final Consumer<Finding> findings;
     private final Map<Action, Dossier> dossiers = new LinkedHashMap<>();
     private final AcknowledgementTracker byAnyProtocol = new AcknowledgementTracker();
-    private final AcknowledgementTracker byGateway = new AcknowledgementTracker();
+    private final List<AcknowledgementTracker> byGateway =
+        List.of(new AcknowledgementTracker(), new AcknowledgementTracker());
+    /** The gateway responses that named an order, by its id. */
+    private final Map<Long, List<Attempt>> byOrder = new HashMap<>();
 
     EffectChecker(final Collection<Attempt> attempts, final EventLedger ledger, final Consumer<Finding> findings)
     {
@@ -66,7 +71,10 @@ final class EffectChecker
             byAnyProtocol.add(claim.attempt.answeredNs(), claim.effect.command().firstSeq);
             if (claim.request().protocol().isGateway())
             {
-                byGateway.add(claim.attempt.answeredNs(), claim.effect.command().firstSeq);
+                byGateway.get(claim.attempt.gateway() - 1)
+                    .add(claim.attempt.answeredNs(), claim.effect.command().firstSeq);
+                claim.verdict.orders().forEach((order) ->
+                    byOrder.computeIfAbsent(order.orderId(), (id) -> new ArrayList<>(1)).add(claim.attempt));
             }
         }
     }
@@ -108,7 +116,16 @@ final class EffectChecker
      */
     long visibleTo(final Attempt attempt)
     {
-        return (attempt.request().protocol().isGateway() ? byGateway : byAnyProtocol).before(attempt.sentNs());
+        return (0 == attempt.gateway() ? byAnyProtocol : byGateway.get(attempt.gateway() - 1)).before(attempt.sentNs());
+    }
+
+    /** Whether a gateway did not find an order that, when it was asked, only the other gateway had acknowledged. */
+    boolean missesOrderOfOtherGateway(final Attempt read)
+    {
+        final List<Attempt> earlier = byOrder.getOrDefault(read.request().target().orderId(), List.of()).stream()
+            .filter((attempt) -> attempt.answeredNs() < read.sentNs()).toList();
+        return 0 != read.gateway() && ActionResult.Outcome.REJECT == read.verdicts().get(0).outcome() &&
+            !earlier.isEmpty() && earlier.stream().noneMatch((attempt) -> attempt.gateway() == read.gateway());
     }
 
     /** Returns the successful claims that are linked to an effect. */

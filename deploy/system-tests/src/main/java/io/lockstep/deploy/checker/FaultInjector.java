@@ -6,6 +6,7 @@ import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -53,7 +54,8 @@ final class FaultInjector
             {
                 case FOLLOWERS_PAUSED, LEADER_PAUSED -> hold(Fault.LEADER_PAUSED == fault, pauseMs, clients, history);
                 case LEADER_KILLED -> killLeader();
-                case GATEWAY_KILLED -> killGateway();
+                case GATEWAY_KILLED -> killGateway(Instance.gateway(1));
+                case SECOND_GATEWAY_KILLED -> killGateway(Instance.gateway(2));
                 case CONNECTIONS_CUT -> cut(clients, random);
             };
             if (null != outcome)
@@ -132,10 +134,10 @@ final class FaultInjector
         return ": node " + leader;
     }
 
-    private String killGateway()
+    private String killGateway(final String name)
     {
-        exchange.supervisor().kill(Instance.GATEWAY);
-        exchange.up(Set.of(Instance.GATEWAY));
+        exchange.supervisor().kill(name);
+        exchange.up(Set.of(name));
         return "";
     }
 

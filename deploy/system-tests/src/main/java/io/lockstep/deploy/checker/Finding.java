@@ -16,6 +16,8 @@ record Finding(Rule rule, String subject, List<String> evidence)
         REPEAT_NOT_MARKED("a repeated request is not marked as a duplicate"),
         WRONG_DESCRIPTION("a success response does not match its effect"),
         WRONG_READ("a read is stale, or shows a state that never existed"),
+        REVOKED_KEY_ACCEPTED("a gateway accepted a revoked key"),
+        VALID_KEY_REJECTED("a gateway rejected a valid key"),
         MISSING_REPORT("an unbroken stream lacks a report"),
         NOT_FINAL("the last report of a closed order is not final"),
         QUANTITY_CHANGES("the reports of an order have different quantities"),

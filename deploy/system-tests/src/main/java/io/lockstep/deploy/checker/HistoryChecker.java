@@ -24,6 +24,7 @@ final class HistoryChecker
 
         final ReadChecker reads = new ReadChecker(ledger, findings::add);
         attempts.stream().filter((attempt) -> attempt.request().kind().isRead())
+            .filter((attempt) -> !effects.missesOrderOfOtherGateway(attempt))
             .forEach((attempt) -> reads.judge(attempt, effects.visibleTo(attempt)));
 
         final Map<Long, List<ClaimedResult>> applied = effects.applied().collect(

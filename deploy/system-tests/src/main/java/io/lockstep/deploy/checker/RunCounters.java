@@ -1,5 +1,6 @@
 package io.lockstep.deploy.checker;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ final class RunCounters
     enum Note
     {
         COPIES, RETRIES, SBE_RESENDS, REUSED_IDS, REQUESTS_UNDER_BINANCE_RULE,
-        REJECTS, DUPLICATES, TURNED_AWAY, UNKNOWN_OUTCOMES, STREAM_MESSAGES
+        REJECTS, DUPLICATES, TURNED_AWAY, UNKNOWN_OUTCOMES, STREAM_MESSAGES, REVOKED_KEYS
     }
 
     private record Route(RequestKind kind, Protocol protocol)
@@ -32,6 +33,14 @@ final class RunCounters
 
     private final Map<Enum<?>, Long> counts = new HashMap<>();
     private final Set<Route> succeeded = new HashSet<>();
+    /** For each revoked key, the time from the revocation's response until no gateway accepted the key. */
+    private final List<Long> rejectionDelaysNs = new ArrayList<>();
+
+    synchronized void onRevoked(final long rejectionDelayNs)
+    {
+        add(Note.REVOKED_KEYS, 1);
+        rejectionDelaysNs.add(rejectionDelayNs);
+    }
 
     synchronized void add(final Enum<?> what, final long count)
     {
@@ -41,6 +50,7 @@ final class RunCounters
     synchronized void add(final RunCounters other)
     {
         other.counts.forEach(this::add);
+        rejectionDelaysNs.addAll(other.rejectionDelaysNs);
     }
 
     /** Counts a request that was actually sent. */
@@ -100,7 +110,15 @@ final class RunCounters
     {
         return List.of("ways in: " + list(Protocol.values()), "requests: " + list(RequestKind.values()),
             "clients: " + list(Note.values()), "faults: " + list(Fault.values()),
-            "findings: " + list(Finding.Rule.values()));
+            "findings: " + list(Finding.Rule.values()), revocations());
+    }
+
+    private synchronized String revocations()
+    {
+        final List<Long> delaysNs = rejectionDelaysNs.stream().sorted().toList();
+        return delaysNs.isEmpty() ? "revoked keys: none" : String.format(
+            Locale.ROOT, "revoked keys: %d, rejected everywhere after %.1f ms at the median, %.1f ms at most",
+            delaysNs.size(), delaysNs.get(delaysNs.size() / 2) / 1e6, delaysNs.get(delaysNs.size() - 1) / 1e6);
     }
 
     private String list(final Enum<?>[] keys)

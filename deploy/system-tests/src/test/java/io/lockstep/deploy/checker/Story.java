@@ -1,13 +1,14 @@
 package io.lockstep.deploy.checker;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.Side;
+
 import java.util.ArrayList;
 import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A history and its events, written step by step. Every step is later than the one before. */
 final class Story
@@ -18,6 +19,7 @@ final class Story
     final EventLedger ledger = new EventLedger();
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<StreamRecording> streams = new ArrayList<>();
+    int gateway = 1;
     private long nowNs;
     private long eventSeq;
     private long requestId;
@@ -61,7 +63,8 @@ final class Story
     /** Send a copy of the request, and get an answer. */
     void answer(final Request request, final ActionResult... verdicts)
     {
-        attempts.add(new Attempt(request, ++nowNs, ++nowNs, List.of(verdicts)));
+        attempts.add(new Attempt(
+            request, ++nowNs, ++nowNs, List.of(verdicts), request.protocol().isGateway() ? gateway : 0));
     }
 
     /** Record a command with one event for each step. Its time is its first sequence number. */

@@ -1,13 +1,13 @@
 package io.lockstep.deploy.helm;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.marcnuri.helm.LintResult;
 import io.lockstep.settings.testing.ManualTable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks the rendered chart without Kubernetes. */
 class ChartTest
@@ -96,6 +97,20 @@ class ChartTest
         assertTrue(secure.pod("gateway").toString().contains("{secret={name=certificate}}"));
     }
 
+    @Test
+    void shouldRunTwoGatewaysBehindOneService()
+    {
+        final Map<?, ?> added = chart.object("StatefulSet venue-gateway-added");
+        final Map<?, ?> selector = (Map<?, ?>)Chart.at(chart.object("Service venue-gateway"), "spec", "selector");
+
+        for (final Map<?, ?> workload : List.of(chart.workload("gateway"), added))
+        {
+            assertEquals(1, Chart.at(workload, "spec", "replicas"));
+            assertTrue(((Map<?, ?>)Chart.at(workload, "spec", "template", "metadata", "labels")).entrySet()
+                .containsAll(selector.entrySet()));
+        }
+    }
+
     /** An upgrade takes the nodes first. */
     @Test
     void shouldGiveOneProcessAnotherImage() throws IOException
@@ -154,7 +169,8 @@ class ChartTest
         processes.addAll(jobs.get("lockstep-bridge"));
         assertTrue(((String)settings.get("gateway.properties")).replace(".cluster.local", "").lines()
             .anyMatch(("operations.processes=" + String.join(",", processes.toArray(new String[0])))::equals));
-        assertEquals(List.of("lockstep-gateway.trading.svc:3001"), jobs.get("lockstep-gateway"));
+        assertTrue(readme.group(1).contains("[lockstep-gateway-pods.trading.svc.cluster.local]"));
+        assertEquals("None", Chart.at(chart.object("Service venue-gateway-pods"), "spec", "clusterIP"));
     }
 
     private static Map<String, List<?>> jobs(final String prometheus)

@@ -1,20 +1,9 @@
 package io.lockstep.deploy.helm;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.marcnuri.helm.Helm;
 import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -23,6 +12,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Follows the chart's README on a real control plane. The test marks pods as ready in place of a kubelet. */
 @Tag("system")
@@ -67,7 +69,7 @@ class KubernetesTest
             .withKubeConfig(kubernetes.kubeconfig()).call();
         awaitPods("node", 3);
         awaitPods("bridge", 1);
-        awaitPods("gateway", 1);
+        awaitPods("gateway", 2);
     }
 
     @AfterEach
@@ -145,7 +147,8 @@ class KubernetesTest
             .withKubeConfig(kubernetes.kubeconfig()).set("image", "lockstep:next").call();
         assertTrue(Await.until(Await.TIMEOUT_MS, () -> 1 == pods("bridge").size() && !bridge.equals(pods("bridge"))));
         assertTrue(
-            Await.until(Await.TIMEOUT_MS, () -> 1 == pods("gateway").size() && !gateway.equals(pods("gateway"))));
+            Await.until(Await.TIMEOUT_MS, () -> 2 == pods("gateway").size() &&
+            Collections.disjoint(gateway, pods("gateway"))));
         assertTrue(Await.until(Await.TIMEOUT_MS, KubernetesTest::hasNewRevisionOfNodes));
         assertEquals(nodes, pods("node"));
     }
@@ -165,8 +168,8 @@ class KubernetesTest
         Helm.uninstall("lockstep").withNamespace(Chart.NAMESPACE).withKubeConfig(kubernetes.kubeconfig()).call();
         assertTrue(Await.until(Await.TIMEOUT_MS, () -> pods("node").isEmpty()));
         assertEquals(
-            List.of("data-lockstep-bridge-0", "data-lockstep-node-0", "data-lockstep-node-1", "data-lockstep-node-2",
-                "lockstep-gateway"),
+            List.of("data-lockstep-bridge-0", "data-lockstep-gateway-added-0", "data-lockstep-node-0",
+                "data-lockstep-node-1", "data-lockstep-node-2", "lockstep-gateway"),
             names("persistentvolumeclaims"));
         install();
     }

@@ -1,23 +1,25 @@
 package io.lockstep.deploy.helm;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Properties;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Starts the command of each pod with the files that it is given, and reads the settings as the process would. */
 @Tag("system")
@@ -90,6 +92,25 @@ class PodStartTest
             assertOwnerOnly(keyFile);
             // As a volume may be when it is mounted again.
             Files.setPosixFilePermissions(keyFile, PosixFilePermissions.fromString("rw-rw----"));
+        }
+    }
+
+    @Test
+    void shouldLetOnlyTheFirstGatewayImportAndGiveEachTheSecretsSealingKeys() throws Exception
+    {
+        for (final String process : List.of("gateway", "gateway-added"))
+        {
+            final PodFiles files = files(process, process, "");
+            final Path keyFile = files.path("/var/lib/lockstep/api-keys.properties");
+            Files.writeString(keyFile, "sealing.keys=old\nkey.own.secret=s\n");
+
+            final Path settings = settings(files, process, "io.lockstep.gateway.GatewayServer");
+
+            assertEquals(
+                "gateway".equals(process) ? null : "false", properties(settings).getProperty("api.keys.import"));
+            final String sealingKeys = properties(keys.resolve("api-keys.properties")).getProperty("sealing.keys");
+            assertEquals("sealing.keys=" + sealingKeys + "\nkey.own.secret=s\n", Files.readString(keyFile));
+            assertOwnerOnly(keyFile);
         }
     }
 

@@ -127,7 +127,7 @@ final class FaultyExchange implements AutoCloseable
         wrongs.add(name);
         final ProcessSpec usual = switch (name)
         {
-            case Instance.GATEWAY -> parts.gateway(true);
+            case Instance.GATEWAY -> parts.gateway(1, true);
             case Instance.BRIDGE -> parts.bridge();
             default -> parts.node(Instance.nodeId(name), true);
         };

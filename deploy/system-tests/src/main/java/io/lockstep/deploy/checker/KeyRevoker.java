@@ -1,0 +1,150 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.cluster.GatewayJsonClient;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.ApiKey;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Makes and revokes API keys at two gateways in turn, on its own thread, and checks what both make of each key. A
+ * gateway that is down or answers 503 accepts nothing, so revoked keys are tried again until the run ends.
+ */
+final class KeyRevoker implements AutoCloseable
+{
+    private static final String PATH = "/api/v1/admin/api-keys";
+    private static final int ACCEPTED = 200;
+    private static final int REJECTED = 401;
+    /** The default of {@code api.keys.max.age.ms}. */
+    private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final List<GatewayJsonClient> gateways;
+    private final ApiKey admin;
+    private final long accountId;
+    private final ClientHistory history;
+    private final List<ApiKey> revoked = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
+    private final Thread thread;
+    private volatile boolean isStopped;
+
+    KeyRevoker(final Instance instance, final long accountId, final ClientHistory history)
+    {
+        final PortLayout ports = instance.settings().ports();
+        this.gateways = List.of(new GatewayJsonClient(ports.gateway(1)), new GatewayJsonClient(ports.gateway(2)));
+        this.admin = ApiKey.read(instance.apiKeyFile("ADMIN"));
+        this.accountId = accountId;
+        this.history = history;
+        this.thread = new Thread(history.guarded(this::run), "key-revoker");
+    }
+
+    void start()
+    {
+        thread.start();
+    }
+
+    private void run()
+    {
+        for (int round = 0; !isStopped; round++)
+        {
+            final int maker = round % 2;
+            final Map<String, Object> made = gateways.get(maker)
+                .signed(admin, "POST", PATH, "accountId", "" + accountId, "permissions", "READ").json();
+            if (made.containsKey("secret"))
+            {
+                useAndRevoke(new ApiKey(made.get("apiKey").toString(), made.get("secret").toString()), maker, round);
+            }
+            if (!revoked.isEmpty())
+            {
+                // A gateway that has just been restarted missed the latest revocations.
+                final ApiKey key = revoked.get(Math.max(0, revoked.size() - 1 - round % 8));
+                gateways.forEach((gateway) -> requireRefused(gateway, key));
+            }
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+    }
+
+    private void useAndRevoke(final ApiKey key, final int maker, final int round)
+    {
+        final long madeNs = System.nanoTime();
+        if (REJECTED == status(gateways.get(maker), key))
+        {
+            report(Finding.Rule.VALID_KEY_REJECTED, gateways.get(maker), key, "it had just made the key");
+        }
+        awaitOther(Finding.Rule.VALID_KEY_REJECTED, gateways.get(1 - maker), key, REJECTED, madeNs);
+
+        final int revoker = round / 2 % 2;
+        for (final int at : List.of(revoker, 1 - revoker))
+        {
+            if (ACCEPTED == gateways.get(at).signed(admin, "DELETE", PATH, "apiKey", key.name()).code())
+            {
+                final long revokedNs = System.nanoTime();
+                history.tally().onRevoked(
+                    awaitOther(Finding.Rule.REVOKED_KEY_ACCEPTED, gateways.get(1 - at), key, ACCEPTED, revokedNs));
+                requireRefused(gateways.get(at), key);
+                revoked.add(key);
+                return;
+            }
+        }
+    }
+
+    /** Asks until the gateway no longer gives the outdated status, and returns the time until it has said so. */
+    private long awaitOther(
+        final Finding.Rule rule, final GatewayJsonClient gateway, final ApiKey key, final int outdated,
+        final long changedNs)
+    {
+        for (long askedNs = changedNs; outdated == status(gateway, key); askedNs = System.nanoTime())
+        {
+            if (askedNs - changedNs > MAX_AGE_NS)
+            {
+                report(rule, gateway, key, "the other gateway had answered the change more than 10 s before");
+                break;
+            }
+        }
+        return System.nanoTime() - changedNs;
+    }
+
+    private void requireRefused(final GatewayJsonClient gateway, final ApiKey key)
+    {
+        if (ACCEPTED == status(gateway, key))
+        {
+            report(Finding.Rule.REVOKED_KEY_ACCEPTED, gateway, key, "it had revoked or refused the key before");
+        }
+    }
+
+    private static int status(final GatewayJsonClient gateway, final ApiKey key)
+    {
+        return gateway.signed(key, "GET", "/api/v3/account").code();
+    }
+
+    private void report(final Finding.Rule rule, final GatewayJsonClient gateway, final ApiKey key, final String why)
+    {
+        findings.add(new Finding(rule, Instance.gateway(gateways.indexOf(gateway) + 1), List.of(key.name(), why)));
+    }
+
+    /** Stops, tries every revoked key at both gateways once more, and returns all findings. */
+    List<Finding> finish()
+    {
+        isStopped = true;
+        if (!Await.until(Await.TIMEOUT_MS, () -> !thread.isAlive()))
+        {
+            throw new CommandFailure("timed out waiting for the last revocation");
+        }
+        gateways.forEach((gateway) -> revoked.forEach((key) -> requireRefused(gateway, key)));
+        return findings;
+    }
+
+    @Override
+    public void close()
+    {
+        isStopped = true;
+        thread.interrupt();
+    }
+}
