@@ -47,7 +47,7 @@ class ConfigurationTest
     void shouldGiveTheGatewayTheSeedOfAMarket() throws IOException
     {
         assertEquals(
-            "7", load(ExchangeParts.renderGateway(instance, settings.withMarket(7))).get("candles.synthetic.seed"));
+            "7", load(ExchangeParts.renderGateway(instance, settings.withMarket(7), 1)).get("candles.synthetic.seed"));
     }
 
     @Test
