@@ -27,6 +27,8 @@ final class ChangeLister
     private final RecordFiles files;
     private final MarketNames names;
     private final Map<String, Long> counts = new TreeMap<>();
+    /** The first event of the current command. */
+    private long commandSeq;
     private String requestedBy = "";
     private String reason = "";
     private long highestOrderId;
@@ -46,6 +48,12 @@ final class ChangeLister
 
     void onEvent(final EventView event)
     {
+        if (commandSeq != event.header().eventSeq() - event.header().indexInCommand())
+        {
+            commandSeq = event.header().eventSeq() - event.header().indexInCommand();
+            requestedBy = "";
+            reason = "";
+        }
         OrderTouch.forEach(event, (order) -> order(event, order));
         switch (event.templateId())
         {
@@ -62,11 +70,6 @@ final class ChangeLister
                 highestTradeId = Math.max(highestTradeId, event.trade().tradeId());
             }
             default -> change(event, AuditChanges.describe(event, names.referenceData()));
-        }
-        if (0 != event.header().lastOfCommand())
-        {
-            requestedBy = "";
-            reason = "";
         }
     }
 

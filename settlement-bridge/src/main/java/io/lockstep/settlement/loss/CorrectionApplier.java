@@ -1,9 +1,7 @@
 package io.lockstep.settlement.loss;
 
-import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
-import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.settlement.source.SettlementEvent;
 
 import java.io.IOException;
@@ -41,8 +39,7 @@ final class CorrectionApplier
     {
         if (!record.belongsTo(restored))
         {
-            throw new LossException(record.folder() + " was made for a restore that has been undone. Run loss record " +
-                "for this one, and then waive what stays open of the older record");
+            throw new LossException(undone(record));
         }
         record.requireIntact();
         final CorrectionLog log = new CorrectionLog(record);
@@ -70,6 +67,12 @@ final class CorrectionApplier
         return counts;
     }
 
+    static String undone(final LossRecord record)
+    {
+        return record.name() + " was made for a restore that has been undone. Run loss record for this one. Then " +
+            "settle by hand what stays open of the older record, and waive it";
+    }
+
     /** The core takes corrections only while it is closed for a restore. */
     private void requireRestoreClosure()
     {
@@ -92,13 +95,9 @@ final class CorrectionApplier
 
     private void loadKeyEvents(final LossRecord record)
     {
-        final EventView view = new EventView();
-        record.read(1, (event) ->
+        record.read(LossRecord.KEYS, 1, (event) ->
         {
-            if (ApiKeyChangedDecoder.TEMPLATE_ID == view.wrap(event.buffer(), 0).templateId())
-            {
-                keyEvents.put(event.eventSeq(), event);
-            }
+            keyEvents.put(event.eventSeq(), event);
             return true;
         });
     }

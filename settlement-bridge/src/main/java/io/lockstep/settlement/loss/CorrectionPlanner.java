@@ -50,8 +50,7 @@ final class CorrectionPlanner
         money = new MoneyPlanner(names, key);
     }
 
-    /** @param isExact false for an event that was rebuilt from a row. */
-    void onEvent(final EventView event, final boolean isExact)
+    void onEvent(final EventView event)
     {
         final long eventSeq = event.header().eventSeq();
         OrderTouch.forEach(event, (order) -> cancel(eventSeq, order));
@@ -62,7 +61,7 @@ final class CorrectionPlanner
             case AssetCreatedDecoder.TEMPLATE_ID -> creations.add(
                 correction(event, CorrectionAction.CREATE_ASSET, 0, event.asset().code(),
                 "assetId", event.asset().assetId(), "scale", event.asset().scale()));
-            case InstrumentCreatedDecoder.TEMPLATE_ID -> creations.add(creation(event, event.instrument(), isExact));
+            case InstrumentCreatedDecoder.TEMPLATE_ID -> creations.add(creation(event, event.instrument()));
             case AccountCreatedDecoder.TEMPLATE_ID -> creations.add(
                 correction(event, CorrectionAction.CREATE_ACCOUNT, event.account().accountId(), "",
                 "feeGroupId", event.account().feeGroupId()));
@@ -123,13 +122,18 @@ final class CorrectionPlanner
         }
     }
 
-    private static Correction creation(final EventView event, final InstrumentCreatedDecoder it, final boolean isExact)
+    private static Correction creation(final EventView event, final InstrumentCreatedDecoder it)
     {
         final Correction known = correction(event, CorrectionAction.CREATE_MARKET_BY_HAND, 0, it.symbol(),
             "instrumentId", it.instrumentId(), "baseAssetId", it.baseAssetId(), "quoteAssetId", it.quoteAssetId(),
             "priceScale", it.priceScale(), "quantityScale", it.quantityScale(), "tickSize", it.tickSize(),
             "lotSize", it.lotSize(), "minQuantity", it.minQuantity(), "maxQuantity", it.maxQuantity());
-        return !isExact ? known : new Correction(known.eventSeq(), CorrectionAction.CREATE_MARKET, 0, it.symbol(),
+        if (0 == it.chainHash())
+        {
+            // The event was rebuilt from a row, which has no other fields.
+            return known;
+        }
+        return new Correction(known.eventSeq(), CorrectionAction.CREATE_MARKET, 0, it.symbol(),
             "", "", known.arguments() + " " + Correction.arguments("minPrice", it.minPrice(), "maxPrice", it.maxPrice(),
             "minNotional", it.minNotional(), "maxNotional", it.maxNotional(), "referencePrice", it.referencePrice(),
             "maxOpenOrders", it.maxOpenOrders(), "makerFeePpm", it.makerFeePpm(), "takerFeePpm", it.takerFeePpm(),

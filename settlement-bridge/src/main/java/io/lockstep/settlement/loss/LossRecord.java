@@ -31,6 +31,8 @@ final class LossRecord implements EventStore
     static final String PROPERTIES = "record.properties";
     /** Each event follows its length, a big-endian 32-bit integer. */
     static final String EVENTS = "events.sbe";
+    /** The ApiKeyChanged events from any source, in the format of {@link #EVENTS}. */
+    static final String KEYS = "keys.sbe";
     static final String PROPOSED = "proposed.csv";
     static final String SUMS = "SHA256SUMS";
     /** The operator's copy of {@link #PROPOSED}, from which lines may be deleted. */
@@ -124,12 +126,23 @@ final class LossRecord implements EventStore
     @Override
     public void read(final long fromSeq, final Predicate<SettlementEvent> handler)
     {
+        read(EVENTS, fromSeq, handler);
+    }
+
+    /** Whether {@link #EVENTS} has all events that the record lists. */
+    boolean isExact()
+    {
+        return number("events.count") == number("lost.events");
+    }
+
+    void read(final String file, final long fromSeq, final Predicate<SettlementEvent> handler)
+    {
         final EventView view = new EventView();
         final long chainId = number("chain.id");
         try (DataInputStream in =
-            new DataInputStream(new BufferedInputStream(Files.newInputStream(folder.resolve(EVENTS)))))
+            new DataInputStream(new BufferedInputStream(Files.newInputStream(folder.resolve(file)))))
         {
-            for (long left = number("events.count"); left > 0; left--)
+            while (in.available() > 0)
             {
                 final byte[] bytes = in.readNBytes(in.readInt());
                 final UnsafeBuffer buffer = new UnsafeBuffer(bytes);

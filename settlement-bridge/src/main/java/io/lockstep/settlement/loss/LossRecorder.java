@@ -105,7 +105,8 @@ final class LossRecorder
         final List<LossRecord> undone = new ArrayList<>();
         for (final LossRecord record : records.all())
         {
-            if (!record.belongsTo(restored) && record.last().eventSeq() > 0 && new CorrectionLog(record).isUntouched())
+            if (!record.belongsTo(restored) && record.last().eventSeq() > 0 && record.isExact() &&
+                new CorrectionLog(record).isUntouched())
             {
                 record.requireIntact();
                 undone.add(record);

@@ -241,7 +241,12 @@ public final class LossTool
             final CorrectionApplier applier = new CorrectionApplier(restored, sender, requestedBy);
             for (final LossRecord record : records.all())
             {
-                if (Files.exists(record.folder().resolve(LossRecord.OPEN)))
+                final boolean isOpen = Files.exists(record.folder().resolve(LossRecord.OPEN));
+                if (isOpen && !record.belongsTo(restored))
+                {
+                    out.println(CorrectionApplier.undone(record));
+                }
+                else if (isOpen)
                 {
                     out.println(record.name() + ": " + applier.apply(record).entrySet().stream()
                         .map((count) -> count.getValue() + " " + count.getKey().name().toLowerCase(Locale.ROOT))

@@ -129,10 +129,10 @@ final class LostHistoryReader
         {
             final EventRange range = new EventRange(lastSeq + 1, rowsEndSeq);
             System.err.println("scanning the CQL store for events " + range);
-            tables.events(range, restored::hasAccount).forEach(record::onRebuilt);
+            tables.events(range, restored::hasAccount, (unaudited) -> record.onUnknown("events " + unaudited +
+                ": changes of API keys, of limits and of approval rules" + (tables.hasLedger() ? "" : ", and money") +
+                ", because the CQL store has no audit trail of them")).forEach(record::onRebuilt);
             record.onRange(range, "the rows of the CQL store");
-            record.onUnknown("events " + range + ": changes of API keys, of limits and of approval rules, " +
-                "because the CQL store has no rows for them. Revoke such keys again");
             if (tables.completeSeq() < rowsEndSeq)
             {
                 record.onUnknown("events " + new EventRange(Math.max(lastSeq, tables.completeSeq()) + 1, rowsEndSeq) +
@@ -142,7 +142,8 @@ final class LostHistoryReader
         }
         if (endSeq > lastSeq)
         {
-            record.onUnknown("events " + new EventRange(lastSeq + 1, endSeq) + ": no source has them");
+            record.unrecorded(new EventRange(lastSeq + 1, endSeq))
+                .forEach((gap) -> record.onUnknown("events " + gap + ": no source has them"));
             skipTo(endSeq);
         }
     }

@@ -3,6 +3,7 @@ package io.lockstep.settlement.loss;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.IdFloor;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.settlement.export.TimestampFormatter;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.source.SettlementEvent;
@@ -57,6 +58,7 @@ final class RecordWriter implements AutoCloseable
         this.recordedEarlier = recordedEarlier;
         files = new RecordFiles(records.directory());
         files.write(LossRecord.EVENTS, new byte[0]);
+        files.write(LossRecord.KEYS, new byte[0]);
         lister = new ChangeLister(files, names);
         number = records.all().stream().mapToLong(LossRecord::number).max().orElse(0) + 1;
         planner = new CorrectionPlanner(
@@ -73,10 +75,9 @@ final class RecordWriter implements AutoCloseable
 
     void onExact(final SettlementEvent event)
     {
-        if (add(event.bytes(), true))
+        if (add(event.bytes()))
         {
-            files.write(LossRecord.EVENTS, ByteBuffer.allocate(Integer.BYTES + event.bytes().length)
-                .putInt(event.bytes().length).put(event.bytes()).array());
+            write(LossRecord.EVENTS, event.bytes());
             lastExact = event;
             exactCount++;
         }
@@ -84,10 +85,15 @@ final class RecordWriter implements AutoCloseable
 
     void onRebuilt(final byte[] event)
     {
-        add(event, false);
+        add(event);
     }
 
-    private boolean add(final byte[] event, final boolean isExact)
+    private void write(final String file, final byte[] event)
+    {
+        files.write(file, ByteBuffer.allocate(Integer.BYTES + event.length).putInt(event.length).put(event).array());
+    }
+
+    private boolean add(final byte[] event)
     {
         view.wrap(new UnsafeBuffer(event), 0).requireKnown();
         // A creation is repeated when both a row and an event tell of it.
@@ -99,9 +105,13 @@ final class RecordWriter implements AutoCloseable
             planner.onRecordedEvent(view);
             return false;
         }
+        if (ApiKeyChangedDecoder.TEMPLATE_ID == view.templateId())
+        {
+            write(LossRecord.KEYS, event);
+        }
         if (!isRepeated)
         {
-            planner.onEvent(view, isExact);
+            planner.onEvent(view);
             lister.onEvent(view);
         }
         return true;
@@ -110,13 +120,22 @@ final class RecordWriter implements AutoCloseable
     /** Notes that the events of a range have been passed in, and where they came from. */
     void onRange(final EventRange range, final String origin)
     {
+        for (final EventRange part : unrecorded(range))
+        {
+            ranges.add(part);
+            origins.add("events " + part + " from " + origin);
+        }
+    }
+
+    /** Returns the parts of a range that no earlier record lists. */
+    List<EventRange> unrecorded(final EventRange range)
+    {
         List<EventRange> parts = List.of(range);
         for (final EventRange earlier : recordedEarlier)
         {
             parts = parts.stream().flatMap((part) -> part.without(earlier)).toList();
         }
-        ranges.addAll(parts);
-        parts.forEach((part) -> origins.add("events " + part + " from " + origin));
+        return parts;
     }
 
     /** Notes that the record has all that a source with this end knows. */

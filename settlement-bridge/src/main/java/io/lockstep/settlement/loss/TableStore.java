@@ -8,6 +8,7 @@ import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.verify.Fields;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,19 +55,58 @@ final class TableStore
     /** The event up to which the store has all the rows that the corrections need. */
     long completeSeq()
     {
-        return omitted.contains(TableGroup.LEDGER) || omitted.contains(TableGroup.HISTORY) ? 0 : completeSeq;
+        return omitted.contains(TableGroup.HISTORY) ? 0 : completeSeq;
+    }
+
+    boolean hasLedger()
+    {
+        return !omitted.contains(TableGroup.LEDGER);
     }
 
     /**
-     * Rebuilds the events of a range from their rows, as far as the corrections need them.
+     * Returns the events of a range in order, as far as the corrections need them. Orders and trades are rebuilt from
+     * their rows. The audit trail has all other events, byte for byte, unless an earlier release wrote the store.
      *
      * @param hasAccount whether the restored cluster has an account.
-     * @return the events in order. A table of current states yields only the last change of each row.
+     * @param unaudited is told the events that precede the audit trail, if any.
      */
-    List<byte[]> events(final EventRange range, final LongPredicate hasAccount)
+    List<byte[]> events(final EventRange range, final LongPredicate hasAccount, final Consumer<EventRange> unaudited)
     {
         final List<byte[]> events = new ArrayList<>();
         final RowEventEncoder encoder = new RowEventEncoder(events::add);
+        final long auditedFromSeq = readAuditTrail(range, events);
+        if (auditedFromSeq > range.firstSeq())
+        {
+            final EventRange before = new EventRange(range.firstSeq(), Math.min(range.lastSeq(), auditedFromSeq - 1));
+            unaudited.accept(before);
+            rebuildChanges(before, hasAccount, encoder);
+        }
+        scan("order_history", "event_seq", range, encoder::orderChanged);
+        scan("settled_trades", "output_sequence", range, encoder::trade);
+        final EventView view = new EventView();
+        events.sort(Comparator.comparingLong((event) -> view.wrap(new UnsafeBuffer(event), 0).header().eventSeq()));
+        return events;
+    }
+
+    /** Returns the first event from which the trail is complete. */
+    private long readAuditTrail(final EventRange range, final List<byte[]> events)
+    {
+        final long[] firstSeq = {Long.MAX_VALUE};
+        tables.scan("audit_events", (row) ->
+        {
+            firstSeq[0] = Math.min(firstSeq[0], row.number("event_seq"));
+            if (range.contains(row.number("event_seq")) && row.get("event") instanceof ByteBuffer stored)
+            {
+                final byte[] event = new byte[stored.remaining()];
+                stored.duplicate().get(event);
+                events.add(event);
+            }
+        });
+        return firstSeq[0];
+    }
+
+    private void rebuildChanges(final EventRange range, final LongPredicate hasAccount, final RowEventEncoder encoder)
+    {
         // A row tells its last change only. Its creation is placed first, because other events refer to it.
         scanSince("assets", range, (row) -> encoder.assetCreated(range.firstSeq(), row));
         scanSince("instruments", range, (row) -> encoder.instrumentCreated(range.firstSeq(), row));
@@ -80,12 +120,7 @@ final class TableStore
         scan("instruments", "event_seq", range, encoder::instrumentChanged);
         scan("accounts", "event_seq", range, encoder::accountChanged);
         scan("fees", "event_seq", range, encoder::feesChanged);
-        scan("order_history", "event_seq", range, encoder::orderChanged);
-        scan("settled_trades", "output_sequence", range, encoder::trade);
         scan("balance_ledger", "event_seq", range, encoder::balanceChanged);
-        final EventView view = new EventView();
-        events.sort(Comparator.comparingLong((event) -> view.wrap(new UnsafeBuffer(event), 0).header().eventSeq()));
-        return events;
     }
 
     private void scanSince(final String table, final EventRange range, final Consumer<Fields> target)

@@ -1,6 +1,8 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.ApiKeyRequest;
 import io.lockstep.client.ExchangeCommands;
+import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
@@ -72,13 +75,29 @@ class CorrectionsTest
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void shouldFillTheGapBeforeTheJournalFromTheRows(final long seed) throws IOException
+    @ValueSource(longs = {1, 2, 4})
+    void shouldNeedNoSourceButTheCqlStore(final long seed) throws IOException
+    {
+        try (RestoreFixture restore = cut(seed))
+        {
+            final LossRecord record = restore.record(restore.sharedSeq, restore.tables(restore.lost.size())).get(0);
+
+            assertEquals(List.of(), restore.apply(record));
+            assertCorrected(restore);
+            assertEquals(
+                new HistoryOutcome(restore.lost).settings, new HistoryOutcome(restore.restoredEvents()).settings);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void shouldFillTheGapBeforeTheJournalFromTheRowsOfAnEarlierRelease(final long seed) throws IOException
     {
         try (RestoreFixture restore = cut(seed))
         {
             final int third = (restore.lost.size() - restore.sharedSeq) / 3;
-            final LossRecord record = restore.record(restore.sharedSeq, restore.tables(restore.lost.size() - third / 2),
+            final LossRecord record = restore.record(restore.sharedSeq,
+                restore.unauditedTables(restore.lost.size() - third / 2),
                 restore.store(restore.lost.size() - third, restore.lost.size())).get(0);
 
             assertTrue(Files.readString(record.folder().resolve("README.txt")).contains("changes of API keys"));
@@ -103,6 +122,26 @@ class CorrectionsTest
             assertEquals(List.of(new EventRange(half.last().eventSeq() + 1, restore.lost.size())), second.ranges());
             assertEquals(List.of(), restore.apply(second));
             assertCorrected(restore);
+        }
+    }
+
+    @Test
+    void shouldRestoreAndRevokeKeys() throws IOException
+    {
+        try (RestoreFixture restore = new RestoreFixture(directory, 1, 0, 0, (send) ->
+        {
+            LongStream.of(1, 2).forEach((digest) -> send.accept((to) -> to.putApiKey(new ApiKeyRequest()
+                .action(ApiKeyAction.CREATE).digest(-digest, digest).name("key" + digest).permissions(16)
+                .keyVersion(1).sealed(new byte[]{1, 2, 3}))));
+            send.accept((to) -> to.revokeApiKey(-1, 1));
+        }))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+
+            final Map<String, String> settings = new HistoryOutcome(restore.restoredEvents()).settings;
+            assertEquals("revoked", settings.get("key 1"));
+            assertTrue(settings.containsKey("key 2"));
+            assertEquals(new HistoryOutcome(restore.lost).settings, settings);
         }
     }
 
@@ -149,7 +188,7 @@ class CorrectionsTest
     }
 
     @Test
-    void shouldKeepAFailedCorrectionOpenUntilItSucceeds() throws IOException
+    void shouldKeepAFailedCorrectionOpen() throws IOException
     {
         try (RestoreFixture restore = new RestoreFixture(directory, 1, 0, COMMANDS))
         {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -35,8 +36,25 @@ final class RestoreFixture implements AutoCloseable
 
     RestoreFixture(final Path lossDir, final long seed, final int backupAfter, final int commandCount)
     {
+        this(lossDir, seed, backupAfter, commandCount, (send) ->
+        {
+        });
+    }
+
+    /** @param more sends an operator's commands to the original, after the random ones. */
+    RestoreFixture(
+        final Path lossDir,
+        final long seed,
+        final int backupAfter,
+        final int commandCount,
+        final Consumer<Consumer<ToLongFunction<ExchangeCommands>>> more)
+    {
         System.out.println("seed " + seed + ", backup after " + backupAfter + " of " + commandCount + " commands");
         final SteppedExchange original = new SteppedExchange(seed, commandCount).advance(commandCount);
+        try (CommandSender operator = new CommandSender((listener) -> DirectClients.connect(original, listener)))
+        {
+            more.accept((command) -> assertEquals(RejectCode.NONE, operator.send(command).code()));
+        }
         lost = events(original);
         restored = new SteppedExchange(seed, commandCount).advance(backupAfter);
         sharedSeq = restored.events().size();
@@ -109,6 +127,14 @@ final class RestoreFixture implements AutoCloseable
     TableStore tables(final int lastSeq)
     {
         return new TableStore(new MemoryTables(lost.subList(0, lastSeq))::scan, Set.of());
+    }
+
+    /** The same, as a release without the audit trail has filled it. */
+    TableStore unauditedTables(final int lastSeq)
+    {
+        final MemoryTables tables = new MemoryTables(lost.subList(0, lastSeq));
+        return new TableStore(
+            (table, target) -> tables.scan("audit_events".equals(table) ? "none" : table, target), Set.of());
     }
 
     List<LossRecord> record(final long statedSharedSeq, final TableStore tables, final EventStore... stores)
