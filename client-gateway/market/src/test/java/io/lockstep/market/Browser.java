@@ -120,9 +120,9 @@ final class Browser implements AutoCloseable
         awaitText(selector, text::equals);
     }
 
-    void open(final URI page)
+    int count(final String selector)
     {
-        driver.get(page.toString());
+        return driver.findElements(By.cssSelector(selector)).size();
     }
 
     void click(final String selector)

@@ -28,6 +28,8 @@ final class TestMarket implements AutoCloseable
 {
     private static final long CHAIN_ID = 42;
     static final ApiKey ADMIN = new ApiKey("admin", "admin-secret-0123456789");
+    static final ApiKey SECOND_ADMIN = new ApiKey("second", "second-secret-0123456789");
+    static final ApiKey SUPPORT = new ApiKey("support", "support-secret-0123456789");
 
     private final Path dir;
     private final TestCluster cluster = TestCluster.launch(1);
@@ -48,9 +50,14 @@ final class TestMarket implements AutoCloseable
         ADMIN.write(dir.resolve("admin.key"));
         final Path apiKeys = dir.resolve("api-keys.properties");
         Files.createFile(apiKeys, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(apiKeys, "key.admin.secret=" + ADMIN.secret() +
-            "\nkey.admin.account=0\nkey.admin.permissions=ADMIN\n");
+        Files.writeString(apiKeys, lines(ADMIN, "ADMIN") + lines(SECOND_ADMIN, "ADMIN") + lines(SUPPORT, "SUPPORT"));
         startGateway();
+    }
+
+    private static String lines(final ApiKey key, final String permission)
+    {
+        return "key.%1$s.secret=%2$s\nkey.%1$s.account=0\nkey.%1$s.permissions=%3$s\n"
+            .formatted(key.name(), key.secret(), permission);
     }
 
     void startGateway() throws IOException
@@ -138,14 +145,11 @@ final class TestMarket implements AutoCloseable
         return http;
     }
 
-    /** Sends a signed request that must succeed, and returns its JSON as maps and lists. */
-    <T> T ask(final ApiKey key, final String method, final String path, final String params)
+    SignedHttpClient.Response send(final ApiKey key, final String method, final String path, final String params)
     {
         try
         {
-            final SignedHttpClient.Response response = signed.send(key, method, "/api/" + path, params, "");
-            assertEquals(200, response.status(), response.body());
-            return new Json().toType(response.body(), Json.OBJECT_TYPE);
+            return signed.send(key, method, "/api/" + path, params, "");
         }
         catch (final IOException ex)
         {
@@ -153,14 +157,17 @@ final class TestMarket implements AutoCloseable
         }
     }
 
+    /** Sends a signed request that must succeed, and returns its JSON as maps and lists. */
+    <T> T ask(final ApiKey key, final String method, final String path, final String params)
+    {
+        final SignedHttpClient.Response response = send(key, method, path, params);
+        assertEquals(200, response.status(), response.body());
+        return new Json().toType(response.body(), Json.OBJECT_TYPE);
+    }
+
     MarketMaker maker()
     {
         return maker;
-    }
-
-    Path adminKeyFile()
-    {
-        return dir.resolve("admin.key");
     }
 
     /** The API key of one of the accounts that have money. */

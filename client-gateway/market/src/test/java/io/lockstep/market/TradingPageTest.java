@@ -379,18 +379,25 @@ class TradingPageTest
     }
 
     @Test
-    @Order(20)
-    void showsOperatorsHowTheExchangeIs() throws IOException
+    @Order(10)
+    void followsAnotherTickAndLot()
     {
-        browser.open(market.gatewayUrl().resolve("/operations"));
-        browser.type("[name=key]", Files.readString(market.adminKeyFile()).trim());
-        browser.click("#keys [type=submit]");
+        browser.click("#market");
+        browser.press("sol", Keys.ENTER);
+        browser.awaitText(".rules", "Tick 0.01, lot 0.001");
+        market.stop();
+        fillIn("price=10.25");
 
-        browser.awaitText("#problems", "None");
-        browser.awaitText("#processes tr:first-child td", "leader");
-        browser.awaitText("#processes tr:last-child td", "ready");
-        browser.awaitText("#figures div:first-child dd", (text) -> !text.equals("–") && !text.equals("0"));
-        market.cluster().stop(0);
-        browser.awaitText("#problems", (text) -> text.startsWith("No node leads, so nobody can trade."));
+        market.ask(TestMarket.ADMIN, "POST", "v1/admin/instrument-updates", "symbol=SOLUSDT&tickSize=1&lotSize=1");
+        browser.awaitText(".rules", "Tick 1, lot 1");
+        assertEquals("1", browser.value("#book select"));
+        assertEquals("10.25", browser.value("[name=price]"));
+
+        market.ask(TestMarket.ADMIN, "POST", "v1/admin/instrument-updates", "symbol=SOLUSDT&tickSize=0.25&lotSize=0.5");
+        browser.awaitText(".rules", "Tick 0.25, lot 0.5");
+        fillIn("total=30");
+        browser.click("#ticket [type=submit]");
+        browser.awaitText(MESSAGE, "BUY 2.5 SOL: NEW, nothing filled yet.");
+        browser.awaitText(".bids", (text) -> text.contains("10.25 2.5"));
     }
 }

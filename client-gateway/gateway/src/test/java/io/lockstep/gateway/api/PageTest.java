@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class PageTest
 {
     private static final String BROWSER = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8";
-    private static final Pattern LINK = Pattern.compile("(?:src|href)=\"([^\"]+)\"");
+    private static final Pattern LINK = Pattern.compile("(?:src|href)=\"([^\"#]+)\"");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import .* from '\\./([^']+)';$");
     private static final Path SOURCES = Path.of(
         "src", "main", "resources", "io", "lockstep", "gateway", "api", "page");

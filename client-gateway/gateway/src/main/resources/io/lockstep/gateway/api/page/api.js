@@ -14,11 +14,12 @@ const CHANGE_TIMEOUT_MS = 30_000;
 
 /** An error response of the gateway. */
 export class Refusal extends Error {
-  constructor(status, { code, msg, detail }) {
+  constructor(status, { code, msg, detail, reject }) {
     super(detail ? `${msg}\n${detail}` : msg);
     this.name = 'Refusal';
     this.status = status;
     this.code = code;
+    this.reject = reject;
   }
 
   get isOutcomeUnknown() {
@@ -38,14 +39,19 @@ export class Api {
     return this.#send('GET', path, new URLSearchParams(params).toString(), timeoutMs);
   }
 
-  async signed(signer, method, path, params = {}) {
-    const timeoutMs = method === 'GET' ? QUESTION_TIMEOUT_MS : CHANGE_TIMEOUT_MS;
+  async signed(signer, method, path, params, timeoutMs) {
+    return (await this.sign(signer, method, path, params))(timeoutMs);
+  }
+
+  /** Returns a function that sends the request. However often it is called, the exchange applies the request once. */
+  async sign(signer, method, path, params = {}) {
     const query = new URLSearchParams({ ...params, timestamp: this.timestamp() }).toString();
     // The gateway's own path, whatever prefix a proxy has put before it.
     const route = new URL(path, 'http://gateway/api/v3/').pathname;
     const signature = encodeURIComponent(await signer.sign(`lockstep-route\n${method}\n${route}\n${query}\n`));
     const headers = { 'X-MBX-APIKEY': signer.apiKey };
-    return this.#send(method, path, `${query}&routeSignature=${signature}`, timeoutMs, headers);
+    return (timeoutMs = method === 'GET' ? QUESTION_TIMEOUT_MS : CHANGE_TIMEOUT_MS) => (
+      this.#send(method, path, `${query}&routeSignature=${signature}`, timeoutMs, headers));
   }
 
   /** The gateway rejects a request whose timestamp is off, and this machine's clock may be wrong. */

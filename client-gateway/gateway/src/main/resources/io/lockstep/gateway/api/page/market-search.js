@@ -2,16 +2,16 @@ import { element, setText } from './dom.js';
 
 const SHOWN = 50;
 
-const plain = (text) => text.toUpperCase().replace(/[\s/_-]/g, '');
+export const plainSymbol = (text) => text.toUpperCase().replace(/[\s/_-]/g, '');
 const nameOf = ({ base, quote }) => `${base} / ${quote}`;
 
 /** The markets that contain a text: exact matches first, then those that start with it, and delisted ones last. */
 export function findMarkets(markets, text) {
-  const wanted = plain(text);
+  const wanted = plainSymbol(text);
   const rankOf = (market) => {
-    const names = [plain(market.symbol), plain(market.base + market.quote)];
+    const names = [plainSymbol(market.symbol), plainSymbol(market.base + market.quote)];
     const ranks = [
-      names.includes(wanted), plain(market.base) === wanted, names.some((name) => name.startsWith(wanted)),
+      names.includes(wanted), plainSymbol(market.base) === wanted, names.some((name) => name.startsWith(wanted)),
       names.some((name) => name.includes(wanted)),
     ];
     return ranks.includes(true) ? ranks.indexOf(true) + (market.status === 'BREAK' ? ranks.length : 0) : -1;

@@ -1,78 +1,136 @@
 import { Api } from './api.js';
+import { auditView } from './audit-view.js';
+import { ChangeDialog } from './change-dialog.js';
+import { customersView, ordersView } from './customer-views.js';
 import { byId, element, setText } from './dom.js';
 import { KeyPanel } from './key-panel.js';
+import { keysView } from './key-view.js';
+import { assetsView, feesView, marketsView } from './market-views.js';
+import { approvalsView, withdrawalsView } from './money-views.js';
+import { adminPath, note, Office } from './office.js';
+import { showOverview } from './overview.js';
 import { Snapshot } from './snapshot.js';
 
 const PERIOD_MS = 2_000;
-const OVERVIEW = '../v1/admin/overview';
+/** A view returns its parts: nodes, and promises of lists of nodes. */
+const VIEWS = new Map(Object.entries({
+  customers: customersView, orders: ordersView, withdrawals: withdrawalsView, approvals: approvalsView,
+  markets: marketsView, assets: assetsView, fees: feesView, 'api-keys': keysView, audit: auditView,
+}));
+const CLOSURES = {
+  OPERATOR: 'An operator closed it.',
+  RESTORE: 'It was restored from a backup. Apply the corrections, and then run "lockstep open".',
+  SUPERSEDED: 'Another site has taken over.',
+};
+const CLOSED = 'Orders, withdrawals and transfers are rejected. Cancels and deposits still work.';
 
 const api = new Api(new URL('.', location.href));
-let signer = null;
-let before = null;
-let timer = 0;
+const dialog = new ChangeDialog(
+  byId('change'), (method, route, params) => api.sign(session.signer, method, adminPath(route), params), () => {
+    showView(true);
+    showClosure(session).catch(() => {});
+  });
+/** The connected key: its signer and office, and what the last refresh found. */
+let session = null;
 
-const figure = (text) => element('td', { text, className: 'figure' });
-
-function row(name, { text, isBad }, ...figures) {
-  return element('tr', {},
-    element('th', { text: name, scope: 'row' }),
-    element('td', { text, className: isBad ? 'sell' : 'buy' }),
-    ...figures.map(figure));
-}
-
-function show(snapshot) {
-  const problems = snapshot.problems();
-  byId('problems').replaceChildren(...(problems.length > 0 ?
-    problems.map((text) => element('li', { text, className: 'sell' })) :
-    [element('li', { text: 'None', className: 'quiet' })]));
-  byId('figures').replaceChildren(...snapshot.figures(before).map(([name, value]) => (
-    element('div', {}, element('dt', { text: name }), element('dd', { text: value })))));
-  byId('processes').replaceChildren(...snapshot.processes.map((process) => row(
-    process.name, process.state(), process.behind(), process.processor(before), process.heap(), process.disk(),
-    process.clock())));
-  byId('stores').replaceChildren(...snapshot.stores().map(({ name, state, behind }) => row(name, state, behind)));
-}
-
-async function refresh() {
-  const asked = signer;
-  const snapshot = new Snapshot(await api.signed(asked, 'GET', OVERVIEW));
-  if (signer === asked) {
-    show(snapshot);
-    before = snapshot;
-    byId('connection').textContent = 'Live';
-    document.body.dataset.connection = 'open';
-  }
-}
-
-async function repeat() {
-  try {
-    await refresh();
-  } catch (problem) {
-    setText(byId('connection'), problem.message);
-    document.body.dataset.connection = 'waiting';
-  }
-  if (signer) {
-    timer = setTimeout(repeat, PERIOD_MS);
-  }
-}
-
-new KeyPanel(byId('keys'), async (connected) => {
-  clearTimeout(timer);
-  signer = connected;
-  before = null;
-  document.querySelector('main').hidden = true;
-  if (signer) {
-    try {
-      await api.readClock();
-      await refresh();
-    } catch (problem) {
-      signer = null;
-      throw problem;
-    }
-    document.querySelector('main').hidden = false;
-    timer = setTimeout(repeat, PERIOD_MS);
+function go(place) {
+  if (place === location.hash) {
+    showView(true);
   } else {
-    setText(byId('connection'), 'Connect an ADMIN key');
-    delete document.body.dataset.connection;
+    location.hash = place;
   }
-});
+}
+
+/** A part that fails shows its error, and leaves the others. */
+function placeholderOf(part) {
+  const placeholder = element('section', {}, note('Loading …'));
+  part.then(
+    (nodes) => placeholder.replaceWith(...nodes),
+    ({ message }) => placeholder.replaceChildren(element('output', { className: 'problem', text: message })));
+  return placeholder;
+}
+
+function showView(takesFocus) {
+  const [name, query] = location.hash.slice(1).split('?');
+  const view = VIEWS.get(name);
+  for (const tab of byId('views').children) {
+    tab.ariaCurrent = tab.hash === `#${view ? name : 'health'}` ? 'page' : null;
+  }
+  byId('views').hidden = document.querySelector('main').hidden = !session;
+  byId('overview').hidden = view !== undefined;
+  const parts = session && view ? view(session.office, Object.fromEntries(new URLSearchParams(query))) : [];
+  byId('view').replaceChildren(...parts.map((part) => (part instanceof Promise ? placeholderOf(part) : part)));
+  if (takesFocus) {
+    byId('view').focus({ preventScroll: true });
+  }
+}
+
+/** Only the launcher opens a restored or superseded exchange, after checks of its own. */
+function closureButtons(office, { closed, reason }) {
+  return office.buttons(closed ? reason === 'OPERATOR' && ['Open the exchange', {
+    title: 'Open the exchange', route: 'closure', params: { closed: false },
+    effect: 'Trading and withdrawals start at once.',
+  }] : ['Close the exchange', {
+    title: 'Close the exchange', route: 'closure', params: { closed: true }, effect: CLOSED,
+  }]);
+}
+
+async function showClosure(asked) {
+  const closure = await asked.office.get('closure');
+  const state = closure.closed ? closure.reason : 'open';
+  if (asked === session && state !== session.closure) {
+    session.closure = state;
+    const why = `${CLOSURES[state] ?? state} ${CLOSED}`;
+    const buttons = closureButtons(session.office, closure);
+    byId('closed').replaceChildren(...closure.closed ? [
+      element('p', {}, element('strong', { text: 'The exchange is closed. ' }), why), ...buttons,
+    ] : []);
+    byId('closing').replaceChildren(...closure.closed ? [] : buttons);
+  }
+}
+
+async function showApprovals(asked) {
+  const { length } = (await asked.office.get('approvals')).filter(({ status }) => status === 'WAITING');
+  if (asked === session) {
+    setText(byId('waiting'), length > 0 ? ` (${length})` : '');
+  }
+}
+
+async function refresh(asked) {
+  // These need the cluster, and the overview must also work without it.
+  asked.pending ??= Promise.allSettled([showClosure(asked), showApprovals(asked)]).then(() => (asked.pending = null));
+  const snapshot = await api.signed(asked.signer, 'GET', adminPath('overview')).then(
+    (answer) => new Snapshot(answer), (problem) => problem);
+  if (asked !== session) {
+    return;
+  }
+  const isLive = snapshot instanceof Snapshot;
+  setText(byId('connection'), isLive ? 'Live' : snapshot.message);
+  document.body.dataset.connection = isLive ? 'open' : 'waiting';
+  setTimeout(() => asked === session && refresh(asked), PERIOD_MS);
+  if (isLive) {
+    showOverview(snapshot, session.before);
+    session.before = snapshot;
+  }
+}
+
+async function useSigner(signer) {
+  session = null;
+  showView(false);
+  ['closed', 'closing', 'waiting', 'role'].forEach((id) => byId(id).replaceChildren());
+  setText(byId('connection'), 'Connect an ADMIN or SUPPORT key');
+  delete document.body.dataset.connection;
+  if (signer) {
+    await api.readClock();
+    const { canChange } = await api.signed(signer, 'GET', adminPath('identity'));
+    session = { signer, office: new Office(api, signer, canChange, { ask: (change) => dialog.open(change), go }) };
+    setText(byId('role'), canChange ? '' : 'Read only');
+    showView(false);
+    refresh(session);
+  }
+}
+
+new KeyPanel(byId('keys'), useSigner);
+addEventListener('hashchange', () => showView(true));
+// A link to the current view reloads it.
+byId('views').addEventListener('click', ({ target }) => target.closest('a')?.hash === location.hash && showView(true));

@@ -1,0 +1,72 @@
+/** The view of API keys. */
+
+import { ACCOUNT, link, panel, utc } from './office.js';
+
+const ROUTE = 'api-keys';
+const PERMISSIONS = ['READ', 'TRADE', 'SUPPORT', 'CASHIER', 'ADMIN'];
+const PUBLIC_KEY = { name: 'publicKey', label: 'Public key in PEM', ifEmpty: 'none: a secret is made' };
+
+const addressesOf = (key) => key.addresses.join() || 'ANY';
+
+function secretOf({ apiKey, secret, duplicate, signature }) {
+  const lost = duplicate && signature?.startsWith('HMAC') ? 'It was in the lost response. Rotate the key.' : '';
+  return [['API key', apiKey], ['Secret, shown only now', secret ?? lost]];
+}
+
+/** The fields of a key's options, with their values under "value" for a new key, or under "current". */
+function optionFields(key, as) {
+  return [
+    { name: 'addresses', label: 'Allowed addresses', [as]: addressesOf(key) },
+    {
+      name: 'clientOrderIdRule', label: 'Client order ids', options: ['IDEMPOTENT', 'BINANCE'],
+      [as]: key.clientOrderIdRule,
+    },
+    {
+      name: 'requireRouteSignature', label: 'Route signature required', options: ['false', 'true'],
+      [as]: key.requireRouteSignature,
+    },
+  ];
+}
+
+export function newKey(accountId) {
+  return {
+    title: 'Make an API key', route: ROUTE, outcome: secretOf,
+    fields: [
+      { name: 'accountId', label: 'Account id, or 0 for staff', type: 'number', value: accountId },
+      { name: 'permissions', label: 'Permissions', isList: true, options: PERMISSIONS },
+      ...optionFields({ addresses: [] }, 'value'), PUBLIC_KEY,
+    ],
+  };
+}
+
+function keyChanges(key) {
+  const subject = {
+    route: ROUTE, params: { apiKey: key.apiKey },
+    about: [['API key', key.apiKey], ['Account', key.accountId || ''], ['Permissions', key.permissions.join(', ')]],
+  };
+  return [
+    ['Change', { ...subject, title: 'Change the key', method: 'PUT', fields: optionFields(key, 'current') }],
+    ['Rotate', {
+      ...subject, title: "Replace the key's secret", route: `${ROUTE}/rotation`, fields: [PUBLIC_KEY],
+      effect: 'The old secret is invalid at once.', outcome: secretOf,
+    }],
+    ['Revoke', { ...subject, title: 'Revoke the key', method: 'DELETE', effect: 'This cannot be undone.' }],
+  ];
+}
+
+export function keyList(office, query) {
+  return office.list(ROUTE, query, [
+    ['API key', (key) => key.apiKey, 'words'], ACCOUNT, ['Permissions', (key) => key.permissions.join(', ')],
+    ['Addresses', addressesOf, 'words'], ['Signature', (key) => key.signature],
+    ['Issued, UTC', (key) => utc(key.issuedTime), 'quiet'], ['Issued by', (key) => key.issuedBy, 'words'],
+    ...office.actions(keyChanges),
+  ], 'No keys.');
+}
+
+/** Starts with the staff's keys, because the route has no pages and an exchange may have a million keys. */
+export function keysView(office, { accountId = 0, all }) {
+  const search = office.search([{ name: 'accountId', label: 'Account id, or 0 for staff', type: 'number' }],
+    all ? {} : { accountId }, (values) => office.go('api-keys', values));
+  const buttons = [link('All keys', 'api-keys', { all: true }), ...office.buttons(['New key', newKey(accountId)])];
+  return [panel('API keys', buttons, search, keyList(office, all ? {} : { accountId }))];
+}
