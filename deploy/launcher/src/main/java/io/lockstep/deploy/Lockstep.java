@@ -7,6 +7,7 @@ import io.lockstep.deploy.command.BadDayCommand;
 import io.lockstep.deploy.command.BenchCommand;
 import io.lockstep.deploy.command.ChaosCommand;
 import io.lockstep.deploy.command.CheckStoresCommand;
+import io.lockstep.deploy.command.CloseCommand;
 import io.lockstep.deploy.command.CqlCommand;
 import io.lockstep.deploy.command.DemoCommand;
 import io.lockstep.deploy.command.DownCommand;
@@ -18,10 +19,12 @@ import io.lockstep.deploy.command.LoadCommand;
 import io.lockstep.deploy.command.LogsCommand;
 import io.lockstep.deploy.command.LossCommand;
 import io.lockstep.deploy.command.NodeCommand;
+import io.lockstep.deploy.command.OpenCommand;
 import io.lockstep.deploy.command.PlayCommand;
 import io.lockstep.deploy.command.ProveBalanceCommand;
 import io.lockstep.deploy.command.ProveLiabilitiesCommand;
 import io.lockstep.deploy.command.ReplayCommand;
+import io.lockstep.deploy.command.RestoreCommand;
 import io.lockstep.deploy.command.ResumeCommand;
 import io.lockstep.deploy.command.RunCommand;
 import io.lockstep.deploy.command.SettlementCommand;
@@ -68,6 +71,7 @@ import java.util.Locale;
         ProveBalanceCommand.class, VerifyBalanceCommand.class, SnapshotCommand.class, BackupCommand.class,
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,
         DrillCommand.class, LossCommand.class, HaltCommand.class, ResumeCommand.class,
+        RestoreCommand.class, CloseCommand.class, OpenCommand.class,
         BadDayCommand.class})
 public final class Lockstep implements Runnable
 {

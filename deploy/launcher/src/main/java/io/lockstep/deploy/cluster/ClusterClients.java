@@ -1,10 +1,12 @@
 package io.lockstep.deploy.cluster;
 
+import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.BlockingClient;
 import org.agrona.CloseHelper;
@@ -29,6 +31,25 @@ public final class ClusterClients
     public static BlockingClient connect(final Instance instance, final String principal)
     {
         final Path aeronDir = aeronDir(instance, principal);
+        final PortLayout ports = instance.settings().ports();
+        return connect(
+            ports.clusterIngress(), ports.clientHost(), instance.clusterKeyFile(principal), aeronDir, principal);
+    }
+
+    /**
+     * Connects to a cluster on other machines.
+     *
+     * @param egressHost the address at which the nodes reach this machine.
+     * @throws CommandFailure if no session can be opened.
+     */
+    public static BlockingClient connect(final String ingress, final String egressHost, final Path keyFile)
+    {
+        return connect(ingress, egressHost, keyFile, Path.of(CommonContext.generateRandomDirName()), "" + keyFile);
+    }
+
+    private static BlockingClient connect(
+        final String ingress, final String egressHost, final Path keyFile, final Path aeronDir, final String principal)
+    {
         MediaDriver startedDriver = null;
         try
         {
@@ -39,10 +60,10 @@ public final class ClusterClients
                 .dirDeleteOnShutdown(true));
             startedDriver = driver;
             final ExchangeClient.Context context = new ExchangeClient.Context()
-                .ingressEndpoints(instance.settings().ports().clusterIngress())
-                .egressChannel("aeron:udp?endpoint=" + instance.settings().ports().clientHost() + ":0|term-length=1m")
+                .ingressEndpoints(ingress)
+                .egressChannel("aeron:udp?endpoint=" + egressHost + ":0|term-length=1m")
                 .aeronDirectoryName(aeronDir.toString())
-                .keyFile(instance.clusterKeyFile(principal))
+                .keyFile(keyFile)
                 .connectTimeoutNs(TIMEOUT_NS)
                 .replyTimeoutNs(TIMEOUT_NS);
             return new BlockingClient(context,

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
         "included.",
     footer = {
         "",
-        "To restore, stop the exchange and replace each node's data directory with a copy of the backup.",
+        "The command restore restores a backup, and the command drill tests one.",
         "",
         "Exit codes: 0 the backup is complete, 1 it is not, 2 usage error."})
 public final class BackupCommand implements Callable<Integer>

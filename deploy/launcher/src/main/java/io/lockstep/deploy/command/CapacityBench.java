@@ -131,7 +131,7 @@ final class CapacityBench implements Callable<Integer>
             "accountId", Long.toString(FIRST_ACCOUNT_ID), "permissions", "READ,TRADE")).json();
         trader = new ApiKey(String.valueOf(key.get("apiKey")), String.valueOf(key.get("secret")));
 
-        final Path modelFile = instance.data(Instance.GATEWAY).resolve("read-model");
+        final Path modelFile = instance.modelFile(Instance.GATEWAY);
         final long filledMs = System.currentTimeMillis();
         final BooleanSupplier isSaved = () -> modelFile.toFile().lastModified() > filledMs;
         // The interval between saves grows with the read model, so kill the gateway after a timeout even if it has not

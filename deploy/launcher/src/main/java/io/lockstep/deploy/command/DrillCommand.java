@@ -1,16 +1,19 @@
 package io.lockstep.deploy.command;
 
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.demo.CheckReporter;
 import io.lockstep.deploy.demo.LocalSmokeTarget;
 import io.lockstep.deploy.demo.SmokeScenario;
-import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.restore.NodeDataCopier;
+import io.lockstep.restore.PreparedBackup;
+import io.lockstep.tools.BlockingClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,14 +30,11 @@ import picocli.CommandLine.Spec;
     name = "drill",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Test a backup: start three temporary nodes and a gateway from copies of it, on free ports, and " +
-        "match two orders. The backup is not modified. Needs free disk space of three times its size.",
+    description = "Test a backup: restore it into three temporary nodes and a gateway, on free ports, and " +
+        "match two orders. The backup is not modified. Needs free disk space of four times its size.",
     footer = {"", "Exit codes: 0 the restored exchange trades, 1 it does not, 2 usage error."})
 public final class DrillCommand implements Callable<Integer>
 {
-    /** Subdirectories of every node's data directory. */
-    private static final List<String> PARTS = List.of("archive", "cluster");
-
     @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command.")
     private Path folder;
 
@@ -48,7 +48,7 @@ public final class DrillCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        for (final String part : PARTS)
+        for (final String part : NodeDataCopier.FOLDERS)
         {
             if (!Files.isDirectory(folder.resolve(part)))
             {
@@ -68,9 +68,15 @@ public final class DrillCommand implements Callable<Integer>
     private boolean check(final Instance instance, final LocalExchange exchange, final Progress progress)
     {
         final List<String> nodes = List.of(Instance.node(0), Instance.node(1), Instance.node(2));
-        nodes.forEach((node) -> DirectoryTree.copy(folder, instance.data(node)));
+        final PreparedBackup prepared = RestoreCommand.prepare(SourceTree.find(), folder, instance.prepared());
+        nodes.forEach((node) -> prepared.copyTo(instance.data(node), progress::say));
         exchange.up(Set.copyOf(nodes));
-        progress.say("the nodes are restored up to eventSeq " + new NodeStatus(instance).of(0).get("eventSeq"));
+        progress.say("the nodes are restored up to eventSeq " + prepared.manifest().lastCommonEventSeq());
+        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
+        {
+            // If the exchange stays closed, the orders below fail.
+            client.send(ExchangeCommands::openExchange);
+        }
         exchange.up(Set.of(Instance.GATEWAY));
         final CheckReporter checks = new CheckReporter(System.out);
         new SmokeScenario(checks, new LocalSmokeTarget(instance, exchange)).run();

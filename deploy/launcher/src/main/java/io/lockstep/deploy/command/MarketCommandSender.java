@@ -22,7 +22,6 @@ import java.util.function.ToLongFunction;
 final class MarketCommandSender
 {
     private static final String PRINCIPAL = "admin";
-    private static final int MAX_NAME_LENGTH = 64;
     private static final int MAX_REASON_BYTES = 128;
 
     private final Instance instance;
@@ -73,15 +72,13 @@ final class MarketCommandSender
 
     Attempt toNodes()
     {
-        final String user = System.getProperty("user.name").replaceAll("[^ -~]", "?");
-        final String requestedBy = user.substring(0, Math.min(user.length(), MAX_NAME_LENGTH));
         try (BlockingClient client = ClusterClients.connect(instance, PRINCIPAL))
         {
             if (isAbandoned)
             {
                 return new Attempt(Result.NOT_SENT, "nodes: the session came too late");
             }
-            final Reply reply = client.send((exchange) -> exchange.attributed(requestedBy, reason, command));
+            final Reply reply = client.send((exchange) -> exchange.attributed(OperatorName.get(), reason, command));
             if (reply.applied())
             {
                 return applied(reply.duplicate());

@@ -9,10 +9,12 @@ import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.restore.HandCopyDetector;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -120,6 +122,7 @@ public final class UpCommand implements Callable<Integer>
         }
         return InstanceLock.whileHeld(instance, () ->
         {
+            LocalRestore.requireFinished(instance);
             final boolean changesTesting = changesTesting(instance, exchange);
             final Path newArchive = newEventArchive(instance, exchange);
             exchange.setUp(wanted(instance, exchange));
@@ -136,6 +139,7 @@ public final class UpCommand implements Callable<Integer>
                 exchange.setGatewayCount(gateways);
             }
             final Set<String> names = names(instance);
+            HandCopyDetector.requireNothingLost(SourceTree.find(), instance);
             report(instance, exchange, AbortShutdownHook.during(exchange::abort, () -> exchange.up(names)));
             return 0;
         });
@@ -237,6 +241,10 @@ public final class UpCommand implements Callable<Integer>
         if (instance.isForTesting())
         {
             out.println("testing  faults can be injected: " + instance.command("bad-day start --key KEY"));
+        }
+        if (new NodeStatus(instance).of(0).get("closure") instanceof String closure && !"NONE".equals(closure))
+        {
+            out.println("closed   orders and withdrawals are rejected (" + closure + "): " + instance.command("open"));
         }
         out.println("logs     " + instance.log(Instance.GATEWAY).getParent());
         out.println("next     " + instance.command("status") + "    stop: " + instance.command("down"));

@@ -40,8 +40,8 @@ public final class Instance
     private static final String TESTING_MARKER = "testing";
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
-        "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "sandbox", "settings", "shm",
-        EventArchiveLink.FILE, GATEWAY_COUNT, TESTING_MARKER, "tmp", "unfinished");
+        "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
+        "settings", "shm", EventArchiveLink.FILE, GATEWAY_COUNT, TESTING_MARKER, "tmp", "unfinished");
 
     private final Path dir;
     private final String dirOption;
@@ -282,6 +282,24 @@ public final class Instance
     public Path data(final String process)
     {
         return dir.resolve("data").resolve(process);
+    }
+
+    /** The file in which a gateway saves its read model. */
+    public Path modelFile(final String gateway)
+    {
+        return data(gateway).resolve("read-model");
+    }
+
+    /** The closed copy of a backup, while a restore installs it. */
+    public Path prepared()
+    {
+        return dir.resolve("restore").resolve("prepared");
+    }
+
+    /** This file names the backup while a restore is replacing the data. Nothing else may start the processes then. */
+    public Path restoreMark()
+    {
+        return dir.resolve("restore").resolve("unfinished");
     }
 
     public Path log(final String process)

@@ -108,9 +108,15 @@ public final class ExchangeParts
             .options(options)
             .classesFrom(archives, Instance.BRIDGE, CdsArchives.hasTimeToWrite())
             .main(classpath("settlement-bridge"), "io.lockstep.settlement.SettlementBridge", bridgeConfig().toString());
-        return spec(Instance.BRIDGE, command, LOOPBACK, settings.ports().bridge(), () ->
-            TextFile.writeProperties(
-                bridgeConfig(), renderBridge(instance, settings), instance.ownSettings(Instance.BRIDGE)));
+        return spec(Instance.BRIDGE, command, LOOPBACK, settings.ports().bridge(), this::writeBridgeConfig);
+    }
+
+    /** Writes the bridge's configuration, which its tools share, and returns its path. */
+    public Path writeBridgeConfig()
+    {
+        TextFile.writeProperties(
+            bridgeConfig(), renderBridge(instance, instance.settings()), instance.ownSettings(Instance.BRIDGE));
+        return bridgeConfig();
     }
 
     /** The command line of the verifier, which compares the nodes' events, Kafka and the database. */
@@ -305,7 +311,7 @@ public final class ExchangeParts
             operations.processes=%s
             %s%s""".formatted(settings.ports().gateway(number), cluster(instance, settings.ports(), "gateway"),
             instance.aeronDir(Instance.gateway(number)), instance.apiKeysFile(),
-            instance.data(Instance.gateway(number)).resolve("read-model"), settings.ports().cql(),
+            instance.modelFile(Instance.gateway(number)), settings.ports().cql(),
             processes(settings.ports()), 1 == number ? "" : "api.keys.import=false\n",
             settings.marketSeed().isEmpty() ? "" :
                 "candles.synthetic.seed=" + settings.marketSeed().getAsLong() + "\n");

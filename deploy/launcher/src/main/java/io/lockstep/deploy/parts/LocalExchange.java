@@ -357,6 +357,12 @@ public final class LocalExchange
         return clean;
     }
 
+    /** Stops those of the named processes that run, in the order of {@link #down}. It stops no store. */
+    public void stop(final Set<String> names)
+    {
+        stopOrder().stream().filter(names::contains).forEach((name) -> supervisor.stop(name, STOP_TIMEOUT_MS));
+    }
+
     private void removeTraces()
     {
         instance.removeSharedMemory();

@@ -91,6 +91,12 @@ public final class ToolCommandFactory
         return java(sources, "settlement-bridge", mainClass, arguments);
     }
 
+    /** Runs a main class of {@code cluster-node}. */
+    public static List<String> node(final SourceTree sources, final String mainClass, final List<String> arguments)
+    {
+        return java(sources, "cluster-node", mainClass, arguments);
+    }
+
     private static List<String> java(
         final SourceTree sources, final String module, final String mainClass, final List<String> arguments)
     {
