@@ -42,6 +42,7 @@ healthy:
   lockstep_gateway_requests_total{instance="g",route="POST /api/v3/order",status="503"}: 3x400
   lockstep_gateway_model_age_seconds{instance="g"}: '0x400'
   lockstep_gateway_version_gaps_total{instance="g"}: '0x400'
+  lockstep_exchange_closed{instance="n0"}: '0x400'
   lockstep_errors_total{instance="n0"}: 2x400
   lockstep_dropped_replies_total{instance="n0"}: 5x400
   jvm_memory_used_bytes{job="lockstep-node",instance="n0",area="heap"}: 300 950 300 950x397

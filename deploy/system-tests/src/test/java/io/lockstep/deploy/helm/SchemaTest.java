@@ -21,7 +21,8 @@ class SchemaTest
 {
     private static final Path SETTINGS = Path.of("docs/reference/configuration.md");
     private static final Pattern TABLE =
-        Pattern.compile("<!-- keys of (?:settlement )?(\\w+), written by the tests -->(.*?)<!-- end", Pattern.DOTALL);
+        Pattern.compile("<!-- keys of (?:settlement )?(node|gateway|bridge), written by the tests -->(.*?)<!-- end",
+            Pattern.DOTALL);
     private static final Pattern KEY = Pattern.compile("(?m)^\\| `([a-z0-9.]+)`");
     private static final Pattern FILLED_IN = Pattern.compile("(?m)(?:^    |own=\")([a-z.]+)=");
 
