@@ -119,8 +119,7 @@ public final class LoadOptions
     public Path cashierKeyFile;
 
     @Option(names = "--api-keys-file", paramLabel = "FILE",
-        description = "The gateway's key file, to reuse the accounts' keys of an earlier run; missing keys are " +
-            "created.")
+        description = "The gateway's key file, to reuse the accounts' keys that it has; missing keys are created.")
     Path apiKeysFile;
 
     @Option(names = "--connections", defaultValue = "64", paramLabel = "N",
