@@ -17,7 +17,7 @@ final class RebuildGuard
     static final String REMEDY = "after a restore, run lockstep loss record and then lockstep loss realign";
 
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** A replay has no end mark. After this silence the cluster is taken to have no later event. */
+    /** A replay has no end mark. It has ended after this silence, if the journal ends at the same event. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -65,15 +65,15 @@ final class RebuildGuard
         try (ArchiveEventReader all = new ArchiveEventReader(recording, SinkPosition.EMPTY))
         {
             long heardNs = System.nanoTime();
-            boolean hasBegun = false;
+            long replayedSeq = 0;
             while (true)
             {
                 final SettlementEvent event = all.next();
                 if (null == event)
                 {
                     final long silenceNs = System.nanoTime() - heardNs;
-                    final boolean isAhead = journal.lastEventSeq() < position.eventSeq();
-                    if (hasBegun && silenceNs > (isAhead ? SILENCE_NS : TIMEOUT_NS))
+                    final long limitNs = journal.lastEventSeq() == replayedSeq ? SILENCE_NS : TIMEOUT_NS;
+                    if (replayedSeq > 0 && silenceNs > limitNs)
                     {
                         return true;
                     }
@@ -88,7 +88,7 @@ final class RebuildGuard
                 else
                 {
                     heardNs = System.nanoTime();
-                    hasBegun = true;
+                    replayedSeq = event.eventSeq();
                 }
             }
         }
