@@ -67,8 +67,16 @@ final class BackOfficeTour
             assertTrue(trail.contains(reason), trail);
         }
         final String anna = Files.readString(keys.resolve("anna.key")).split(":")[0];
-        assertTrue(admin(0, "audit --by " + anna).contains("AdjustBalance"));
+        final String shortAnna = anna.substring(0, 8) + "...";
+        assertTrue(admin(0, "audit --by " + shortAnna).matches("(?s).* \\Q" + shortAnna + "\\E +AdjustBalance .*"));
+        assertTrue(admin(0, "audit --command PutApiKey").matches("(?s).*Anna, operations[^\n]*" + anna + ".*"));
         assertFalse(admin(0, "audit --all --json --key-file carl.key").contains(anna));
+
+        final String customer = Files.readString(keys.resolve("customer.key")).split(":")[0];
+        assertTrue(admin(0, "keys --account 2001").contains(customer));
+        assertTrue(admin(0, "account --api-key " + customer).contains("SUSPENDED"));
+        admin(0, "revoke-key " + customer);
+        admin(6, "account --api-key " + customer);
     }
 
     private String admin(final int exitCode, final String line)

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -56,7 +57,7 @@ class SupportPermissionTest
             {
                 assertEquals("GET", parts[0], where);
             }
-            else if (route.startsWith("GET " + ADMIN) && !route.endsWith("/api-keys"))
+            else if (route.startsWith("GET " + ADMIN))
             {
                 assertNotEquals(401, response.statusCode(), where);
                 assertEquals(response.statusCode(), http.signed("GET", parts[1], "", http.admin).statusCode(), where);
@@ -74,6 +75,16 @@ class SupportPermissionTest
         assertTrue(read >= 13 && rejected >= 60, read + " reads, " + rejected + " rejected");
         assertEquals(List.of(), http.cluster.commands);
         assertEquals(keysBefore, Files.readString(directory.resolve("api.keys")));
+    }
+
+    @Test
+    void shouldSeeNoUsableKey()
+    {
+        final ApiKeyFile.NewKey support = http.newSupportKey();
+        final ApiKeyFile.NewKey customer = http.newKey(HttpFixture.ALICE);
+        final String keys = http.signed("GET", ADMIN + "api-keys", "", support).body();
+        assertTrue(keys.contains('"' + customer.key().substring(0, 8) + "...\""), keys);
+        assertFalse(keys.contains(customer.key().substring(0, 9)) || keys.contains(customer.secret()), keys);
     }
 
     @Test

@@ -26,6 +26,10 @@ final class AdminPrinter
     /** The exit code and the notes on standard error say as much. */
     private static final Set<String> OMITTED = Set.of("success", "message", "next", "incomplete");
 
+    /** A longer requester is an API key. It is shown in the gateway's short form, which filters accept too. */
+    private static final int MAX_REQUESTER_LENGTH = 32;
+    private static final int SHORT_KEY_LENGTH = 8;
+
     private final PrintWriter out;
 
     AdminPrinter(final PrintWriter out)
@@ -117,6 +121,10 @@ final class AdminPrinter
                 .filter((field) -> null != field.getValue() && !"".equals(field.getValue()))
                 .map((field) -> ("event".equals(field.getKey()) ? "" : escape(field.getKey()) + '=') +
                 cell(field.getKey(), field.getValue())).collect(Collectors.joining(" "));
+        }
+        if ("requestedBy".equals(name) && value instanceof String key && key.length() > MAX_REQUESTER_LENGTH)
+        {
+            return escape(key.substring(0, SHORT_KEY_LENGTH)) + "...";
         }
         return value instanceof Long timeMs && ("time".equals(name) || name.endsWith("Time")) ?
             TIME.format(Instant.ofEpochMilli(timeMs)) : escape(value.toString());
