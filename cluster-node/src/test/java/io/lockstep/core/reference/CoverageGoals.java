@@ -22,10 +22,16 @@ final class CoverageGoals
     /**
      * Codes that no command to the core is answered with: of messages that are no commands or may not be given
      * (service). BUSY is at bounds that a workload does not come to: io.lockstep.core.simulation.SmallLimitsTest has a
-     * core with smaller ones.
+     * core with smaller ones. The model has no closures, approvals and API keys: see ClosureTest, ApprovalTest and
+     * ApiKeyCommandsTest in io.lockstep.service.
      */
     static final Set<RejectCode> NOT_FROM_A_WORKLOAD = EnumSet.of(
-        RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE, RejectCode.UNAUTHORISED, RejectCode.BUSY);
+        RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE, RejectCode.UNAUTHORISED, RejectCode.BUSY,
+        RejectCode.EXCHANGE_CLOSED, RejectCode.APPROVAL_REQUIRED, RejectCode.UNKNOWN_APPROVAL, RejectCode.SAME_PERSON,
+        RejectCode.UNKNOWN_API_KEY, RejectCode.API_KEY_CHANGED, RejectCode.UNKNOWN_LISTEN_KEY);
+    private static final Set<String> UNMODELLED_EVENTS = Set.of(
+        "onClosureChanged", "onApprovalRuleChanged", "onApprovalChanged", "onApiKeyChanged", "onApiKeyRevoked",
+        "onListenKeyChanged");
 
     /**
      * Reasons that no OrderClosed has: NONE is of a fill, REPLACED is reported by OrderReplaced, DISCONNECT
@@ -176,7 +182,10 @@ final class CoverageGoals
     {
         for (final Method method : ExchangeEvents.class.getMethods())
         {
-            goals.add("event " + method.getName().substring(2).replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase());
+            if (!UNMODELLED_EVENTS.contains(method.getName()))
+            {
+                goals.add("event " + method.getName().substring(2).replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase());
+            }
         }
         ends(goals);
         for (final BalanceReason reason : BalanceReason.values())
