@@ -375,7 +375,8 @@ final class EventEncoder implements ExchangeEvents
     public void onApprovalChanged(final Approval approval)
     {
         final int body = openInBuffer(ApprovalChangedEncoder.TEMPLATE_ID, ApprovalChangedEncoder.BLOCK_LENGTH);
-        ApprovalCodec.put(approvalChanged.wrap(events.buffer(), body).approval(), approval);
+        approvalChanged.wrap(events.buffer(), body);
+        ApprovalCodec.put(approvalChanged.approval(), approval);
     }
 
     @Override
