@@ -155,6 +155,24 @@ groups:
       summary: The last backup is {{ $value | humanizeDuration }} old.
       description: If all nodes lose their disks now, all data since that backup is lost. Read "journalctl -u lockstep-backup". Check that the backup directory has free space.
       runbook: docs/reference/alerts.md#lockstepbackupold
+  - alert: LockstepStandbyBehind
+    expr: lockstep_standby_lag_seconds > 10 or up{job="lockstep-standby"} == 0
+    for: 1m
+    labels:
+      severity: warning
+    annotations:
+      summary: The standby {{ $labels.instance }} is behind, cut off or down.
+      description: If this site is lost now, everything since the standby fell behind is lost with it. Read its /readyz and the end of its log, and restart it if it is down. It catches up by itself, except in the state DIVERGED. See docs/operating/standby.md.
+      runbook: docs/reference/alerts.md#lockstepstandbybehind
+  - alert: LockstepOldSiteRunning
+    expr: sum by (instance) (lockstep_standby_old_site_nodes) > 0
+    for: 0m
+    labels:
+      severity: critical
+    annotations:
+      summary: '{{ $value }} nodes of the old site are running, although the standby {{ $labels.instance }} was promoted.'
+      description: The standby closes the old cluster as soon as that has a leader. Until then it may trade and pay out, and afterwards it still takes deposits and cancels. The new site learns of none of this. Stop the old site's gateways, bridge and nodes, and keep their data. docs/operating/standby.md says how to list what only the old site did.
+      runbook: docs/reference/alerts.md#lockstepoldsiterunning
   - alert: LockstepSinkRetrying
     expr: lockstep_bridge_state == 1
     for: 2m

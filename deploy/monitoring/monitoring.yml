@@ -156,6 +156,28 @@ alerts:
   meaning: If all nodes lose their disks now, all data since that backup is lost.
   action: Read "journalctl -u lockstep-backup". Check that the backup directory has free space.
 
+- name: LockstepStandbyBehind
+  severity: warning
+  for: 1m
+  expr: lockstep_standby_lag_seconds > 10 or up{job="lockstep-standby"} == 0
+  summary: The standby {{ $labels.instance }} is behind, cut off or down.
+  meaning: If this site is lost now, everything since the standby fell behind is lost with it.
+  action: >-
+    Read its /readyz and the end of its log, and restart it if it is down. It catches up by itself, except in the state
+    DIVERGED. See docs/operating/standby.md.
+
+- name: LockstepOldSiteRunning
+  severity: critical
+  for: 0m
+  expr: sum by (instance) (lockstep_standby_old_site_nodes) > 0
+  summary: "{{ $value }} nodes of the old site are running, although the standby {{ $labels.instance }} was promoted."
+  meaning: >-
+    The standby closes the old cluster as soon as that has a leader. Until then it may trade and pay out, and afterwards
+    it still takes deposits and cancels. The new site learns of none of this.
+  action: >-
+    Stop the old site's gateways, bridge and nodes, and keep their data. docs/operating/standby.md says how to list
+    what only the old site did.
+
 - name: LockstepSinkRetrying
   severity: warning
   for: 2m

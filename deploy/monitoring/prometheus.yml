@@ -6,3 +6,5 @@ scrape_configs:
 - {job_name: lockstep-node, static_configs: [{targets: ['node0:20006', 'node1:20006', 'node2:20006']}]}
 - {job_name: lockstep-gateway, static_configs: [{targets: ['gateway:3001']}]}
 - {job_name: lockstep-bridge, static_configs: [{targets: ['bridge:3011']}]}
+# With a standby site:
+# - {job_name: lockstep-standby, static_configs: [{targets: ['standby:20306']}]}

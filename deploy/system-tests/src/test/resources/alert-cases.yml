@@ -7,6 +7,9 @@ healthy:
   up{job="lockstep-node",instance="n2"}: 1x400
   up{job="lockstep-gateway",instance="g"}: 1x400
   up{job="lockstep-bridge",instance="b"}: 1x400
+  up{job="lockstep-standby",instance="s"}: 1x400
+  lockstep_standby_lag_seconds{job="lockstep-standby",instance="s"}: 0.3x400
+  lockstep_standby_old_site_nodes{instance="p",closed="true"}: '0x400'
   lockstep_ready{instance="n0"}: 1x400
   lockstep_ready{instance="g"}: 1x400
   cluster_node_role{instance="n0"}: 2x400
@@ -126,6 +129,12 @@ cases:
   series: {'lockstep_gateway_version_gaps_total{instance="g"}': 1x400}
 - alert: LockstepErrors
   series: {'lockstep_errors_total{instance="n0"}': 2x155 3x200}
+- alert: LockstepStandbyBehind
+  series: {'lockstep_standby_lag_seconds{job="lockstep-standby",instance="s"}': 0+15x400}
+- alert: LockstepStandbyBehind # it is down
+  series: {'up{job="lockstep-standby",instance="s"}': '0x400', 'lockstep_standby_lag_seconds{job="lockstep-standby",instance="s"}': _x400}
+- alert: LockstepOldSiteRunning
+  series: {'lockstep_standby_old_site_nodes{instance="p",closed="true"}': 3x400}
 - alert: LockstepRepliesDropped
   series: {'lockstep_dropped_replies_total{instance="n0"}': 5x155 6x200}
 - alert: LockstepHeapNearlyFull

@@ -2,6 +2,7 @@ package io.lockstep.node.standby;
 
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ConsensusModule;
@@ -14,6 +15,7 @@ import io.lockstep.node.DetachedArchive;
 import io.lockstep.node.NodeConfiguration.Member;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.status.CountersReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +77,15 @@ final class LogCopier implements AutoCloseable
 
     private long recordedPosition()
     {
-        return Aeron.NULL_VALUE == recordingId ? Aeron.NULL_VALUE : local.getMaxRecordedPosition(recordingId);
+        if (Aeron.NULL_VALUE == recordingId)
+        {
+            return Aeron.NULL_VALUE;
+        }
+        // The counter is cheaper than a request, which would keep the archive's and the driver's threads awake.
+        final CountersReader counters = local.context().aeron().countersReader();
+        final int counterId = RecordingPos.findCounterIdByRecording(counters, recordingId, local.archiveId());
+        return CountersReader.NULL_COUNTER_ID == counterId ?
+            local.getMaxRecordedPosition(recordingId) : Math.max(position, counters.getCounterValue(counterId));
     }
 
     /** The end of the local log; -1 if there is none. */

@@ -188,9 +188,7 @@ public final class Standby implements AutoCloseable
             lag.onCopied(follower.seal());
             closeFollower();
             IoUtil.delete(folder.seed().toFile(), false);
-            final String summary = handover + "; the copy ends at log position " + lag.position();
-            LOG.warn("promoted: {}", summary);
-            folder.markPromoted(summary);
+            folder.markPromoted(handover + "; the copy ends at log position " + lag.position());
         }
         enter(StandbyState.PROMOTED);
     }

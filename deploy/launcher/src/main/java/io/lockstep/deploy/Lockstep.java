@@ -21,6 +21,7 @@ import io.lockstep.deploy.command.LossCommand;
 import io.lockstep.deploy.command.NodeCommand;
 import io.lockstep.deploy.command.OpenCommand;
 import io.lockstep.deploy.command.PlayCommand;
+import io.lockstep.deploy.command.PromoteCommand;
 import io.lockstep.deploy.command.ProveBalanceCommand;
 import io.lockstep.deploy.command.ProveLiabilitiesCommand;
 import io.lockstep.deploy.command.ReplayCommand;
@@ -70,7 +71,7 @@ import java.util.Locale;
         SettlementCommand.class, ChaosCommand.class, ExportCommand.class, ProveLiabilitiesCommand.class,
         ProveBalanceCommand.class, VerifyBalanceCommand.class, SnapshotCommand.class, BackupCommand.class,
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,
-        DrillCommand.class, LossCommand.class, HaltCommand.class, ResumeCommand.class,
+        DrillCommand.class, PromoteCommand.class, LossCommand.class, HaltCommand.class, ResumeCommand.class,
         RestoreCommand.class, CloseCommand.class, OpenCommand.class,
         BadDayCommand.class})
 public final class Lockstep implements Runnable

@@ -4,6 +4,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.ExchangeListener;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
@@ -30,10 +31,18 @@ public final class ClusterClients
      */
     public static BlockingClient connect(final Instance instance, final String principal)
     {
+        return connect(instance, principal, null);
+    }
+
+    /** @param observer also gets every response; null for none. */
+    public static BlockingClient connect(
+        final Instance instance, final String principal, final ExchangeListener observer)
+    {
         final Path aeronDir = aeronDir(instance, principal);
         final PortLayout ports = instance.settings().ports();
         return connect(
-            ports.clusterIngress(), ports.clientHost(), instance.clusterKeyFile(principal), aeronDir, principal);
+            ports.clusterIngress(), ports.clientHost(), instance.clusterKeyFile(principal), aeronDir, principal,
+            observer);
     }
 
     /**
@@ -44,11 +53,13 @@ public final class ClusterClients
      */
     public static BlockingClient connect(final String ingress, final String egressHost, final Path keyFile)
     {
-        return connect(ingress, egressHost, keyFile, Path.of(CommonContext.generateRandomDirName()), "" + keyFile);
+        return connect(
+            ingress, egressHost, keyFile, Path.of(CommonContext.generateRandomDirName()), "" + keyFile, null);
     }
 
     private static BlockingClient connect(
-        final String ingress, final String egressHost, final Path keyFile, final Path aeronDir, final String principal)
+        final String ingress, final String egressHost, final Path keyFile, final Path aeronDir, final String principal,
+        final ExchangeListener observer)
     {
         MediaDriver startedDriver = null;
         try
@@ -66,8 +77,8 @@ public final class ClusterClients
                 .keyFile(keyFile)
                 .connectTimeoutNs(TIMEOUT_NS)
                 .replyTimeoutNs(TIMEOUT_NS);
-            return new BlockingClient(context,
-                new BlockingClient.Options().sendTimeoutNs(TIMEOUT_NS).alsoClose(() -> stop(driver, aeronDir)));
+            return new BlockingClient(context, new BlockingClient.Options()
+                .observer(observer).sendTimeoutNs(TIMEOUT_NS).alsoClose(() -> stop(driver, aeronDir)));
         }
         catch (final RuntimeException ex)
         {

@@ -25,6 +25,7 @@ public final class ChaosCommand implements Runnable
 
     /** Each seed creates its own markets, and an exchange holds at most 4,096 instruments. */
     private static final int MAX_SEEDS = 100;
+    private static final int SHORT_BLIND_MS = 500;
     private static final String SHORT = "Inject only a few faults, in about two minutes.";
     private static final String MINUTES = "Start no new fault after N minutes.";
     private static final String SEED = "Random seed that determines the faults. Default: any";
@@ -49,6 +50,11 @@ public final class ChaosCommand implements Runnable
     {
     }
 
+    /** The options of {@code chaos site}. The directory is null if not given. */
+    public record SiteOptions(int rounds, int rate, long blindMs, boolean hasStores, Path dir, PortOptions ports)
+    {
+    }
+
     @Spec
     private CommandSpec spec;
 
@@ -59,7 +65,7 @@ public final class ChaosCommand implements Runnable
     @Override
     public void run()
     {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: settlement, cluster or clients");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: settlement, cluster, clients or site");
     }
 
     @Command(name = "settlement", mixinStandardHelpOptions = true, sortOptions = false,
@@ -145,6 +151,34 @@ public final class ChaosCommand implements Runnable
         }
         return SystemTestLoader.run("io.lockstep.deploy.checker.ClientChaosRunner", spec,
             new ClientOptions(isShort, isShort && null == seed ? 1 : orRandom(seed), seeds, dir, ports));
+    }
+
+    @Command(name = "site", mixinStandardHelpOptions = true, sortOptions = false,
+        description = "Start a temporary exchange with a standby. Under load, kill all three nodes, delete their " +
+            "data and promote the standby. Print the acknowledged orders that it lacks, and the time until it " +
+            "trades. Cleans up on success. Exit code 0 if it lacks only the last orders, and the record of lost " +
+            "changes lists each of those that had reached the bridge.")
+    int site(
+        @Option(names = "--short", description = "The same as --rounds 1 --no-stores --blind-ms 500.")
+        final boolean isShort,
+        @Option(names = "--rounds", paramLabel = "N", defaultValue = "10",
+            description = "How often the nodes are destroyed. Default: ${DEFAULT-VALUE}") final int rounds,
+        @Option(names = "--rate", paramLabel = "N", defaultValue = "300",
+            description = "Orders per second. Default: ${DEFAULT-VALUE}") final int rate,
+        @Option(names = "--blind-ms", paramLabel = "N", defaultValue = "0",
+            description = "Kill the standby N ms before the nodes, so that it lacks orders. Default: it runs on")
+        final int blindMs,
+        @Option(names = "--no-stores", description = "Run the bridge without Kafka and Cassandra.")
+        final boolean withoutStores,
+        @Option(names = "--dir", paramLabel = "DIR", description = DIR + "chaos-site") final Path dir,
+        @Mixin final PortOptions ports)
+    {
+        requireAtLeast(1, "--rounds", rounds);
+        requireAtLeast(1, "--rate", rate);
+        requireAtLeast(0, "--blind-ms", blindMs);
+        return SystemTestLoader.run("io.lockstep.deploy.chaos.SiteChaosRunner", spec, isShort ?
+            new SiteOptions(1, rate, SHORT_BLIND_MS, false, dir, ports) :
+            new SiteOptions(rounds, rate, blindMs, !withoutStores, dir, ports));
     }
 
     private static long orRandom(final Long seed)

@@ -100,9 +100,15 @@ final class LocalRestore
             completeJournal();
         }
         exchange.stop(processes(Instance.BRIDGE::equals));
+        exchange.stopStandby();
         exchange.stop(nodes);
 
         nodes.forEach((node) -> new NodeInstaller(instance.data(node), progress).install(prepared));
+        if (Files.exists(instance.data(Instance.STANDBY)))
+        {
+            // Its copy is of the history that ends here.
+            new SetAsideFolder(instance.data(Instance.STANDBY), manifest.id()).fill((name) -> true);
+        }
         final Set<String> clients = processes((name) -> name.startsWith(Instance.GATEWAY));
         clients.forEach((gateway) -> GatewayModelMover.setAside(instance.modelFile(gateway), manifest.id(), progress));
 
@@ -118,6 +124,11 @@ final class LocalRestore
         DirectoryTree.delete(instance.restoreMark());
         discardPrepared();
         exchange.up(clients);
+        if (instance.hasStandby())
+        {
+            // The exchange need not wait for a whole new copy.
+            exchange.start(Instance.STANDBY);
+        }
         return manifest;
     }
 

@@ -38,7 +38,7 @@ public final class LogsCommand implements Callable<Integer>
     private InstanceOption instanceOption;
 
     @Parameters(arity = "0..1", paramLabel = "PROCESS",
-        description = "cassandra, kafka, node0, node1, node2, bridge, gateway or market. Default: all")
+        description = "cassandra, kafka, node0, node1, node2, bridge, gateway, market or standby. Default: all")
     private String process;
 
     @Option(names = {"-n", "--lines"}, paramLabel = "N", defaultValue = "20",

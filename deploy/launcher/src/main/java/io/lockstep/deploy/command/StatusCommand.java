@@ -55,6 +55,7 @@ public final class StatusCommand implements Callable<Integer>
         {
             printProcesses(status, out);
             printHops(status, out);
+            printStandby(status, out);
             if (status.entries().stream().allMatch((entry) -> 0 == entry.pid()))
             {
                 out.println("nothing is running in " + instance.dir() + "; start it with: " + instance.command("up"));
@@ -112,6 +113,13 @@ public final class StatusCommand implements Callable<Integer>
             table.add(List.of(hop.name(), text(hop.eventSeq()), text(hop.lag()), age(hop.ageMs()), hop.note()));
         }
         table.print(out);
+    }
+
+    private static void printStandby(final SystemStatus status, final PrintWriter out)
+    {
+        status.entries().stream().filter((entry) -> Instance.STANDBY.equals(entry.name()))
+            .map(SystemStatus.Entry::page).filter((page) -> page.containsKey("lagMs")).forEach((page) ->
+            out.printf("%nstandby lag: %s bytes, %s ms%n", cell(page, "lagBytes"), cell(page, "lagMs")));
     }
 
     private static String age(final long ageMs)

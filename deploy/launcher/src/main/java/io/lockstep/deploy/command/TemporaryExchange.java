@@ -69,10 +69,25 @@ public final class TemporaryExchange
         return InstanceLock.whileHeld(instance, () ->
         {
             deleteRemains();
-            final LocalExchange exchange =
-                new LocalExchange(sources, instance, new Progress(openLog()), new SbeGenesis());
-            return CleanUpShutdownHook.during(() -> discard(exchange), () -> use(exchange, settings, action));
+            return run(settings, action);
         });
+    }
+
+    /** Like {@link #use}, for an action that runs launcher commands, which lock the instance themselves. */
+    public boolean useUnlocked(final InstanceSettings settings, final Predicate<LocalExchange> action)
+    {
+        InstanceLock.whileHeld(instance, () ->
+        {
+            deleteRemains();
+            return null;
+        });
+        return run(settings, action);
+    }
+
+    private boolean run(final InstanceSettings settings, final Predicate<LocalExchange> action)
+    {
+        final LocalExchange exchange = new LocalExchange(sources, instance, new Progress(openLog()), new SbeGenesis());
+        return CleanUpShutdownHook.during(() -> discard(exchange), () -> use(exchange, settings, action));
     }
 
     private boolean use(

@@ -84,6 +84,11 @@ public final class UpCommand implements Callable<Integer>
             "listens 7 ports above the first. The setting persists across restarts. Default: 1")
     private Integer gateways;
 
+    @Option(names = "--standby", arity = "0..1", paramLabel = "true|false",
+        description = "Also run a standby, which follows the nodes as another site would. The setting persists " +
+            "across restarts.")
+    private Boolean hasStandby;
+
     @Option(names = "--no-stores",
         description = "Do not start Cassandra, Kafka and the bridge. A later up starts them, and they catch up from " +
             "the first event.")
@@ -98,7 +103,8 @@ public final class UpCommand implements Callable<Integer>
     private PortOptions ports;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",",
-        description = "Start these processes only: cassandra, kafka, node0, node1, node2, bridge, gateway, market.")
+        description = "Start these processes only: cassandra, kafka, node0, node1, node2, bridge, gateway, market, " +
+            "standby.")
     private List<String> only = List.of();
 
     UpCommand()
@@ -138,6 +144,10 @@ public final class UpCommand implements Callable<Integer>
             {
                 exchange.setGatewayCount(gateways);
             }
+            if (null != hasStandby)
+            {
+                setStandby(instance, exchange);
+            }
             final Set<String> names = names(instance);
             HandCopyDetector.requireNothingLost(SourceTree.find(), instance);
             report(instance, exchange, AbortShutdownHook.during(exchange::abort, () -> exchange.up(names)));
@@ -159,6 +169,15 @@ public final class UpCommand implements Callable<Integer>
                 " is running; first stop it with: " + instance.command("down"));
         }
         return folder;
+    }
+
+    private void setStandby(final Instance instance, final LocalExchange exchange)
+    {
+        if (!hasStandby)
+        {
+            exchange.stopStandby();
+        }
+        instance.setStandby(hasStandby);
     }
 
     private boolean changesTesting(final Instance instance, final LocalExchange exchange)

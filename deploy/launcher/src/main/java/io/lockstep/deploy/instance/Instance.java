@@ -32,6 +32,9 @@ public final class Instance
     /** Process name of the market simulator. */
     public static final String MARKET = "market";
 
+    /** Process name of the standby, and the name of the file that marks an instance as having one. */
+    public static final String STANDBY = "standby";
+
     /** Prefix of a node's process name; the node id follows. */
     public static final String NODE = "node";
 
@@ -41,7 +44,7 @@ public final class Instance
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
-        "settings", "shm", EventArchiveLink.FILE, GATEWAY_COUNT, TESTING_MARKER, "tmp", "unfinished");
+        "settings", "shm", EventArchiveLink.FILE, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp", "unfinished");
 
     private final Path dir;
     private final String dirOption;
@@ -126,6 +129,10 @@ public final class Instance
         if (settings().marketSeed().isPresent())
         {
             names.add(MARKET);
+        }
+        if (hasStandby())
+        {
+            names.add(STANDBY);
         }
         return List.copyOf(names);
     }
@@ -213,12 +220,28 @@ public final class Instance
     /** Takes effect at the gateway's next start. */
     public void setForTesting(final boolean isOn)
     {
-        DirectoryTree.delete(dir.resolve(TESTING_MARKER));
+        setMarker(TESTING_MARKER, isOn);
+    }
+
+    /** Whether a standby follows the nodes. */
+    public boolean hasStandby()
+    {
+        return Files.exists(dir.resolve(STANDBY));
+    }
+
+    public void setStandby(final boolean isOn)
+    {
+        setMarker(STANDBY, isOn);
+    }
+
+    private void setMarker(final String name, final boolean isOn)
+    {
+        DirectoryTree.delete(dir.resolve(name));
         if (isOn)
         {
             try
             {
-                Files.createFile(dir.resolve(TESTING_MARKER));
+                Files.createFile(dir.resolve(name));
             }
             catch (final IOException ex)
             {

@@ -87,7 +87,7 @@ public record InstanceSettings(
         final Map<Integer, String> owners = new HashMap<>();
         ports.byProcess().forEach((name, own) ->
         {
-            if (!Instance.MARKET.equals(name) || marketSeed.isPresent())
+            if (!Instance.STANDBY.equals(name) && (!Instance.MARKET.equals(name) || marketSeed.isPresent()))
             {
                 own.forEach((port) -> requireUsable(port, name, owners.put(port, name)));
             }

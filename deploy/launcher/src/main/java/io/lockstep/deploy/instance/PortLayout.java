@@ -112,6 +112,17 @@ public record PortLayout(
         return 1 == number ? gateway : market() + number - 1;
     }
 
+    /** The standby's base port. It uses the three ports after those of the last node. */
+    public int standby()
+    {
+        return nodeHttp(nodes.size() - 1);
+    }
+
+    public int standbyHttp()
+    {
+        return standby() + 2;
+    }
+
     public int nodeHttp(final int node)
     {
         return nodes.get(node) + HTTP_OFFSET;
@@ -164,6 +175,7 @@ public record PortLayout(
         ports.put(Instance.BRIDGE, List.of(bridge));
         ports.put(Instance.GATEWAY, List.of(gateway));
         ports.put(Instance.MARKET, List.of(market()));
+        ports.put(Instance.STANDBY, List.of(standby() + 1, standbyHttp(), standby() + 3));
         return ports;
     }
 

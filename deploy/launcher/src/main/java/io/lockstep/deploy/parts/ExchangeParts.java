@@ -73,6 +73,37 @@ public final class ExchangeParts
         return NodeTuning.of(instance.settings().isLowLatency(), hasStores, Runtime.getRuntime().availableProcessors());
     }
 
+    public ProcessSpec standby()
+    {
+        final List<String> command = java(Instance.STANDBY).options("-Xms64m", "-Xmx256m").quickCompiler()
+            .main(classpath("cluster-node"), "io.lockstep.node.standby.StandbyProcess", standbyConfig().toString());
+        return spec(
+            Instance.STANDBY, command, LOOPBACK, instance.settings().ports().standbyHttp(), this::writeStandbyConfig);
+    }
+
+    /** Writes the configuration of the standby, and returns its path. */
+    public Path writeStandbyConfig()
+    {
+        final PortLayout ports = instance.settings().ports();
+        TextFile.writeProperties(standbyConfig(), """
+            cluster.members=%s
+            standby.host=%s
+            standby.port=%d
+            data.dir=%s
+            aeron.dir=%s
+            principals.file=%s
+            http.port=%d
+            """.formatted(ports.clusterMembers(), ports.clientHost(), ports.standby(), instance.data(Instance.STANDBY),
+            instance.aeronDir(Instance.STANDBY), instance.principalsFile(), ports.standbyHttp()),
+            instance.ownSettings(Instance.STANDBY));
+        return standbyConfig();
+    }
+
+    private Path standbyConfig()
+    {
+        return instance.config("standby.properties");
+    }
+
     /** The command line that copies the running nodes' data into a new directory. */
     public List<String> backupCommand(final Path folder)
     {

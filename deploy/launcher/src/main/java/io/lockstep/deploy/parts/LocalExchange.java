@@ -206,6 +206,7 @@ public final class LocalExchange
         final List<ProcessSpec> market = specs(missing, Instance.MARKET::equals);
         final List<ProcessSpec> stores = specs(missing, instance.settings().stores().processes()::contains);
         final List<ProcessSpec> bridge = specs(missing, Instance.BRIDGE::equals);
+        final List<ProcessSpec> standby = specs(missing, Instance.STANDBY::equals);
         requireFreePorts(missing);
         ScrapeConfigRenderer.write(instance, sources.monitoring());
         try
@@ -213,6 +214,7 @@ public final class LocalExchange
             supervisor.expect(missing);
             startTrading(nodes, gateway);
             market.forEach(this::start);
+            standby.forEach(this::start);
             // The bridge may start before the stores: it keeps trying to connect, and journals the nodes' events
             // meanwhile.
             bridge.forEach(this::start);
@@ -224,6 +226,7 @@ public final class LocalExchange
                 warmUpCassandra();
             }
             supervisor.awaitReady(bridge, Await.TIMEOUT_MS);
+            supervisor.awaitReady(standby, Await.TIMEOUT_MS);
         }
         catch (final RuntimeException ex)
         {
@@ -278,6 +281,7 @@ public final class LocalExchange
             case Instance.KAFKA -> new KafkaSpecFactory(sources, instance).spec(replica);
             case Instance.BRIDGE -> parts.bridge();
             case Instance.MARKET -> parts.market();
+            case Instance.STANDBY -> parts.standby();
             default -> parts.node(Instance.nodeId(name), hasStores).by(nodeStarter.apply(Instance.nodeId(name)));
         };
     }
@@ -376,6 +380,7 @@ public final class LocalExchange
         final List<String> names = new ArrayList<>(List.of(Instance.MARKET));
         names.addAll(instance.gatewayNames());
         names.add(Instance.BRIDGE);
+        names.add(Instance.STANDBY);
         final int leader = new NodeStatus(instance).leader();
         for (int i = 0; i < instance.settings().ports().nodes().size(); i++)
         {
@@ -389,6 +394,12 @@ public final class LocalExchange
             names.add(Instance.node(leader));
         }
         return names;
+    }
+
+    /** Stops the standby if it runs. */
+    public void stopStandby()
+    {
+        supervisor.stop(Instance.STANDBY, STOP_TIMEOUT_MS);
     }
 
     /** Kills a node with SIGKILL, and returns whether it was running. */

@@ -17,8 +17,11 @@ final class ScrapeConfigRenderer
     /** Written at every start, whether or not Prometheus is installed. No Lockstep process reads it. */
     static void write(final Instance instance, final Path monitoring)
     {
-        TextFile.write(instance.config("prometheus.yml"), render(
-            instance.settings().ports(), instance.gatewayNames().size(), monitoring.resolve("alerts.yml")));
+        final PortLayout ports = instance.settings().ports();
+        final String standby = !instance.hasStandby() ? "" :
+            "- {job_name: lockstep-standby, static_configs: [{targets: [" + target(ports.standbyHttp()) + "]}]}\n";
+        TextFile.write(instance.config("prometheus.yml"),
+            render(ports, instance.gatewayNames().size(), monitoring.resolve("alerts.yml")) + standby);
     }
 
     static String render(final PortLayout ports, final int gatewayCount, final Path rules)

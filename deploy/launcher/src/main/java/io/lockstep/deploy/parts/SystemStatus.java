@@ -85,6 +85,7 @@ public final class SystemStatus
             case Instance.KAFKA -> ports.kafka();
             case Instance.BRIDGE -> ports.bridge();
             case Instance.MARKET -> ports.market();
+            case Instance.STANDBY -> ports.standbyHttp();
             default -> Instance.gatewayNumber(name) > 0 ?
                 ports.gateway(Instance.gatewayNumber(name)) : ports.nodeHttp(Instance.nodeId(name));
         };

@@ -22,7 +22,8 @@ class RunnersTest
     private Path dir;
 
     @ParameterizedTest
-    @ValueSource(strings = {"chaos settlement --dir", "chaos cluster --dir", "chaos clients --dir", "soak --report"})
+    @ValueSource(strings = {
+        "chaos settlement --dir", "chaos cluster --dir", "chaos clients --dir", "chaos site --dir", "soak --report"})
     void shouldRejectADirectoryThatWouldBeDeleted(final String command) throws IOException
     {
         final Path letter =

@@ -1,6 +1,8 @@
 package io.lockstep.deploy.monitoring;
 
+import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.parts.ExchangeParts;
@@ -8,9 +10,12 @@ import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.tools.BlockingClient;
 
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +29,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A complete exchange whose processes can be killed, paused, or restarted with a fault. Not thread-safe. */
 final class FaultyExchange implements AutoCloseable
@@ -45,6 +52,27 @@ final class FaultyExchange implements AutoCloseable
         parts = new ExchangeParts(SourceTree.find(), instance);
         exchange = new LocalExchange(SourceTree.find(), instance, progress, new SbeGenesis());
         exchange.setUp(settings);
+        instance.setStandby(true);
+    }
+
+    /** Has the standby take the nodes for those of an old site. */
+    void promoteStandby()
+    {
+        assertEquals(0, Foreground.run("promote", new ProcessBuilder(ToolCommandFactory.node(SourceTree.find(),
+            "io.lockstep.node.standby.StandbyPromoter", List.of(parts.writeStandbyConfig().toString()))).inheritIO(),
+            Await.TIMEOUT_MS));
+    }
+
+    /** Undoes {@link #promoteStandby}. */
+    void replaceStandby()
+    {
+        exchange.stopStandby();
+        DirectoryTree.delete(instance.data(Instance.STANDBY));
+        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
+        {
+            client.send((commands) -> commands.openExchange()).requireApplied("open");
+        }
+        mend();
     }
 
     /**
