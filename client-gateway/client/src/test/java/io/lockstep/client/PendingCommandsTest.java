@@ -26,13 +26,15 @@ class PendingCommandsTest
     }
 
     @Test
-    void shouldHaveRoomForEachMessageWithItsAttribution() throws Exception
+    void shouldHaveRoomForEachMessageWithItsEnvelopes() throws Exception
     {
         final Path schema = Path.of("..", "..", "sbe-schemas", "src", "main", "resources", "client-protocol.xml");
         for (final SchemaLayout.Message message : SchemaLayout.read(schema).messages())
         {
             final int length = MessageHeaderEncoder.ENCODED_LENGTH + message.length();
-            assertTrue(AttributionEncoder.LENGTH + length <= PendingCommands.SLOT_LENGTH, message::name);
+            assertTrue(
+                RequestKeyEncoder.LENGTH + AttributionEncoder.LENGTH + length <= PendingCommands.SLOT_LENGTH,
+                message::name);
         }
     }
 

@@ -137,6 +137,12 @@ final class SchemaLayout
                     // The group's own header follows, which is the same for all.
                     i += tokens.get(i + 1).componentTokenCount();
                 }
+                case BEGIN_VAR_DATA ->
+                {
+                    // Its bytes follow the block, whose length is in the header, so only their prefix must stay.
+                    rules.put(begin.name() + '.' + token.name(), "data " + token.id() + place(tokens.get(i + 2), 0));
+                    i += token.componentTokenCount() - 1;
+                }
                 case BEGIN_FIELD -> field = token;
                 case BEGIN_COMPOSITE -> composite = token;
                 case END_COMPOSITE -> composite = null;
@@ -152,7 +158,7 @@ final class SchemaLayout
                 case BEGIN_MESSAGE, END_MESSAGE, END_FIELD, VALID_VALUE, END_ENUM, END_GROUP ->
                 {
                 }
-                default -> throw new IllegalStateException("sets and variable data are not read yet: " + token);
+                default -> throw new IllegalStateException("sets are not read yet: " + token);
             }
         }
         return message;
