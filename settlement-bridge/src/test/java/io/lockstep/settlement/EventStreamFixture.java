@@ -8,7 +8,6 @@ import io.lockstep.sbe.common.BalanceLegEncoder;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
-import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
@@ -22,7 +21,6 @@ import io.lockstep.sbe.event.AccountChangedEncoder;
 import io.lockstep.sbe.event.AccountCreatedEncoder;
 import io.lockstep.sbe.event.AssetCreatedEncoder;
 import io.lockstep.sbe.event.BalanceChangedEncoder;
-import io.lockstep.sbe.event.ClosureChangedEncoder;
 import io.lockstep.sbe.event.CommandRejectedEncoder;
 import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.sbe.event.FeesChangedEncoder;
@@ -82,7 +80,7 @@ public final class EventStreamFixture
     long timeNs = START_TIME_NS;
     private long logPosition;
     long nextOrderId = 1;
-    private long nextTradeId = 1;
+    long nextTradeId = 1;
     private long sharedHold;
     private int indexInCommand;
     private boolean isLast = true;
@@ -726,18 +724,6 @@ public final class EventStreamFixture
             .assetId(CommandRejectedEncoder.assetIdNullValue()).refTemplateId(1)
             .code(RejectCode.INSUFFICIENT_BALANCE).requestId("refused");
         end(rejected.encodedLength(), rejected.eventHeader());
-        return this;
-    }
-
-    /** Skips ten thousand eras of trade ids, as a restore does. */
-    public EventStreamFixture skipTradeIds()
-    {
-        final long idFloor = nextTradeId + 100_000_000_000_000L;
-        final ClosureChangedEncoder closure = new ClosureChangedEncoder();
-        closure.wrapAndApplyHeader(buffer, 0, header)
-            .idFloor(idFloor).lastTradeId(nextTradeId - 1).reason(ClosureReason.OPERATOR);
-        nextTradeId = idFloor;
-        end(closure.encodedLength(), closure.eventHeader());
         return this;
     }
 

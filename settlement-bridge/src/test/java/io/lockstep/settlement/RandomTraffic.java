@@ -3,9 +3,11 @@ package io.lockstep.settlement;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.ClosureChangedEncoder;
 
 import java.util.Random;
 
@@ -46,8 +48,20 @@ public final class RandomTraffic
             one(kind);
         }
         runUntil(count / 2);
-        stream.skipTradeIds().skipTradeIds();
+        skipTradeIds();
+        skipTradeIds();
         return runUntil(count);
+    }
+
+    /** Skips ten thousand eras of trade ids, as a restore does. */
+    private void skipTradeIds()
+    {
+        final long idFloor = stream.nextTradeId + 100_000_000_000_000L;
+        final ClosureChangedEncoder closure = new ClosureChangedEncoder();
+        closure.wrapAndApplyHeader(stream.buffer, 0, stream.header)
+            .idFloor(idFloor).lastTradeId(stream.nextTradeId - 1).reason(ClosureReason.OPERATOR);
+        stream.nextTradeId = idFloor;
+        stream.end(closure.encodedLength(), closure.eventHeader());
     }
 
     private EventStreamFixture runUntil(final int count)
