@@ -43,7 +43,7 @@ final class StateWriter
         {
             tag(Tag.NULL);
         }
-        else if (value.getClass().isSynthetic() || value instanceof EventView || value instanceof ByteBuffer)
+        else if (isUnsaved(value))
         {
             tag(Tag.UNSAVED);
         }
@@ -69,6 +69,14 @@ final class StateWriter
                 tag(Tag.SHARED).writeInt(id);
             }
         }
+    }
+
+    /** Lambdas, flyweights and scratch buffers hold no state between two events. */
+    private static boolean isUnsaved(final Object value)
+    {
+        final Class<?> type = value.getClass();
+        return type.isSynthetic() || value instanceof EventView || value instanceof ByteBuffer ||
+            type.getName().startsWith("io.lockstep.sbe.") && type.getName().endsWith("Decoder");
     }
 
     private boolean writeScalar(final Object value) throws IOException
