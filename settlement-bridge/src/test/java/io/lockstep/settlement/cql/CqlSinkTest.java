@@ -223,7 +223,10 @@ class CqlSinkTest
             {
                 final boolean isEmpty = null == PagedRowReader.one(
                     session, SimpleStatement.newInstance("SELECT * FROM lean." + table.cqlName() + " LIMIT 1"));
-                assertEquals(lean.cqlOmittedGroups().contains(table.group()), isEmpty, table.cqlName());
+                // The stream skips trade ids only in its second half.
+                assertEquals(
+                    lean.cqlOmittedGroups().contains(table.group()) || Table.TRADE_ID_GAPS == table, isEmpty,
+                    table.cqlName());
             }
             assertEquals(-1127, assertThrows(ApiException.class, query).code());
             try (CqlSink all = new CqlSink(whole, status, "test"))

@@ -95,7 +95,8 @@ public final class LiveCorruptions
     private Runnable corrupt(final List<Column> targets)
     {
         final String table = targets.get(0).table;
-        final boolean hasId = columns.stream().anyMatch((each) -> each.table.equals(table) && "id".equals(each.name));
+        final boolean hasId = columns.stream()
+            .anyMatch((each) -> each.table.equals(table) && "id".equals(each.name) && "text".equals(each.type));
         final Row row =
             select("SELECT * FROM " + keyspace + "." + table + (hasId ? " WHERE id = 'main'" : "") + " LIMIT 1").get(0);
         final Map<String, Object> good = new HashMap<>();
