@@ -5,7 +5,6 @@ import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.HashIndex;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Name;
-import io.lockstep.core.types.Quantities;
 
 /**
  * The API keys, off-heap, by digest and by name. They are numbered from 1 in the order of their arrival, which is the
@@ -85,21 +84,11 @@ final class ApiKeyTable
         return NONE;
     }
 
-    /**
-     * Looks up who knew a key's secret first: the requester of its creation or last rotation. Revoked keys are found.
-     *
-     * @param issuer receives that requester, which is empty for an imported key. It may be the same object as the key.
-     * @return the cluster time of that command, or NULL_VALUE if no key has this name.
-     */
-    long issuerOf(final Name key, final Name issuer)
+    /** False for an unknown name, such as that of a key which is only in a gateway's file. */
+    boolean isRevoked(final Name key)
     {
         final int number = find(key);
-        if (NONE == number)
-        {
-            return Quantities.NULL_VALUE;
-        }
-        read(offsetOf(number) + ISSUED_BY, issuer);
-        return records.getLong(offsetOf(number) + ISSUED_TIME);
+        return NONE != number && 0 == records.getInt(offsetOf(number) + SEALED_LENGTH);
     }
 
     ApiKeyState read(final int number, final ApiKeyState key)

@@ -33,7 +33,7 @@ final class ApprovalGate
     /**
      * Decides on a money command that has passed all other checks.
      *
-     * @return NONE if the caller must apply it, otherwise APPROVAL_REQUIRED.
+     * @return NONE if the caller must apply it, otherwise the reject code.
      */
     RejectCode admit(final MoneyCommand command, final BalanceReason reason)
     {
@@ -57,7 +57,7 @@ final class ApprovalGate
         return admitRequest();
     }
 
-    /** Records a rule that needs approval, and returns APPROVAL_REQUIRED. */
+    /** Records a rule that needs approval, and returns the reject code. */
     RejectCode requestRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
         request.clear(ApprovalKind.RULE, requester).assetId = assetId;
@@ -70,6 +70,10 @@ final class ApprovalGate
     {
         expire();
         final Approval known = approvals.like(request);
+        if (null == known && isRequesterRevoked())
+        {
+            return RejectCode.UNKNOWN_API_KEY;
+        }
         if (null == known)
         {
             request.expireTimeNs = state.nowNs + ExchangeLimits.APPROVAL_TIMEOUT_NS;
@@ -90,8 +94,22 @@ final class ApprovalGate
         {
             return RejectCode.NONE;
         }
+        if (isRequesterRevoked())
+        {
+            return RejectCode.UNKNOWN_API_KEY;
+        }
         return null != approvals.ofKey(requester.personId) ? RejectCode.SAME_PERSON :
             approvals.keyCount() < ExchangeLimits.MAX_UNAPPROVED_KEYS ? RejectCode.NONE : RejectCode.BUSY;
+    }
+
+    /**
+     * A gateway admits a key until it has read the revocation. By then the key's link to its issuer is gone, so it
+     * would count as another person.
+     */
+    boolean isRequesterRevoked()
+    {
+        return Requester.personId(requester.name, true) == requester.personId &&
+            state.apiKeys.isRevoked(requester.name);
     }
 
     /** A key that rotates itself stays the person that it was. */

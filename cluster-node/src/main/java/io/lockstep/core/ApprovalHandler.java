@@ -107,6 +107,10 @@ final class ApprovalHandler
         {
             return reject(RejectCode.UNKNOWN_APPROVAL, 0);
         }
+        if (gate.isRequesterRevoked())
+        {
+            return reject(RejectCode.UNKNOWN_API_KEY, approval.assetId);
+        }
         if (approval.personId == requester.personId || approval.keyPersonId == requester.personId ||
             null != approvals.ofKey(requester.personId))
         {
@@ -128,8 +132,8 @@ final class ApprovalHandler
     }
 
     /**
-     * A withdrawal is only permitted, not applied. Its sender was told of a reject and may have given up, and nobody
-     * would pay out the debited amount.
+     * A withdrawal is only permitted, not applied. Its sender has seen a reject, so a debit now might never be paid
+     * out.
      */
     private CommandOutcome permit(final Approval approval)
     {

@@ -4,8 +4,6 @@ import com.sun.management.ThreadMXBean;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ListenKeyAction;
-import io.lockstep.core.types.Name;
-import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +12,7 @@ import java.util.Arrays;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ApiKeyTableTest
@@ -57,16 +56,14 @@ class ApiKeyTableTest
     }
 
     @Test
-    void shouldFindTheIssuerOfAKeyEvenIfItIsRevoked()
+    void shouldFindARevokedKeyByItsName()
     {
         table.add(key(4, 0));
         table.add(key(5, 10));
-        final Name name = new Name().set(key.name);
 
-        assertEquals(50, table.issuerOf(name, name));
-        assertEquals(40, table.issuerOf(name, name));
-        assertEquals(Quantities.NULL_VALUE, table.issuerOf(name, name));
-        assertEquals(3, name.word(0));
+        assertTrue(table.isRevoked(key(4, 0).name));
+        assertFalse(table.isRevoked(key(5, 0).name));
+        assertFalse(table.isRevoked(key(6, 0).name));
     }
 
     @Test

@@ -192,6 +192,21 @@ class ApprovalTest
         assertEquals(ApprovalStatus.DECLINED, exchange.lastApproval().status());
     }
 
+    /** A gateway admits a key's requests until it has read the revocation. */
+    @Test
+    void shouldNotCountARevokedKeyAsAnotherPerson()
+    {
+        exchange.as("alice", exchange.putKey("second", ADMIN, 0));
+        final long id = request("alice", exchange.adjust(500, "a"));
+        exchange.as("alice", exchange.revokeKey("second"));
+
+        assertEquals(RejectCode.UNKNOWN_API_KEY, exchange.as("second", exchange.decide(id, true)));
+        assertEquals(RejectCode.UNKNOWN_API_KEY, exchange.as("second", exchange.adjust(500, "b")));
+        assertEquals(RejectCode.UNKNOWN_API_KEY, exchange.as("second", exchange.rule(101, 1_000)));
+        assertEquals(RejectCode.UNKNOWN_API_KEY, exchange.as("second", exchange.putKey("third", ADMIN, 0)));
+        assertEquals(funds, exchange.available());
+    }
+
     @Test
     void shouldEvictTheOldestRequestAtTheLimit()
     {
