@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -32,6 +33,9 @@ final class ArchiveCheck
 
         long firstHash(long term) throws IOException;
     }
+
+    /** Complete terms that a node may not have copied yet. */
+    private static final int MAX_LAG_TERMS = 2;
 
     private final EventArchive archive;
     private final NavigableMap<Long, List<EventFileName>> byTerm = new TreeMap<>();
@@ -109,7 +113,20 @@ final class ArchiveCheck
         {
             faults.add("the events before " + archive.path(current.get(current.size() - 1)) + " are missing");
         }
+        findMissingTail(endTerm, node.lastTerm());
         classifyOthers();
+    }
+
+    private void findMissingTail(final long endTerm, final long lastTerm) throws IOException
+    {
+        // The nodes have added files while checkFiles was reading.
+        final long nextTerm = archive.files().stream()
+            .map((file) -> EventFileName.parse(file.getFileName().toString())).filter(Objects::nonNull)
+            .mapToLong((name) -> name.term() + 1).reduce(endTerm, Math::max);
+        if (lastTerm - nextTerm > MAX_LAG_TERMS)
+        {
+            faults.add("the files of terms " + nextTerm + " to " + (lastTerm - 1) + " are missing");
+        }
     }
 
     private void findGapsBelow(final long endTerm)

@@ -142,6 +142,19 @@ class ArchiveCheckTest
     }
 
     @Test
+    void shouldFindThatTheNewestFilesAreMissingWhileTheNodeStillHasTheirEvents() throws IOException
+    {
+        for (final int lastTerm : new int[]{7, 8})
+        {
+            final ArchiveCheck check = new ArchiveCheck(archive);
+            check.checkFiles(new ArrayList<>()::add);
+            check.checkHistory(new Node(events, 0, lastTerm));
+
+            assertEquals(7 == lastTerm ? List.of() : List.of("the files of terms 5 to 7 are missing"), check.faults());
+        }
+    }
+
+    @Test
     void shouldLetSeveralWritersAddTheSameFileAtOnce() throws Exception
     {
         final EventFile file = file(events, 5);

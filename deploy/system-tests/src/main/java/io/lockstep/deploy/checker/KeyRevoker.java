@@ -8,8 +8,10 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -32,6 +34,9 @@ final class KeyRevoker implements AutoCloseable
     private final ClientHistory history;
     private final List<ApiKey> revoked = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
+    /** The gateways that have accepted a key of the other, and those that have rejected one after its revocation. */
+    private final Set<GatewayJsonClient> haveAccepted = new HashSet<>();
+    private final Set<GatewayJsonClient> haveRejected = new HashSet<>();
     private final Thread thread;
     private volatile boolean isStopped;
 
@@ -78,7 +83,11 @@ final class KeyRevoker implements AutoCloseable
         {
             report(Finding.Rule.VALID_KEY_REJECTED, gateways.get(maker), key, "it had just made the key");
         }
-        awaitOther(Finding.Rule.VALID_KEY_REJECTED, gateways.get(1 - maker), key, REJECTED, madeNs);
+        final GatewayJsonClient follower = gateways.get(1 - maker);
+        if (ACCEPTED == awaitOther(Finding.Rule.VALID_KEY_REJECTED, follower, key, REJECTED, madeNs))
+        {
+            haveAccepted.add(follower);
+        }
 
         final int revoker = round / 2 % 2;
         for (final int at : List.of(revoker, 1 - revoker))
@@ -86,8 +95,12 @@ final class KeyRevoker implements AutoCloseable
             if (ACCEPTED == gateways.get(at).signed(admin, "DELETE", PATH, "apiKey", key.name()).code())
             {
                 final long revokedNs = System.nanoTime();
-                history.tally().onRevoked(
-                    awaitOther(Finding.Rule.REVOKED_KEY_ACCEPTED, gateways.get(1 - at), key, ACCEPTED, revokedNs));
+                final GatewayJsonClient other = gateways.get(1 - at);
+                if (REJECTED == awaitOther(Finding.Rule.REVOKED_KEY_ACCEPTED, other, key, ACCEPTED, revokedNs))
+                {
+                    history.tally().onRevoked(System.nanoTime() - revokedNs);
+                    haveRejected.add(other);
+                }
                 requireRefused(gateways.get(at), key);
                 revoked.add(key);
                 return;
@@ -95,20 +108,24 @@ final class KeyRevoker implements AutoCloseable
         }
     }
 
-    /** Asks until the gateway no longer gives the outdated status, and returns the time until it has said so. */
-    private long awaitOther(
+    /** Polls until the gateway no longer gives the outdated status, and returns its last status. */
+    private int awaitOther(
         final Finding.Rule rule, final GatewayJsonClient gateway, final ApiKey key, final int outdated,
         final long changedNs)
     {
-        for (long askedNs = changedNs; outdated == status(gateway, key); askedNs = System.nanoTime())
+        for (long askedNs = changedNs; ; askedNs = System.nanoTime())
         {
+            final int status = status(gateway, key);
+            if (outdated != status)
+            {
+                return status;
+            }
             if (askedNs - changedNs > MAX_AGE_NS)
             {
                 report(rule, gateway, key, "the other gateway had answered the change more than 10 s before");
-                break;
+                return status;
             }
         }
-        return System.nanoTime() - changedNs;
     }
 
     private void requireRefused(final GatewayJsonClient gateway, final ApiKey key)
@@ -138,6 +155,11 @@ final class KeyRevoker implements AutoCloseable
             throw new CommandFailure("timed out waiting for the last revocation");
         }
         gateways.forEach((gateway) -> revoked.forEach((key) -> requireRefused(gateway, key)));
+        if (findings.isEmpty() && !(haveAccepted.containsAll(gateways) && haveRejected.containsAll(gateways)))
+        {
+            throw new CommandFailure("key replication was not tested: of 2 gateways, " + haveAccepted.size() +
+                " accepted a key of the other, and " + haveRejected.size() + " rejected a revoked one");
+        }
         return findings;
     }
 
