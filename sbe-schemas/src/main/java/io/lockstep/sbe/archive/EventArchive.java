@@ -118,7 +118,7 @@ public record EventArchive(Path dir)
         confirm(file.name());
     }
 
-    /** Makes a file durable, whoever has written it, and reads it back. */
+    /** Fsyncs a file, even another node's, and reads it back. */
     public void confirm(final EventFileName name) throws IOException
     {
         read(name);

@@ -247,7 +247,7 @@ public final class ApiKeyStore
      * Brings an opened key up to the cluster's record, and announces the key that this replaces. The record is read
      * under the map's lock, so a request cannot put back a key that an event has just voided.
      *
-     * @param isNeeded whether to open a key that nobody uses yet.
+     * @param isNeeded whether to decrypt a key that no request has used yet.
      */
     private ApiKey refresh(final KeyDigest digest, final boolean isNeeded)
     {

@@ -23,8 +23,8 @@ import javax.crypto.spec.SecretKeySpec;
  * <pre>
  * | format 1 | sealing key id 4 | nonce 12 | ciphertext | tag 16 |
  * </pre>
- * The tag also covers the key's digest, account and permissions. So nobody without a sealing key can move a secret to
- * another key, or give a key more rights.
+ * The tag also covers the key's digest, account and permissions. So moving a secret to another key, or
+ * giving a key more rights, requires a sealing key.
  */
 public final class KeySealer
 {
