@@ -245,7 +245,7 @@ final class JournalingAgent extends StoppableLoop
         long purgeNs = System.nanoTime() + PURGE_INTERVAL_NS;
         try (EventSource.Tail tail = source.open(from.chainId(), from.checkpoint(), handler))
         {
-            while (!isStopped() && null == damage.get())
+            while (!isStopped() && null == damage.get() && !isSinkLeftBehind(from))
             {
                 final int workCount = tail.poll(FRAGMENT_LIMIT);
                 if (workCount > 0)
@@ -261,6 +261,16 @@ final class JournalingAgent extends StoppableLoop
                 }
             }
         }
+    }
+
+    /**
+     * Whether a rebuild or a reset has moved a sink before the start of a journal that is still empty. The sink would
+     * wait for the exchange's next event, so the tail starts again, at that sink's position.
+     */
+    private boolean isSinkLeftBehind(final SinkPosition from)
+    {
+        final SinkPosition lowest = 0 == journal.lastEventSeq() ? lowest(sinks) : null;
+        return null != lowest && lowest.eventSeq() < from.eventSeq();
     }
 
     private void purge()

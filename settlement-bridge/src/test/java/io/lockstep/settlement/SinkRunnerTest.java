@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests tail, journal and sink runners together, with in-memory stores and an in-memory event source. */
@@ -48,6 +49,8 @@ class SinkRunnerTest
     private final MemorySink second = new MemorySink("second");
     private final List<SinkPosition> recordedLosses = new CopyOnWriteArrayList<>();
     private volatile boolean isFirstEventDeleted;
+    /** The first event of a changed archive file, or 0. */
+    private volatile long damagedSeq;
     private EventJournal journal;
     private JournalingAgent tail;
 
@@ -196,7 +199,14 @@ class SinkRunnerTest
         {
             throw new TailHaltedException("no node can continue after event 0");
         }
-        return new ListedEvents(cluster).open(chainId, checkpoint, handler);
+        return new ListedEvents(cluster).open(chainId, checkpoint, (buffer, offset, length, eventSeq, position, hash) ->
+        {
+            if (damagedSeq == eventSeq)
+            {
+                throw new TailHaltedException("1.events is truncated or changed");
+            }
+            handler.onEvent(buffer, offset, length, eventSeq, position, hash);
+        });
     }
 
     private SinkCommands orders(final MemorySink sink)
@@ -530,6 +540,44 @@ class SinkRunnerTest
         cluster.addAll(events.subList(400, 500));
         orders(second).issue(SinkCommands.Command.RESUME, "");
         awaitEvent(second, 500);
+    }
+
+    @Test
+    void shouldDropARebuildThatFindsAChangedArchiveFile() throws Exception
+    {
+        final List<SettlementEvent> events = EventStreamFixture.random(25, 500).events();
+        cluster.addAll(events.subList(0, 400));
+        second.start = SinkPosition.after(events.get(199));
+        start();
+        awaitEvent(second, 400);
+        damagedSeq = 300;
+
+        orders(second).issue(SinkCommands.Command.REBUILD, "");
+        awaitState(second, SinkStatus.State.HALTED);
+
+        assertNull(orders(second).read(SinkCommands.Command.REBUILD));
+        assertTrue(second.status.error().matches("rebuild rejected.*1.events is.*"), second.status.error());
+        damagedSeq = 0;
+        cluster.addAll(events.subList(400, 500));
+        orders(second).issue(SinkCommands.Command.RESUME, "");
+        awaitEvent(second, 500);
+        assertEquals(300, second.held.size(), "a rebuilt store would have all events");
+    }
+
+    /** A new journal begins after the stores' last event, and stays empty on a quiet exchange. */
+    @ParameterizedTest
+    @EnumSource(value = SinkCommands.Command.class, names = {"REBUILD", "RESET"})
+    void shouldFillAStoreAgainWhileTheJournalIsEmpty(final SinkCommands.Command order) throws Exception
+    {
+        cluster.addAll(EventStreamFixture.random(26, 300).events().subList(0, 300));
+        first.start = SinkPosition.after(cluster.get(299));
+        second.start = first.start;
+        start();
+        await().atMost(20, TimeUnit.SECONDS).until(() -> tailStarts.contains(300L));
+
+        orders(second).issue(order, SinkCommands.Command.RESET == order ? "0" : "");
+
+        await().atMost(20, TimeUnit.SECONDS).until(() -> hashes(cluster).equals(hashes(second.held)));
     }
 
     @Test

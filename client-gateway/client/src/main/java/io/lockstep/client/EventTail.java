@@ -180,6 +180,15 @@ public final class EventTail implements AutoCloseable
         return state;
     }
 
+    /**
+     * Returns why a node that answers cannot supply the next event, such as a damaged file of the event archive; null
+     * if no node has refused since the last event. The tail does not halt for this while another node is unreachable.
+     */
+    public String refusal()
+    {
+        return selector.refusal();
+    }
+
     /** Disconnects from the node and releases all resources. */
     public void close()
     {

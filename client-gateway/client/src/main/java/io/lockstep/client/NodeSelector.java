@@ -109,6 +109,19 @@ final class NodeSelector
         }
     }
 
+    /** Returns the failure of the first node that is BROKEN or REJECTED, or null. */
+    String refusal()
+    {
+        for (int i = 0; i < endpoints.length; i++)
+        {
+            if (NodeFailureReason.BROKEN == failureReasons[i] || NodeFailureReason.REJECTED == failureReasons[i])
+            {
+                return "node " + i + " " + failureReasons[i] + ", " + details[i];
+            }
+        }
+        return null;
+    }
+
     /** Appends each node's failure to an error message. */
     void describe(final StringBuilder message)
     {

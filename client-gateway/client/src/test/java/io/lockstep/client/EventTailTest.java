@@ -28,6 +28,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -448,6 +449,23 @@ class EventTailTest
         Files.delete(archive.dir().resolve(EventArchive.MARKER));
         assertHaltsOn(archive, Checkpoint.START, "mount the store");
         assertEquals(0, deliveredCount);
+    }
+
+    @Test
+    void shouldNameAMissingArchiveFileWithoutHaltingWhileANodeIsDown() throws IOException
+    {
+        final EventArchive archive = archiveTwoTerms();
+        node().close();
+        Files.delete(archive.path(expected.file(0).name()));
+        tail = EventTail.launch(context(Checkpoint.START).eventArchive(archive.dir()));
+
+        Await.until(() -> "both nodes fail: " + problems, () -> tail.poll(1) >= 0 &&
+            null != tail.refusal() && problems.get(problems.size() - 1).contains("UNREACHABLE"));
+        assertTrue(tail.refusal().matches("node 0 BROKEN, .*events is missing"), tail.refusal());
+
+        archive.write(expected.file(0));
+        pollAcrossArchive(1);
+        assertNull(tail.refusal());
     }
 
     /** Starts a node that has deleted two terms, and has 50 events of the third. */

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.sink;
 
+import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.settlement.source.EventSource;
@@ -55,6 +56,20 @@ final class ArchiveEventReader implements AutoCloseable
             tail.poll(FRAGMENT_LIMIT);
         }
         return events.poll();
+    }
+
+    /**
+     * For a caller that gives up waiting. While one node is down the tail never halts, even if the others refuse.
+     *
+     * @throws TailHaltedException if a node has refused to supply the next event.
+     */
+    void requireNoRefusal()
+    {
+        final String refusal = tail.refusal();
+        if (null != refusal)
+        {
+            throw new TailHaltedException(refusal);
+        }
     }
 
     @Override

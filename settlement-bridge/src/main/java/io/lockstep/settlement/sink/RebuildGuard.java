@@ -1,15 +1,19 @@
 package io.lockstep.settlement.sink;
 
+import io.lockstep.client.TailHaltedException;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.SettlementEvent;
+import org.agrona.concurrent.NanoClock;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Keeps a rebuild from wiping events that the cluster has lost, until a record lists them. Used by one sink's thread.
+ * Keeps a rebuild from wiping a store that cannot be refilled, or events that the cluster has lost and no record lists.
+ * Used by one sink's thread.
  */
 final class RebuildGuard
 {
@@ -25,26 +29,60 @@ final class RebuildGuard
     private final EventJournal journal;
     private final Consumer<String> journalDamaged;
     private final Predicate<SinkPosition> isRecorded;
+    private final NanoClock clock;
 
     RebuildGuard(
         final EventSource recording,
         final EventJournal journal,
         final Consumer<String> journalDamaged,
-        final Predicate<SinkPosition> isRecorded)
+        final Predicate<SinkPosition> isRecorded,
+        final NanoClock clock)
     {
         this.recording = recording;
         this.journal = journal;
         this.journalDamaged = journalDamaged;
         this.isRecorded = isRecorded;
+        this.clock = clock;
     }
 
     /**
      * Returns why the store must not be wiped, or null if it may be.
      *
-     * @param furthest the last event of which the store holds anything.
+     * @param furthest asks for the last event of which the store holds anything.
      * @param isWhole false if only some of Kafka's topics are to be wiped.
+     * @throws IllegalStateException if no node answers, so that the rebuild must wait.
      */
-    String objection(final SinkPosition furthest, final boolean isWhole) throws Exception
+    String objection(final Callable<SinkPosition> furthest, final boolean isWhole) throws Exception
+    {
+        try
+        {
+            requireFirstEvent();
+            return unrecordedLoss(furthest.call(), isWhole);
+        }
+        catch (final TailHaltedException ex)
+        {
+            return "the events cannot be replayed from event 1; resume continues the store: " + ex.getMessage();
+        }
+    }
+
+    private void requireFirstEvent() throws Exception
+    {
+        final long startNs = clock.nanoTime();
+        try (ArchiveEventReader all = new ArchiveEventReader(recording, SinkPosition.EMPTY))
+        {
+            while (null == all.next())
+            {
+                if (clock.nanoTime() - startNs > TIMEOUT_NS)
+                {
+                    all.requireNoRefusal();
+                    throw new IllegalStateException("rebuild postponed: no node has delivered event 1");
+                }
+                TimeUnit.NANOSECONDS.sleep(IDLE_NS);
+            }
+        }
+    }
+
+    private String unrecordedLoss(final SinkPosition furthest, final boolean isWhole) throws Exception
     {
         final boolean isListed = isRecorded.test(furthest);
         if (isListed && isWhole || !isLost(furthest))
@@ -64,17 +102,18 @@ final class RebuildGuard
         }
         try (ArchiveEventReader all = new ArchiveEventReader(recording, SinkPosition.EMPTY))
         {
-            long heardNs = System.nanoTime();
+            long heardNs = clock.nanoTime();
             long replayedSeq = 0;
             while (true)
             {
                 final SettlementEvent event = all.next();
                 if (null == event)
                 {
-                    final long silenceNs = System.nanoTime() - heardNs;
+                    final long silenceNs = clock.nanoTime() - heardNs;
                     final long limitNs = journal.lastEventSeq() == replayedSeq ? SILENCE_NS : TIMEOUT_NS;
                     if (replayedSeq > 0 && silenceNs > limitNs)
                     {
+                        all.requireNoRefusal();
                         return true;
                     }
                     pause(silenceNs);
@@ -87,7 +126,7 @@ final class RebuildGuard
                 }
                 else
                 {
-                    heardNs = System.nanoTime();
+                    heardNs = clock.nanoTime();
                     replayedSeq = event.eventSeq();
                 }
             }
@@ -103,10 +142,10 @@ final class RebuildGuard
             if (0 != lastSeq && reader.seek(lastSeq) && isRecorded.test(SinkPosition.after(reader.next())))
             {
                 journalDamaged.accept("a record lists its events as lost");
-                final long startNs = System.nanoTime();
+                final long startNs = clock.nanoTime();
                 while (reader.isCurrent())
                 {
-                    pause(System.nanoTime() - startNs);
+                    pause(clock.nanoTime() - startNs);
                 }
             }
         }

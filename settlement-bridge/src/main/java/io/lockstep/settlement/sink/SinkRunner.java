@@ -67,7 +67,6 @@ public final class SinkRunner extends StoppableLoop
     private static final long HIDDEN_EVENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     /** How long the journal may lag the store, as during a journal rebuild, before the status reports it. */
     private static final long AHEAD_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final long FIRST_EVENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int MAX_REASON_LENGTH = 160;
     private static final int MAX_BATCH_BYTES = 1 << 20;
     /** A rebuild that names this many topics wipes all that are made from events. */
@@ -248,8 +247,7 @@ public final class SinkRunner extends StoppableLoop
         if (null != rebuild)
         {
             restart("is wiped and rebuilt: " + rebuild);
-            requireFirstEvent();
-            requireNothingUnrecorded(rebuild);
+            guardRebuild(rebuild);
             sink.wipe(rebuild);
             commands.done(SinkCommands.Command.REBUILD);
         }
@@ -260,34 +258,11 @@ public final class SinkRunner extends StoppableLoop
         }
     }
 
-    /** Guards a rebuild: the nodes may have purged old events, and then a wiped store could not be refilled. */
-    private void requireFirstEvent() throws Exception
+    /** Drops a rebuild that the guard rejects. Left pending, it would wipe the store unasked once the cause is gone. */
+    private void guardRebuild(final String topics) throws Exception
     {
-        final long begunNs = System.nanoTime();
-        try (ArchiveEventReader all = new ArchiveEventReader(recording, SinkPosition.EMPTY))
-        {
-            while (null == all.next())
-            {
-                if (isStopped() || System.nanoTime() - begunNs > FIRST_EVENT_TIMEOUT_NS)
-                {
-                    throw new IllegalStateException("rebuild postponed: no node has delivered event 1");
-                }
-                pause(IDLE_NS);
-            }
-        }
-        catch (final TailHaltedException ex)
-        {
-            commands.done(SinkCommands.Command.REBUILD);
-            throw new SinkHaltedException(
-                "rebuild rejected: the nodes cannot replay from event 1; the store is unchanged, and resume " +
-                "continues it: " + ex.getMessage());
-        }
-    }
-
-    private void requireNothingUnrecorded(final String topics) throws Exception
-    {
-        final RebuildGuard guard = new RebuildGuard(recording, journal, journalDamaged, isRecorded);
-        final String objection = guard.objection(sink.furthest(), topics.isEmpty() ||
+        final RebuildGuard guard = new RebuildGuard(recording, journal, journalDamaged, isRecorded, System::nanoTime);
+        final String objection = guard.objection(sink::furthest, topics.isEmpty() ||
             Arrays.stream(topics.split(" ")).distinct().count() >= REBUILT_TOPICS);
         if (null != objection)
         {

@@ -131,6 +131,12 @@ public final class ClusterEventSource implements EventSource
             }
 
             @Override
+            public String refusal()
+            {
+                return tail.refusal();
+            }
+
+            @Override
             public void close()
             {
                 tail.close();

@@ -44,6 +44,12 @@ public interface EventSource
             return "";
         }
 
+        /** Returns why a node that answers cannot supply the next event, or null. */
+        default String refusal()
+        {
+            return null;
+        }
+
         @Override
         void close();
     }
