@@ -69,6 +69,13 @@ public final class SteppedExchange
             message, session, logPosition, timeNs));
     }
 
+    /** Takes a snapshot, and returns its records. */
+    public List<byte[]> snapshot()
+    {
+        replica.apply(new Replica.Entry(Replica.Entry.Kind.SNAPSHOT, null, 0, logPosition, 0));
+        return replica.snapshots().get(replica.snapshots().size() - 1).records();
+    }
+
     public long nowNs()
     {
         return nowNs;

@@ -14,9 +14,11 @@ import io.lockstep.settlement.verify.NodeArchiveReader;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Replays the recorded events from the event archive and the nodes, verifying the hash chain. Single-threaded. */
 public final class EventReplayer implements AutoCloseable
@@ -89,6 +91,27 @@ public final class EventReplayer implements AutoCloseable
     public void read(final Reader reader) throws Exception
     {
         read(reader, end());
+    }
+
+    /** As {@link #read(Reader)}, but from the event after a given one. It may be called more than once. */
+    public void readAfter(final Checkpoint last, final Reader reader) throws Exception
+    {
+        mark = new CheckpointFolder.Mark(0, last, 0);
+        isWanted = true;
+        read(reader);
+    }
+
+    /** Whether the next recorded event proves that this one is part of the history. */
+    public boolean continues(final Checkpoint last)
+    {
+        return null == ChainProbe.mismatch(source(), last);
+    }
+
+    /** Returns the readers of the nodes' Aeron archives. */
+    public List<NodeArchiveReader> nodes()
+    {
+        return Stream.of(configuration.clusterArchives().split(",")).map((archive) -> new NodeArchiveReader(
+            archive, configuration.clusterEgressHost(), configuration.clusterKeyFile(), aeronDir)).toList();
     }
 
     /**
@@ -196,12 +219,11 @@ public final class EventReplayer implements AutoCloseable
     {
         long end = 0;
         Exception failure = null;
-        for (final String archive : configuration.clusterArchives().split(","))
+        for (final NodeArchiveReader node : nodes())
         {
             try
             {
-                end = Math.max(end, new NodeArchiveReader(archive, configuration.clusterEgressHost(),
-                    configuration.clusterKeyFile(), aeronDir).recordedPosition());
+                end = Math.max(end, node.recordedPosition());
             }
             catch (final Exception ex)
             {

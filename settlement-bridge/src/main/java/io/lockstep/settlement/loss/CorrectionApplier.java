@@ -109,7 +109,7 @@ final class CorrectionApplier
         final String reason = REASON_PREFIX + " correction " + id + " of record " + record.folder().getFileName();
         final CorrectionLog.Outcome outcome;
         String detail = "";
-        if (restored.hasApplied(reason))
+        if (restored.hasApplied(reason, record.restoredSeq()))
         {
             outcome = CorrectionLog.Outcome.APPLIED;
         }

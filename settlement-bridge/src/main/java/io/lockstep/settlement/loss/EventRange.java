@@ -1,5 +1,6 @@
 package io.lockstep.settlement.loss;
 
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Consecutive events, including both ends. */
@@ -17,8 +18,18 @@ record EventRange(long firstSeq, long lastSeq)
         return firstSeq <= eventSeq && eventSeq <= lastSeq;
     }
 
-    /** Returns the parts of this range that lie before and after another. */
-    Stream<EventRange> without(final EventRange other)
+    /** Returns the parts of this range that lie in none of the others. */
+    List<EventRange> without(final List<EventRange> others)
+    {
+        List<EventRange> parts = List.of(this);
+        for (final EventRange other : others)
+        {
+            parts = parts.stream().flatMap((part) -> part.without(other)).toList();
+        }
+        return parts;
+    }
+
+    private Stream<EventRange> without(final EventRange other)
     {
         return Stream.of(new EventRange(firstSeq, Math.min(lastSeq, other.firstSeq - 1)),
             new EventRange(Math.max(firstSeq, other.lastSeq + 1), lastSeq))

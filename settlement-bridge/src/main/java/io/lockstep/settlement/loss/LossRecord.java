@@ -81,10 +81,26 @@ final class LossRecord implements EventStore
         return number("branch.hash");
     }
 
-    /** Whether the record was made for this cluster, and not for an earlier restore that has been undone. */
+    /** The cluster's last event when the record was made. Its corrections come later. */
+    long restoredSeq()
+    {
+        return number("restored.seq");
+    }
+
+    /**
+     * Whether the record was made for this cluster, and not for an earlier restore that has been undone. A record that
+     * is older than the readable events counts as this cluster's, so that its corrections are not proposed again.
+     */
     boolean belongsTo(final RestoredHistory restored)
     {
-        return restored.contains(number("restored.seq"), number("restored.hash"));
+        return RestoredHistory.Verdict.FORKED !=
+            restored.judge(new Checkpoint(restoredSeq(), number("restored.position"), number("restored.hash")));
+    }
+
+    /** Whether every source was read whole, and no lost event is missing between them. */
+    boolean isComplete()
+    {
+        return Boolean.parseBoolean(properties.getProperty("complete"));
     }
 
     /** The events that the record lists. */

@@ -5,6 +5,7 @@ import io.lockstep.settlement.source.SettlementEvent;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -59,19 +60,19 @@ final class LossRecorder
         }
         final List<LossRecord> undone = undoneRecords();
         final List<EventStore> forked = new ArrayList<>(Stream.concat(sources.stores().stream(), undone.stream())
-            .filter((store) -> isForked(store.name(), store.last())).toList());
+            .filter(this::hasNews).toList());
+        forked.addAll(sources.archiveChains(restored.chainId()).stream()
+            .filter((chain) -> hasNews(chain) && isLinked(chain, forked)).toList());
         TableStore tables = sources.tables();
         tables = null != tables && isForked("the CQL store", tables.last()) ? tables : null;
 
         final List<LossRecord> made = new ArrayList<>();
-        while (!forked.stream().allMatch((store) -> isRecorded(store.last())) ||
-            null != tables && !isRecorded(tables.last()))
+        while (!forked.stream().allMatch(this::isRecorded) || null != tables && !isRecorded(tables.last()))
         {
             final Branch branch = branch(forked, statedSharedSeq);
             final List<EventStore> own = storesOf(branch, forked);
             final TableStore ownTables = null != tables && agrees(tables.last(), own) ? tables : null;
-            if (!own.stream().allMatch((store) -> isRecorded(store.last())) ||
-                null != ownTables && !isRecorded(ownTables.last()))
+            if (!own.stream().allMatch(this::isRecorded) || null != ownTables && !isRecorded(ownTables.last()))
             {
                 made.add(write(branch, own, ownTables));
             }
@@ -115,13 +116,57 @@ final class LossRecorder
         return undone;
     }
 
+    private boolean hasNews(final EventStore store)
+    {
+        return isForked(store.name(), store.last()) && !isRecorded(store);
+    }
+
     private boolean isForked(final String name, final SinkPosition last)
     {
-        final boolean isOfThisExchange = 0 == last.eventSeq() || restored.chainId() == last.chainId();
-        final boolean isForked = isOfThisExchange && !restored.contains(last.eventSeq(), last.checkpoint().chainHash());
-        reaches.add(name + ": up to event " + last.eventSeq() +
-            (isForked ? "" : isOfThisExchange ? ", all of which the cluster has" : " of another exchange"));
-        return isForked;
+        final String reach = name + ": up to event " + last.eventSeq();
+        if (0 != last.eventSeq() && restored.chainId() != last.chainId())
+        {
+            reaches.add(reach + " of another exchange");
+            return false;
+        }
+        // The archive keeps every lost history. Asking the records first spares a replay from the oldest fork.
+        final RestoredHistory.Verdict verdict =
+            isRecorded(last) ? RestoredHistory.Verdict.FORKED : restored.judge(last.checkpoint());
+        reaches.add(reach + (RestoredHistory.Verdict.SHARED == verdict ? ", all of which the cluster has" : ""));
+        if (RestoredHistory.Verdict.UNKNOWN == verdict)
+        {
+            sources.onUnknown("whether " + name + " has an earlier lost history: the cluster's event " +
+                last.eventSeq() + " cannot be read");
+        }
+        return RestoredHistory.Verdict.FORKED == verdict;
+    }
+
+    /** The files of another exchange must not become corrections, so a chain counts only if it shares an event. */
+    private boolean isLinked(final ArchiveSource.Chain chain, final List<EventStore> others)
+    {
+        final boolean isLinked = hasBranch(chain) || chain.fileStarts().anyMatch((start) ->
+            RestoredHistory.Verdict.SHARED == restored.judge(start) ||
+            others.stream().map((store) -> store.first(start.eventSeq()))
+            .anyMatch((event) -> null != event && event.chainHash() == start.chainHash()));
+        if (!isLinked)
+        {
+            sources.onUnknown("events " + new EventRange(chain.firstSeq(), chain.last().eventSeq()) + " in " +
+                chain.name() + ": nothing links them to this exchange, so a file is missing or they are foreign");
+        }
+        return isLinked;
+    }
+
+    private boolean hasBranch(final EventStore store)
+    {
+        try
+        {
+            return null != branchOf(store);
+        }
+        catch (final LossException ex)
+        {
+            System.err.println(ex.getMessage());
+            return false;
+        }
     }
 
     private Stream<LossRecord> current()
@@ -134,9 +179,27 @@ final class LossRecorder
         return current().anyMatch((record) -> record.covers(last));
     }
 
+    /** A store that was unreadable before may end within a record, and yet have events that the record lacks. */
+    private boolean isRecorded(final EventStore store)
+    {
+        return current().filter((record) -> record.covers(store.last())).anyMatch((record) ->
+            new EventRange(record.sharedSeq() + 1, store.last().eventSeq())
+            .without(current().filter(new Branch(record.sharedSeq(), record.branchHash())::isListedIn)
+            .flatMap((each) -> each.ranges().stream()).toList())
+            .stream().noneMatch((gap) -> hasAny(store, gap)));
+    }
+
+    private static boolean hasAny(final EventStore store, final EventRange range)
+    {
+        final SettlementEvent event = store.first(range.firstSeq());
+        return null != event && range.contains(event.eventSeq());
+    }
+
+    /** The latest fork comes first, because a store that lacks its own first lost event most likely belongs to it. */
     private Branch branch(final List<EventStore> stores, final long statedSharedSeq)
     {
-        return stores.stream().map(this::branchOf).filter(Objects::nonNull).findFirst().orElseGet(() ->
+        final Stream<Branch> branches = stores.stream().map(this::branchOf).filter(Objects::nonNull);
+        return branches.max(Comparator.comparingLong(Branch::sharedSeq)).orElseGet(() ->
         {
             final long sharedSeq = UNKNOWN != statedSharedSeq ? statedSharedSeq :
                 current().mapToLong(LossRecord::sharedSeq).max().orElse(UNKNOWN);
@@ -152,7 +215,11 @@ final class LossRecorder
     /** Finds the store's first event that the cluster lacks. Returns null if the event before it is lost too. */
     private Branch branchOf(final EventStore store)
     {
-        long low = 1;
+        while (restored.startSeq() > 0 && hasForkedBy(store, restored.startSeq()))
+        {
+            restored.extendTo(restored.startSeq() - 1);
+        }
+        long low = restored.startSeq() + 1;
         long high = Math.min(store.last().eventSeq(), restored.lastSeq() + 1);
         while (low < high)
         {
@@ -171,6 +238,12 @@ final class LossRecorder
         final long sharedSeq = first.eventSeq() - 1;
         return sharedSeq <= restored.lastSeq() && LostHistoryReader.follows(restored.chainHash(sharedSeq), first) ?
             new Branch(sharedSeq, first.chainHash()) : null;
+    }
+
+    private boolean hasForkedBy(final EventStore store, final long eventSeq)
+    {
+        final SettlementEvent event = store.first(eventSeq);
+        return null == event || eventSeq == event.eventSeq() && !restored.contains(eventSeq, event.chainHash());
     }
 
     /** A store that begins later in a lost history is taken to hold this one, unless an event contradicts that. */
@@ -210,10 +283,10 @@ final class LossRecorder
         try (RecordWriter record = new RecordWriter(records, restored, branch.sharedSeq(),
             earlier.stream().flatMap((each) -> each.ranges().stream()).toList()))
         {
-            sources.failures().forEach(record::onUnknown);
             final LostHistoryReader reader = new LostHistoryReader(restored, branch.sharedSeq(), all, tables, record);
             reader.read();
             reader.readAnswers(sources, branch.sharedSeq());
+            sources.failures().forEach(record::onUnknown);
             Stream.concat(stores.stream().map(EventStore::last), Stream.ofNullable(tables).map(TableStore::last))
                 .forEach(record::onSourceEnd);
             return record.finish(branch.hash(), reaches);

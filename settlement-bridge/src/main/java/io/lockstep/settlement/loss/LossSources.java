@@ -1,5 +1,6 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -7,19 +8,25 @@ import io.lockstep.settlement.verify.StoreReader;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The sources that could be opened, and the reasons why others could not. Single-threaded. */
 final class LossSources implements AutoCloseable
 {
     private final List<EventStore> stores = new ArrayList<>();
-    private final List<String> failures = new ArrayList<>();
+    private final Set<String> failures = new LinkedHashSet<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
     private TopicStore topics;
     private TableStore tables;
+    private ArchiveSource archive;
 
     void add(final EventStore store)
     {
@@ -69,6 +76,19 @@ final class LossSources implements AutoCloseable
         });
     }
 
+    void openArchive(final Path directory)
+    {
+        try
+        {
+            archive = new ArchiveSource(
+                new EventArchive(directory), (reason) -> onUnread("a file of the event archive", reason));
+        }
+        catch (final IOException | UncheckedIOException | DirectoryIteratorException ex)
+        {
+            onUnread("the event archive", ex.getMessage());
+        }
+    }
+
     private void open(final String name, final Runnable opening)
     {
         try
@@ -77,8 +97,24 @@ final class LossSources implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            failures.add(name + " was not read, and may know more: " + ex.getMessage());
+            onUnread(name, ex.getMessage());
         }
+    }
+
+    private void onUnread(final String name, final String reason)
+    {
+        onUnknown(name + " was not read, and may know more: " + reason);
+    }
+
+    void onUnknown(final String what)
+    {
+        failures.add(what);
+    }
+
+    /** Returns the histories in the event archive, if that was read. */
+    List<ArchiveSource.Chain> archiveChains(final long chainId)
+    {
+        return null == archive ? List.of() : archive.chains(chainId);
     }
 
     List<EventStore> stores()
@@ -92,9 +128,10 @@ final class LossSources implements AutoCloseable
         return tables;
     }
 
+    /** More may be added while the sources are read. */
     List<String> failures()
     {
-        return failures;
+        return List.copyOf(failures);
     }
 
     /** Passes on the answers to {@code balance.operations} that were written since a time, if Kafka was read. */

@@ -39,7 +39,8 @@ public final class LossTool
     private static final int EXIT_NO_RECORD = 4;
     private static final int MAX_LINES = 50;
     private static final String USAGE = """
-        Usage: LossTool record CONFIG.properties [--shared-seq N] [--sources journal,kafka,cql] [--journal DIR,...]
+        Usage: LossTool record CONFIG.properties [--shared-seq N] [--sources journal,kafka,cql,archive]
+                                                 [--journal DIR,...]
                  record what the sources hold beyond the restored cluster's history
                LossTool status CONFIG.properties [--shared-seq N]
                  list the open corrections
@@ -116,11 +117,15 @@ public final class LossTool
     private int record(final LossArguments arguments) throws Exception
     {
         final long sharedSeq = arguments.sharedSeq();
-        final String wanted = arguments.option("--sources", "journal,kafka,cql",
-            "(journal|kafka|cql)(,(journal|kafka|cql))*", "journal, kafka or cql, separated by commas");
+        final String wanted = arguments.option("--sources", "journal,kafka,cql,archive",
+            "(journal|kafka|cql|archive)(,(journal|kafka|cql|archive))*",
+            "journal, kafka, cql or archive, separated by commas");
+        if ("archive".equals(wanted) && null == configuration.eventArchive())
+        {
+            throw new ConfigurationException("--sources: cannot be archive, because events.archive.dir is not set");
+        }
         final List<Path> journals = journals(arguments.option("--journal", "", ".+", "folders"), wanted);
-        try (LossSources sources = new LossSources();
-            RestoredHistory restored = new RestoredHistory(records.directory()))
+        try (LossSources sources = new LossSources())
         {
             // The sources are opened first: a running bridge adds to them what the cluster has by then.
             journals.forEach(sources::openJournal);
@@ -132,7 +137,24 @@ public final class LossTool
             {
                 sources.openCql(configuration);
             }
-            replay(restored);
+            if (wanted.contains("archive") && null != configuration.eventArchive())
+            {
+                sources.openArchive(configuration.eventArchive());
+            }
+            record(sources, sharedSeq);
+        }
+        status(LossRecorder.UNKNOWN);
+        final List<LossRecord> all = records.all();
+        out.println("record: " + all.get(all.size() - 1).folder());
+        return 0;
+    }
+
+    private void record(final LossSources sources, final long sharedSeq) throws IOException
+    {
+        try (ClusterHistorySource cluster = new ClusterHistorySource(configuration);
+            RestoredHistory restored = RestoredHistory.read(
+                records.directory(), cluster, LossRecorder.UNKNOWN == sharedSeq ? Long.MAX_VALUE : sharedSeq))
+        {
             final LossRecorder recorder = new LossRecorder(records, restored, sources);
             final List<LossRecord> made = recorder.record(sharedSeq);
             for (final LossRecord record : made)
@@ -141,15 +163,11 @@ public final class LossTool
             }
             if (made.isEmpty())
             {
-                out.println("The sources hold nothing that is not recorded:");
+                out.println("The sources that were read hold nothing that is not recorded:");
                 recorder.reaches().forEach((line) -> out.println("  " + line));
-                sources.failures().forEach((line) -> out.println("  " + line));
+                sources.failures().forEach((line) -> out.println("Unknown: " + line));
             }
         }
-        status(LossRecorder.UNKNOWN);
-        final List<LossRecord> all = records.all();
-        out.println("record: " + all.get(all.size() - 1).folder());
-        return 0;
     }
 
     private List<Path> journals(final String others, final String wanted)
@@ -168,14 +186,6 @@ public final class LossTool
             journals.add(Path.of(other));
         }
         return journals;
-    }
-
-    private void replay(final RestoredHistory restored) throws Exception
-    {
-        try (EventReplayer replayer = new EventReplayer(configuration))
-        {
-            replayer.read(restored);
-        }
     }
 
     private int status(final long sharedSeq) throws IOException
@@ -197,6 +207,12 @@ public final class LossTool
             }
             count += ids.size();
         }
+        final LossRecord newest = records.all().get(records.all().size() - 1);
+        if (!newest.isComplete())
+        {
+            out.println("The newest record is incomplete, so more may have been lost. See Unknown in " +
+                newest.folder().resolve(LossRecord.SUMMARY));
+        }
         out.println(0 == count ? "No correction is open." :
             "Close them with lockstep loss apply, or with lockstep loss waive.");
         return 0 == count ? 0 : EXIT_OPEN;
@@ -217,9 +233,9 @@ public final class LossTool
         }
         if (records.hasOpenCorrections())
         {
-            try (RestoredHistory restored = new RestoredHistory(records.directory()))
+            try (ClusterHistorySource cluster = new ClusterHistorySource(configuration);
+                RestoredHistory restored = RestoredHistory.read(records.directory(), cluster, Long.MAX_VALUE))
             {
-                replay(restored);
                 apply(restored, Path.of(arguments.words().get(0)), requestedBy);
             }
         }

@@ -17,7 +17,25 @@ import java.math.BigDecimal;
  */
 final class MarketNames
 {
-    private ReferenceData known = ReferenceData.EMPTY;
+    private ReferenceData known;
+
+    MarketNames(final ReferenceData known)
+    {
+        this.known = known;
+    }
+
+    /** Returns an instrument that has only what the lists show of it. */
+    static Instrument named(
+        final int instrumentId,
+        final String symbol,
+        final Asset base,
+        final Asset quote,
+        final int priceScale,
+        final int quantityScale)
+    {
+        return new Instrument(instrumentId, symbol, base, quote, priceScale, quantityScale,
+            1, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, InstrumentStatus.HALT, null);
+    }
 
     /** Whether the event creates an asset or a market that is known already. */
     boolean isRepeated(final EventView event)
@@ -70,8 +88,7 @@ final class MarketNames
         if (null == known.instrument(instrumentId))
         {
             final Asset none = new Asset(0, "", 0);
-            known = known.with(new Instrument(instrumentId, "MARKET_" + instrumentId, none, none,
-                0, 0, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, InstrumentStatus.HALT, null));
+            known = known.with(named(instrumentId, "MARKET_" + instrumentId, none, none, 0, 0));
         }
         return known.instrument(instrumentId);
     }

@@ -33,7 +33,7 @@ final class RecordWriter implements AutoCloseable
     private final long sharedSeq;
     private final List<EventRange> recordedEarlier;
     private final RecordFiles files;
-    private final MarketNames names = new MarketNames();
+    private final MarketNames names;
     private final ChangeLister lister;
     private final CorrectionPlanner planner;
     private final EventView view = new EventView();
@@ -56,21 +56,15 @@ final class RecordWriter implements AutoCloseable
         this.restored = restored;
         this.sharedSeq = sharedSeq;
         this.recordedEarlier = recordedEarlier;
+        // Later ones must be created again, unless the corrections of an earlier record have done that.
+        names = restored.namesUpTo(recordedEarlier.isEmpty() ? sharedSeq : restored.lastSeq());
+        final long highestSharedOrderId = restored.highestOrderId(sharedSeq);
         files = new RecordFiles(records.directory());
         files.write(LossRecord.EVENTS, new byte[0]);
         files.write(LossRecord.KEYS, new byte[0]);
         lister = new ChangeLister(files, names);
         number = records.all().stream().mapToLong(LossRecord::number).max().orElse(0) + 1;
-        planner = new CorrectionPlanner(
-            names, restored.highestOrderId(sharedSeq), restored.chainHash(restored.lastSeq()) + number);
-        for (final byte[] creation : restored.creations())
-        {
-            // Later ones must be created again, unless the corrections of an earlier record have done that.
-            if (view.wrap(new UnsafeBuffer(creation), 0).header().eventSeq() <= sharedSeq || !recordedEarlier.isEmpty())
-            {
-                names.learn(view);
-            }
-        }
+        planner = new CorrectionPlanner(names, highestSharedOrderId, restored.chainHash(restored.lastSeq()) + number);
     }
 
     void onExact(final SettlementEvent event)
@@ -130,12 +124,7 @@ final class RecordWriter implements AutoCloseable
     /** Returns the parts of a range that no earlier record lists. */
     List<EventRange> unrecorded(final EventRange range)
     {
-        List<EventRange> parts = List.of(range);
-        for (final EventRange earlier : recordedEarlier)
-        {
-            parts = parts.stream().flatMap((part) -> part.without(earlier)).toList();
-        }
-        return parts;
+        return range.without(recordedEarlier);
     }
 
     /** Notes that the record has all that a source with this end knows. */
@@ -180,7 +169,7 @@ final class RecordWriter implements AutoCloseable
     {
         final List<Correction> corrections = new ArrayList<>();
         final long highestId = Math.max(lister.highestOrderId(), lister.highestTradeId());
-        if (highestId > 0 && highestId >= restored.idFloor())
+        if (highestId > 0 && highestId >= restored.idFloorAfter(sharedSeq))
         {
             corrections.add(new Correction(lastSeq(), CorrectionAction.RAISE_IDS, 0, "", "", "",
                 Correction.arguments("idFloor", Math.max(IdFloor.at(System.currentTimeMillis()), highestId + 1))));
@@ -203,6 +192,7 @@ final class RecordWriter implements AutoCloseable
             "shared.hash=" + Long.toUnsignedString(restored.chainHash(sharedSeq)),
             "branch.hash=" + Long.toUnsignedString(branchHash),
             "restored.seq=" + restored.lastSeq(),
+            "restored.position=" + restored.lastPosition(),
             "restored.hash=" + Long.toUnsignedString(restored.chainHash(restored.lastSeq())),
             "lost.first.seq=" + (ranges.isEmpty() ? 0 : ranges.get(0).firstSeq()),
             "lost.last.seq=" + lastSeq(),
@@ -224,7 +214,8 @@ final class RecordWriter implements AutoCloseable
         lines.add("The restored cluster shares the lost history up to event " + sharedSeq + ", of " +
             TimestampFormatter.text(restored.timeNs(sharedSeq)) + ".");
         section(lines, "Sources", sources);
-        section(lines, "Lost", origins.isEmpty() ? List.of("no source has a later event") : origins);
+        section(lines, "Lost", !origins.isEmpty() ? origins :
+            List.of(unknowns.isEmpty() ? "no source has a later event" : "unknown, for the reasons below"));
         if (!recordedEarlier.isEmpty())
         {
             lines.add("  left out, because earlier records list them: events " + recordedEarlier);

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
@@ -15,7 +16,9 @@ import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.settlement.export.EventReplayer;
 import io.lockstep.settlement.export.RecordedEvent;
+import org.agrona.CloseHelper;
 import org.agrona.collections.LongHashSet;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -28,40 +31,157 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What the tools must know of the restored cluster's events. It keeps a few numbers of each event in a temporary file,
- * because any event may turn out to be the last one that the lost history shares. Single-threaded.
+ * because any event may turn out to be the last one that the lost history shares.
+ * <p>
+ * It begins at a snapshot. A question about an earlier event has it read the older part too, from an older snapshot or
+ * from the first event, so the answers do not depend on where it began. Single-threaded.
  */
 final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
 {
+    /** Where the restored history is read from. */
+    interface Source
+    {
+        /** The whole snapshots, in any order. */
+        List<HistoryStart> snapshots();
+
+        void readAfter(Checkpoint last, EventReplayer.Reader reader) throws Exception;
+
+        /** Whether the next event proves that this one is part of the history. False also if that is unreadable. */
+        boolean continues(Checkpoint last);
+    }
+
+    /** Whether an event is part of the restored history. */
+    enum Verdict
+    {
+        SHARED, FORKED, UNKNOWN
+    }
+
     private static final int HASH = 0;
     private static final int TIME_NS = 1;
     private static final int HIGHEST_ORDER_ID = 2;
     private static final int MOVEMENT = 3;
     private static final int FIELDS = 4;
 
+    private final Path directory;
+    private final Source source;
+    private final HistoryStart start;
+    private final long endSeq;
     private final FileChannel index;
     private final DataOutputStream out;
     private final List<byte[]> creations = new ArrayList<>();
     private final LongHashSet accountIds = new LongHashSet();
     private final Set<String> appliedReasons = new HashSet<>();
+    private final NavigableMap<Long, Long> idFloorsBySeq = new TreeMap<>();
+    private final Map<Checkpoint, Verdict> verdicts = new HashMap<>();
+    /** The part up to the start, once it was needed. */
+    private RestoredHistory older;
+    private LossException olderFailure;
     private String attributedReason;
     private long chainId;
     private long lastSeq;
     private long highestOrderId;
-    private long idFloor;
-    private ClosureReason closure = ClosureReason.NONE;
+    private long lastPosition;
+    private ClosureReason closure;
 
-    /** @param directory takes the temporary file, which has 32 bytes for each event. */
-    RestoredHistory(final Path directory) throws IOException
+    private RestoredHistory(final Path directory, final Source source, final HistoryStart start, final long endSeq)
+        throws IOException
     {
+        this.directory = directory;
+        this.source = source;
+        this.start = start;
+        this.endSeq = endSeq;
+        chainId = start.chainId();
+        lastSeq = start.last().eventSeq();
+        lastPosition = start.last().position();
+        highestOrderId = start.highestOrderId();
+        closure = start.closure();
         index = FileChannel.open(Files.createTempFile(Files.createDirectories(directory), "index-", ".tmp"),
             StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
         out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(index)));
+        append(start.last().chainHash(), start.timeNs(), 0);
+    }
+
+    /**
+     * Reads the history from the newest snapshot that is not after an event.
+     *
+     * @param directory takes the temporary file, which has 32 bytes for each event that is read.
+     * @throws LossException if the events cannot be read.
+     */
+    static RestoredHistory read(final Path directory, final Source source, final long fromSeq)
+    {
+        return read(directory, source, fromSeq, Long.MAX_VALUE);
+    }
+
+    private static RestoredHistory read(
+        final Path directory, final Source source, final long fromSeq, final long endSeq)
+    {
+        final HistoryStart start = startUpTo(source, fromSeq);
+        RestoredHistory history = null;
+        try
+        {
+            history = new RestoredHistory(directory, source, start, endSeq);
+            source.readAfter(start.last(), history);
+            return history;
+        }
+        catch (final Exception ex)
+        {
+            CloseHelper.quietClose(history);
+            throw new LossException(
+                "the cluster's events from " + (start.last().eventSeq() + 1) + " on cannot be read: " + ex);
+        }
+    }
+
+    private static HistoryStart startUpTo(final Source source, final long eventSeq)
+    {
+        return source.snapshots().stream().filter((snapshot) -> snapshot.last().eventSeq() <= eventSeq)
+            .max(Comparator.comparingLong((snapshot) -> snapshot.last().eventSeq())).orElseGet(HistoryStart::new);
+    }
+
+    /** The event after which the reading has begun so far; 0 if at the first. */
+    long startSeq()
+    {
+        return null == older ? start.last().eventSeq() : older.startSeq();
+    }
+
+    /**
+     * Reads what is missing of the history from an event on.
+     *
+     * @throws LossException if those events cannot be read.
+     */
+    void extendTo(final long eventSeq)
+    {
+        if (null != older)
+        {
+            older.extendTo(eventSeq);
+        }
+        else if (eventSeq < startSeq())
+        {
+            final boolean isFromFirst = startUpTo(source, eventSeq).last().isStart();
+            if (isFromFirst && null != olderFailure)
+            {
+                throw olderFailure;
+            }
+            try
+            {
+                older = read(directory, source, eventSeq, startSeq());
+            }
+            catch (final LossException ex)
+            {
+                olderFailure = ex;
+                throw ex;
+            }
+        }
     }
 
     @Override
@@ -69,20 +189,27 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     {
         final EventView view = event.view();
         lastSeq = view.header().eventSeq();
+        lastPosition = endPosition;
         learn(event);
+        append(event.chainHash(), view.header().clusterTimeNs(),
+            BalanceChangedDecoder.TEMPLATE_ID == view.templateId() ?
+            movement(view.balance().accountId(), view.balance().transferId()) : 0);
+        return lastSeq < endSeq;
+    }
+
+    private void append(final long chainHash, final long timeNs, final long movement)
+    {
         try
         {
-            out.writeLong(event.chainHash());
-            out.writeLong(view.header().clusterTimeNs());
+            out.writeLong(chainHash);
+            out.writeLong(timeNs);
             out.writeLong(highestOrderId);
-            out.writeLong(BalanceChangedDecoder.TEMPLATE_ID == view.templateId() ?
-                movement(view.balance().accountId(), view.balance().transferId()) : 0);
+            out.writeLong(movement);
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
         }
-        return true;
     }
 
     private void learn(final RecordedEvent event)
@@ -105,7 +232,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
             case ClosureChangedDecoder.TEMPLATE_ID ->
             {
                 closure = view.closure().reason();
-                idFloor = Math.max(idFloor, view.closure().idFloor());
+                idFloorsBySeq.put(lastSeq, view.closure().idFloor());
             }
             default ->
             {
@@ -147,26 +274,73 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
         return closure;
     }
 
-    long idFloor()
+    long lastPosition()
     {
-        return idFloor;
+        return lastPosition;
     }
 
-    /** The events that created assets and instruments. */
-    List<byte[]> creations()
+    /** The highest floor of ids that was set after an event. */
+    long idFloorAfter(final long eventSeq)
     {
-        return creations;
+        extendTo(eventSeq);
+        return idFloorsBySeq.tailMap(eventSeq, false).values().stream()
+            .reduce(null == older ? 0 : older.idFloorAfter(eventSeq), Math::max);
+    }
+
+    /** The assets and instruments that were created up to an event. */
+    MarketNames namesUpTo(final long eventSeq)
+    {
+        extendTo(eventSeq);
+        if (eventSeq < start.last().eventSeq())
+        {
+            return older.namesUpTo(eventSeq);
+        }
+        final MarketNames names = new MarketNames(start.names());
+        final EventView view = new EventView();
+        for (final byte[] creation : creations)
+        {
+            if (view.wrap(new UnsafeBuffer(creation), 0).header().eventSeq() <= eventSeq)
+            {
+                names.learn(view);
+            }
+        }
+        return names;
     }
 
     boolean hasAccount(final long accountId)
     {
-        return accountIds.contains(accountId);
+        return start.hasAccount(accountId) || accountIds.contains(accountId);
     }
 
-    /** Whether the cluster has applied the correction that was attributed with this reason. */
-    boolean hasApplied(final String reason)
+    /** Whether the cluster has applied, after an event, the correction that was attributed with this reason. */
+    boolean hasApplied(final String reason, final long afterSeq)
     {
-        return appliedReasons.contains(reason);
+        extendTo(afterSeq);
+        return appliedReasons.contains(reason) || null != older && older.hasApplied(reason, afterSeq);
+    }
+
+    /**
+     * Unlike {@link #contains}, this does not fail if old events are unreadable.
+     *
+     * @param event its position may be 0 if that is not known.
+     */
+    Verdict judge(final Checkpoint event)
+    {
+        return verdicts.computeIfAbsent(event, (any) ->
+        {
+            try
+            {
+                // One event costs less than all from the first.
+                final boolean isProven = event.position() > 0 && event.eventSeq() < startSeq() &&
+                    startUpTo(source, event.eventSeq()).last().isStart() && source.continues(event);
+                return isProven || contains(event.eventSeq(), event.chainHash()) ? Verdict.SHARED : Verdict.FORKED;
+            }
+            catch (final LossException ex)
+            {
+                System.err.println(ex.getMessage());
+                return Verdict.UNKNOWN;
+            }
+        });
     }
 
     boolean contains(final long eventSeq, final long chainHash)
@@ -198,11 +372,16 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
 
     private long read(final long eventSeq, final int field)
     {
+        extendTo(eventSeq);
+        if (null != older && eventSeq <= start.last().eventSeq())
+        {
+            return older.read(eventSeq, field);
+        }
         try
         {
             out.flush();
             final ByteBuffer value = ByteBuffer.allocate(Long.BYTES);
-            index.read(value, ((eventSeq - 1) * FIELDS + field) * Long.BYTES);
+            index.read(value, ((eventSeq - start.last().eventSeq()) * FIELDS + field) * Long.BYTES);
             return value.flip().getLong();
         }
         catch (final IOException ex)
@@ -214,6 +393,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     @Override
     public void close() throws IOException
     {
+        CloseHelper.quietClose(older);
         index.close();
     }
 }

@@ -1,11 +1,16 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.client.DirectClients;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.sbe.archive.EventFile;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.service.SteppedExchange;
+import io.lockstep.settlement.export.EventReplayer;
 import io.lockstep.settlement.export.RecordedEvent;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.source.SettlementEvent;
@@ -14,6 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,11 +32,19 @@ import java.util.function.ToLongFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A random run of the real core, and a second core that was restored from a backup taken during that run. */
-final class RestoreFixture implements AutoCloseable
+final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
 {
+    static final int EVENTS_PER_FILE = 200;
+
     final List<SettlementEvent> lost;
     final int sharedSeq;
     final LossRecords records;
+    /** The records of the backup's snapshot, and of the one that the restore takes after the closure. */
+    final List<List<byte[]>> snapshots = new ArrayList<>();
+    /** The restored cluster's event that cannot be read, or 0. */
+    long damagedSeq;
+    /** The restored cluster's lowest event that a replay has asked for. */
+    long firstReadSeq = Long.MAX_VALUE;
     private final SteppedExchange restored;
     private final CommandSender sender;
 
@@ -56,12 +70,15 @@ final class RestoreFixture implements AutoCloseable
             more.accept((command) -> assertEquals(RejectCode.NONE, operator.send(command).code()));
         }
         lost = events(original);
-        restored = new SteppedExchange(seed, commandCount).advance(backupAfter);
+        restored = new SteppedExchange(seed, commandCount).advance(backupAfter / 2);
+        snapshots.add(restored.snapshot());
+        restored.advance(backupAfter - backupAfter / 2);
         sharedSeq = restored.events().size();
         // Two restores of one backup never have the same time.
         restored.restartAt(original.nowNs() + new LossRecords(lossDir).all().size() + 1);
         sender = new CommandSender((listener) -> DirectClients.connect(restored, listener));
         assertEquals(RejectCode.NONE, send((to) -> to.closeExchange(ClosureReason.RESTORE, 1L << 20)).code());
+        snapshots.add(restored.snapshot());
         records = new LossRecords(lossDir);
     }
 
@@ -70,9 +87,11 @@ final class RestoreFixture implements AutoCloseable
         final List<byte[]> events = exchange.events();
         final long chainId = new EventView().wrap(new UnsafeBuffer(events.get(0)), 0).genesis().chainId();
         final List<SettlementEvent> all = new ArrayList<>();
+        long position = 0;
         for (final byte[] event : events)
         {
-            all.add(new SettlementEvent(all.size() + 1, 0,
+            position = EventStream.positionAfter(position, event.length);
+            all.add(new SettlementEvent(all.size() + 1, position,
                 new UnsafeBuffer(event).getLong(event.length - Long.BYTES, ByteOrder.LITTLE_ENDIAN), chainId, event));
         }
         return all;
@@ -121,6 +140,24 @@ final class RestoreFixture implements AutoCloseable
                 }
             }
         };
+    }
+
+    /** Adds events to an archive, as if a term had {@link #EVENTS_PER_FILE} of them. Returns the files. */
+    static List<Path> archive(final Path dir, final List<SettlementEvent> events) throws IOException
+    {
+        Files.write(Files.createDirectories(dir).resolve(EventArchive.MARKER), new byte[0]);
+        final EventArchive archive = new EventArchive(dir);
+        final List<Path> files = new ArrayList<>();
+        for (int first = 0; first < events.size() - 1; first += EVENTS_PER_FILE)
+        {
+            final EventFile.Builder builder = new EventFile.Builder((long)files.size() * EventStream.TERM_LENGTH);
+            events.subList(first, Math.min(events.size(), first + EVENTS_PER_FILE + 1))
+                .forEach((event) -> builder.add(event.buffer(), 0, event.bytes().length));
+            final EventFile file = builder.build("the test");
+            archive.write(file);
+            files.add(archive.path(file.name()));
+        }
+        return files;
     }
 
     /** A CQL store that the bridge has filled up to an event. */
@@ -173,12 +210,55 @@ final class RestoreFixture implements AutoCloseable
         return log.openIds().stream().map(log::describe).toList();
     }
 
-    private RestoredHistory history() throws IOException
+    private RestoredHistory history()
     {
-        final RestoredHistory history = new RestoredHistory(records.directory());
-        restoredEvents().forEach((event) ->
-            history.onEvent(new RecordedEvent().wrap(event.buffer(), 0, event.bytes().length, event.chainHash()), 0));
-        return history;
+        return RestoredHistory.read(records.directory(), this, Long.MAX_VALUE);
+    }
+
+    @Override
+    public List<HistoryStart> snapshots()
+    {
+        final List<HistoryStart> starts = new ArrayList<>();
+        for (final List<byte[]> snapshot : snapshots)
+        {
+            final HistoryStart start = new HistoryStart();
+            snapshot.forEach((record) -> start.onRecord(new UnsafeBuffer(record), 0));
+            starts.add(start);
+        }
+        return starts;
+    }
+
+    @Override
+    public void readAfter(final Checkpoint last, final EventReplayer.Reader reader) throws IOException
+    {
+        firstReadSeq = Math.min(firstReadSeq, last.eventSeq() + 1);
+        final List<SettlementEvent> events = restoredEvents();
+        for (final SettlementEvent event : events.subList((int)last.eventSeq(), events.size()))
+        {
+            if (damagedSeq == event.eventSeq())
+            {
+                throw new IOException("event " + damagedSeq + " is damaged");
+            }
+            if (!reader.onEvent(
+                new RecordedEvent().wrap(event.buffer(), 0, event.bytes().length, event.chainHash()), event.position()))
+            {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public boolean continues(final Checkpoint last)
+    {
+        return damagedSeq != last.eventSeq() + 1 &&
+            last.equals(SinkPosition.after(restoredEvents().get((int)last.eventSeq() - 1)).checkpoint());
+    }
+
+    /** Takes a snapshot of the restored core, and keeps no other. */
+    void replaceSnapshots()
+    {
+        snapshots.clear();
+        snapshots.add(restored.snapshot());
     }
 
     @Override

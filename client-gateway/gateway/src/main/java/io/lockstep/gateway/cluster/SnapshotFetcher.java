@@ -2,22 +2,15 @@ package io.lockstep.gateway.cluster;
 
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
-import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
-import io.aeron.exceptions.TimeoutException;
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.client.SnapshotRecording;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
-import io.lockstep.sbe.common.MessageHeaderDecoder;
-import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -26,11 +19,6 @@ import java.util.function.BooleanSupplier;
 final class SnapshotFetcher
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotFetcher.class);
-    /** The channel alias under which Aeron Cluster records service snapshots. */
-    private static final String CHANNEL = "alias=snapshot";
-    private static final int STREAM_ID = 106;
-    private static final int FRAGMENT_LIMIT = 256;
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ClusterConnection.Settings settings;
@@ -42,10 +30,6 @@ final class SnapshotFetcher
         this.settings = settings;
         this.aeronDirectory = aeronDirectory;
         this.key = key;
-    }
-
-    private record Recording(long recordingId, long startPosition, long stopPosition)
-    {
     }
 
     /**
@@ -93,23 +77,13 @@ final class SnapshotFetcher
 
     private SnapshotModelBuilder newest(final AeronArchive archive, final long minEventSeq)
     {
-        final List<Recording> recordings = new ArrayList<>();
-        archive.listRecordingsForUri(
-            0, Integer.MAX_VALUE, CHANNEL, STREAM_ID,
-            (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition,
-                stopPosition, initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId, streamId,
-                strippedChannel, originalChannel, sourceIdentity) ->
-            {
-                if (stopPosition > startPosition)
-                {
-                    recordings.add(new Recording(recordingId, startPosition, stopPosition));
-                }
-            });
         // Skip incomplete snapshots, as the nodes do.
-        for (int i = recordings.size() - 1; i >= 0; i--)
+        for (final SnapshotRecording recording : SnapshotRecording.newestFirst(archive))
         {
-            final SnapshotModelBuilder snapshot = read(archive, recordings.get(i), minEventSeq);
-            if (snapshot.hasBegun() && snapshot.eventSeq() < minEventSeq)
+            final SnapshotModelBuilder snapshot = new SnapshotModelBuilder();
+            final BooleanSupplier isTooOld = () -> snapshot.hasBegun() && snapshot.eventSeq() < minEventSeq;
+            recording.replay(settings.egressHost(), snapshot::onRecord, isTooOld);
+            if (isTooOld.getAsBoolean())
             {
                 return null;
             }
@@ -119,53 +93,5 @@ final class SnapshotFetcher
             }
         }
         return null;
-    }
-
-    /** Stops reading as soon as the snapshot turns out to be too old. */
-    private SnapshotModelBuilder read(final AeronArchive archive, final Recording recording, final long minEventSeq)
-    {
-        final SnapshotModelBuilder snapshot = new SnapshotModelBuilder();
-        final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        final IdleStrategy idle = new BackoffIdleStrategy();
-        try (Subscription subscription = archive.context().aeron().addSubscription(
-            "aeron:udp?endpoint=" + settings.egressHost() + ":0|rejoin=false", STREAM_ID))
-        {
-            long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-            while (null == subscription.tryResolveChannelEndpointPort())
-            {
-                idle(idle, 0, deadlineNs);
-            }
-            archive.startReplay(
-                recording.recordingId(), recording.startPosition(),
-                recording.stopPosition() - recording.startPosition(),
-                subscription.tryResolveChannelEndpointPort(), STREAM_ID);
-            final long[] position = {recording.startPosition()};
-            while (position[0] < recording.stopPosition() &&
-                !(snapshot.hasBegun() && snapshot.eventSeq() < minEventSeq))
-            {
-                final int fragments = subscription.poll((buffer, offset, length, frame) ->
-                {
-                    // Aeron Cluster writes records of its own before those of the core.
-                    if (SnapshotBeginDecoder.SCHEMA_ID == header.wrap(buffer, offset).schemaId())
-                    {
-                        snapshot.onRecord(buffer, offset);
-                    }
-                    position[0] = frame.position();
-                }, FRAGMENT_LIMIT);
-                deadlineNs = fragments > 0 ? System.nanoTime() + TIMEOUT_NS : deadlineNs;
-                archive.checkForErrorResponse();
-                idle(idle, fragments, deadlineNs);
-            }
-        }
-        return snapshot;
-    }
-
-    private static void idle(final IdleStrategy idle, final int workCount, final long deadlineNs)
-    {
-        if (Thread.currentThread().isInterrupted() || deadlineNs - System.nanoTime() < 0)
-        {
-            throw new TimeoutException("snapshot replay timed out");
-        }
-        idle.idle(workCount);
     }
 }

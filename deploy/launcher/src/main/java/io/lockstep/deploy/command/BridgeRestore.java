@@ -41,7 +41,7 @@ final class BridgeRestore
             final List<String> options = new ArrayList<>(List.of("--shared-seq", "" + manifest.lastCommonEventSeq()));
             if (!hasStores)
             {
-                options.addAll(List.of("--sources", "journal"));
+                options.addAll(List.of("--sources", "journal,archive"));
             }
             require(LossCommand.run(bridge.file(), "record", options.toArray(String[]::new)), "recorded");
             require(LossCommand.run(bridge.file(), "realign"), "recorded from every store");

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 @Command(
     name = "loss",
     mixinStandardHelpOptions = true,
-    description = "After a restore: record what the journal and the stores know beyond the backup, and correct the " +
-        "closed exchange.",
+    description = "After a restore: record what the journal, the stores and the event archive know beyond the " +
+        "backup, and correct the closed exchange.",
     footer = {"", "Exit codes: 3 while corrections are open, 4 when there is no record."})
 public final class LossCommand implements Runnable
 {
@@ -71,7 +71,7 @@ public final class LossCommand implements Runnable
         @Mixin final BridgeOption bridge,
         @Option(names = "--shared-seq", paramLabel = "N",
             description = "The backup's last event. Needed if no source has the event after it.") final Long sharedSeq,
-        @Option(names = "--sources", paramLabel = "LIST", defaultValue = "journal,kafka,cql",
+        @Option(names = "--sources", paramLabel = "LIST", defaultValue = "journal,kafka,cql,archive",
             description = "Default: ${DEFAULT-VALUE}") final String sources,
         @Option(names = "--journal", paramLabel = "DIR", split = ",",
             description = "Copies of other bridges' journal.dir.") final List<Path> journals)

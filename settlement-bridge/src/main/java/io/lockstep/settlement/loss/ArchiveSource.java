@@ -1,0 +1,165 @@
+package io.lockstep.settlement.loss;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.sbe.archive.EventFile;
+import io.lockstep.sbe.archive.EventFileName;
+import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.source.SettlementEvent;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The event archive as a source. It keeps the files of every history, and their names form a tree. Each path to a leaf
+ * is one store. A file is read only when its events are needed. Single-threaded.
+ */
+final class ArchiveSource
+{
+    private final EventArchive archive;
+    private final List<EventFileName> names;
+    private final Consumer<String> onUnreadable;
+    private EventFileName cachedName;
+    private List<SettlementEvent> cachedEvents;
+
+    /**
+     * @param onUnreadable is told the reason whenever a needed file cannot be read.
+     * @throws IOException if the folder is not mounted, or cannot be listed.
+     */
+    ArchiveSource(final EventArchive archive, final Consumer<String> onUnreadable) throws IOException
+    {
+        this.archive = archive;
+        this.onUnreadable = onUnreadable;
+        names = archive.files().stream()
+            .map((file) -> EventFileName.parse(file.getFileName().toString())).filter(Objects::nonNull).toList();
+    }
+
+    /** @param chainId the exchange's. A file does not name its own, so the caller must link a chain to the exchange. */
+    List<Chain> chains(final long chainId)
+    {
+        // A node whose recording begins within a term writes a shorter file with the same end.
+        final Map<Long, EventFileName> byLastHash = names.stream().collect(Collectors.toMap(EventFileName::lastHash,
+            (name) -> name, BinaryOperator.minBy(Comparator.comparingLong(EventFileName::firstSeq))));
+        final Set<Long> firstHashes = byLastHash.values().stream()
+            .filter((name) -> name.firstHash() != name.lastHash())
+            .map(EventFileName::firstHash).collect(Collectors.toSet());
+        final List<Chain> chains = new ArrayList<>();
+        for (final EventFileName leaf : names)
+        {
+            if (!firstHashes.contains(leaf.lastHash()) && leaf.equals(byLastHash.get(leaf.lastHash())))
+            {
+                final List<EventFileName> files = new ArrayList<>(List.of(leaf));
+                EventFileName before = byLastHash.get(leaf.firstHash());
+                while (null != before && before.firstSeq() < files.get(files.size() - 1).firstSeq())
+                {
+                    files.add(before);
+                    before = byLastHash.get(before.firstHash());
+                }
+                Collections.reverse(files);
+                chains.add(new Chain(files, chainId));
+            }
+        }
+        return chains;
+    }
+
+    /** Returns no events if the file is unreadable. */
+    private List<SettlementEvent> events(final EventFileName name, final long chainId)
+    {
+        if (!name.equals(cachedName))
+        {
+            cachedName = name;
+            cachedEvents = new ArrayList<>();
+            try
+            {
+                final EventFile file = archive.read(name);
+                while (file.next())
+                {
+                    final byte[] bytes = new byte[file.length()];
+                    file.buffer().getBytes(file.offset(), bytes);
+                    cachedEvents.add(new SettlementEvent(EventFile.eventSeqOf(file.buffer(), file.offset()),
+                        file.position(), EventFile.hashOf(file.buffer(), file.offset(), bytes.length), chainId, bytes));
+                }
+            }
+            catch (final IOException ex)
+            {
+                onUnreadable.accept(ex.getMessage());
+            }
+        }
+        return cachedEvents;
+    }
+
+    /** Consecutive files of one history. An unreadable one leaves a gap. */
+    final class Chain implements EventStore
+    {
+        private final List<EventFileName> files;
+        private final long chainId;
+        private SinkPosition last = SinkPosition.EMPTY;
+
+        private Chain(final List<EventFileName> files, final long chainId)
+        {
+            this.files = files;
+            this.chainId = chainId;
+            for (int i = files.size() - 1; i >= 0 && 0 == last.eventSeq(); i--)
+            {
+                final List<SettlementEvent> events = events(files.get(i), chainId);
+                last = events.isEmpty() ? last : SinkPosition.after(events.get(events.size() - 1));
+            }
+        }
+
+        /** The first event of each file, newest first and without its position. */
+        Stream<Checkpoint> fileStarts()
+        {
+            return files.stream().sorted(Comparator.comparingLong(EventFileName::firstSeq).reversed())
+                .map((name) -> new Checkpoint(name.firstSeq(), 0, name.firstHash()));
+        }
+
+        long firstSeq()
+        {
+            return files.get(0).firstSeq();
+        }
+
+        @Override
+        public String name()
+        {
+            return "the archive's files that lead to " + archive.path(files.get(files.size() - 1));
+        }
+
+        @Override
+        public SinkPosition last()
+        {
+            return last;
+        }
+
+        @Override
+        public void read(final long fromSeq, final Predicate<SettlementEvent> handler)
+        {
+            long nextSeq = fromSeq;
+            for (int i = 0; i < files.size() && nextSeq <= last.eventSeq(); i++)
+            {
+                // A file ends with the first event of the next one.
+                if (i + 1 == files.size() || files.get(i + 1).firstSeq() >= nextSeq)
+                {
+                    for (final SettlementEvent event : events(files.get(i), chainId))
+                    {
+                        if (event.eventSeq() >= nextSeq && !handler.test(event))
+                        {
+                            return;
+                        }
+                        nextSeq = Math.max(nextSeq, event.eventSeq() + 1);
+                    }
+                }
+            }
+        }
+    }
+}
