@@ -32,8 +32,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * Checks the invariants of a state: each asset's balances add up to its deposits; nothing is negative; held amounts
  * equal the reservations of open orders and pending withdrawals; no book is crossed outside PRE_OPEN; no stop is
- * reached but untriggered while its instrument is TRADING; nothing is overdue; and all indexes and totals agree with
- * the books.
+ * reached but untriggered while its instrument trades; nothing is overdue; and all indexes and totals agree with the
+ * books.
  */
 public final class StateAudit implements StateVisitor
 {
@@ -142,8 +142,8 @@ public final class StateAudit implements StateVisitor
         final BookSide asks = machine.state().books.side(instrumentId, Side.SELL);
         assertTrue(InstrumentStatus.PRE_OPEN == instrument.status() || bids.isEmpty() || asks.isEmpty() ||
             bids.bestTicks() < asks.bestTicks(), "book is not crossed");
-        assertTrue(InstrumentStatus.TRADING != instrument.status() || !instrument.isStopReached(),
-            "no stop price is reached");
+        assertTrue(InstrumentStatus.TRADING != instrument.status() || !instrument.isStopReached() ||
+            machine.state().isClosed(), "no stop price is reached");
         checkLevels(bids);
         checkLevels(asks);
         checkLevels(machine.state().books.waiting(instrumentId).rising());

@@ -16,6 +16,7 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 
@@ -24,14 +25,28 @@ import io.lockstep.core.types.OrderLimits;
  *
  * @param content the command's fields, in the class that belongs to its kind.
  */
-public record Command(long timestampNs, Kind kind, Object content)
+public record Command(long timestampNs, Kind kind, Object content, Sender sender)
 {
     public enum Kind
     {
         GENESIS, ASSET, INSTRUMENT, ACCOUNT, PLACE, CANCEL, REPLACE, AMEND, MOVE, MASS_CANCEL, QUERY,
         UPDATE_ACCOUNT, INSTRUMENT_STATUS, HALT, FEES, ORDER_RATES, DEPOSIT, WITHDRAW, TRANSFER, HOLD, ADJUST,
         COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING, UPDATE_INSTRUMENT, RESUME,
-        ORDER_LIMITS
+        ORDER_LIMITS, RESTART, CLOSE, OPEN
+    }
+
+    public Command(final long timestampNs, final Kind kind, final Object content)
+    {
+        this(timestampNs, kind, content, Sender.OPERATOR);
+    }
+
+    Command from(final Sender other)
+    {
+        return new Command(timestampNs, kind, content, other);
+    }
+
+    record NewClosure(ClosureReason reason, long idFloor)
+    {
     }
 
     public record NewAccount(long accountId, int feeGroupId)
@@ -66,6 +81,23 @@ public record Command(long timestampNs, Kind kind, Object content)
     }
 
     public <R> R sendTo(final CommandTarget<R> target)
+    {
+        return target instanceof ControlTarget<R> control ? sendControlTo(control) : sendCommonTo(target);
+    }
+
+    private <R> R sendControlTo(final ControlTarget<R> target)
+    {
+        target.sender(sender);
+        return switch (kind)
+        {
+            case RESTART -> target.tick();
+            case CLOSE -> target.closeExchange(((NewClosure)content).reason, ((NewClosure)content).idFloor);
+            case OPEN -> target.openExchange();
+            default -> sendCommonTo(target);
+        };
+    }
+
+    private <R> R sendCommonTo(final CommandTarget<R> target)
     {
         switch (kind)
         {

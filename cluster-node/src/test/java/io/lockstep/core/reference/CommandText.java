@@ -16,6 +16,7 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 
@@ -27,15 +28,19 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * Formats commands in the syntax of the scenario tables, for failure reports. Prices and quantities are mantissas;
  * times and instruments, which the tables omit, are appended.
  */
-final class CommandText implements CommandTarget<String>
+final class CommandText implements ControlTarget<String>
 {
+    private String suffix = "";
+
     private CommandText()
     {
     }
 
     static String of(final Command command)
     {
-        return "at " + command.timestampNs() + " " + command.sendTo(new CommandText());
+        final CommandText text = new CommandText();
+        return "at " + command.timestampNs() + " " +
+            (Command.Kind.RESTART == command.kind() ? "restart" : command.sendTo(text)) + text.suffix;
     }
 
     /** A line each. */
@@ -286,5 +291,23 @@ final class CommandText implements CommandTarget<String>
     public String tick()
     {
         return "tick";
+    }
+
+    @Override
+    public void sender(final Sender sender)
+    {
+        suffix = Sender.OPERATOR.equals(sender) ? "" : " from " + sender;
+    }
+
+    @Override
+    public String closeExchange(final ClosureReason reason, final long idFloor)
+    {
+        return "close " + reason + " floor:" + idFloor;
+    }
+
+    @Override
+    public String openExchange()
+    {
+        return "open";
     }
 }

@@ -14,18 +14,20 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 
 import java.util.StringJoiner;
 
 /** Applies commands to the core, and formats each outcome as {@link Answer#text} does for the reference model. */
-public final class CoreTarget implements CommandTarget<String>
+public final class CoreTarget implements ControlTarget<String>
 {
     private final ExchangeStateMachine machine;
     private final int featureLevel;
@@ -250,5 +252,25 @@ public final class CoreTarget implements CommandTarget<String>
     public String tick()
     {
         return Answer.done().text();
+    }
+
+    @Override
+    public void sender(final Sender sender)
+    {
+        final Requester requester = machine.requester();
+        requester.isOperator = Sender.Role.OPERATOR == sender.role();
+        requester.isCorrection = sender.isCorrection();
+    }
+
+    @Override
+    public String closeExchange(final ClosureReason reason, final long idFloor)
+    {
+        return text(machine.closeExchange(reason, idFloor));
+    }
+
+    @Override
+    public String openExchange()
+    {
+        return text(machine.openExchange());
     }
 }

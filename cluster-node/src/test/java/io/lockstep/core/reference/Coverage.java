@@ -120,7 +120,7 @@ final class Coverage
                 count(word + " " + value(line, "status") + " " + value(line, "reason"));
                 break;
 
-            case "BALANCE_CHANGED":
+            case "BALANCE_CHANGED", "CLOSURE_CHANGED":
                 count(word + " " + value(line, "reason"));
                 break;
 
@@ -184,6 +184,10 @@ final class Coverage
                     count("iceberg came again");
                 }
             }
+        }
+        if (triggered > 0 && Command.Kind.OPEN == command.kind())
+        {
+            count("triggered by the opening");
         }
         if (triggered > 1)
         {

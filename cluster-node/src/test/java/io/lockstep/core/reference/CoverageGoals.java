@@ -4,6 +4,7 @@ import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderType;
@@ -22,15 +23,15 @@ final class CoverageGoals
     /**
      * Codes that no command to the core is answered with: of messages that are no commands or may not be given
      * (service). BUSY is at bounds that a workload does not come to: io.lockstep.core.simulation.SmallLimitsTest has a
-     * core with smaller ones. The model has no closures, approvals and API keys: see ClosureTest, ApprovalTest and
+     * core with smaller ones. The model has no approvals and API keys: see ApprovalTest and
      * ApiKeyCommandsTest in io.lockstep.service.
      */
     static final Set<RejectCode> NOT_FROM_A_WORKLOAD = EnumSet.of(
         RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE, RejectCode.UNAUTHORISED, RejectCode.BUSY,
-        RejectCode.EXCHANGE_CLOSED, RejectCode.APPROVAL_REQUIRED, RejectCode.UNKNOWN_APPROVAL, RejectCode.SAME_PERSON,
+        RejectCode.APPROVAL_REQUIRED, RejectCode.UNKNOWN_APPROVAL, RejectCode.SAME_PERSON,
         RejectCode.UNKNOWN_API_KEY, RejectCode.API_KEY_CHANGED, RejectCode.UNKNOWN_LISTEN_KEY);
     private static final Set<String> UNMODELLED_EVENTS = Set.of(
-        "onClosureChanged", "onApprovalRuleChanged", "onApprovalChanged", "onApiKeyChanged", "onApiKeyRevoked",
+        "onApprovalRuleChanged", "onApprovalChanged", "onApiKeyChanged", "onApiKeyRevoked",
         "onListenKeyChanged");
 
     /**
@@ -91,6 +92,7 @@ final class CoverageGoals
         INSTRUMENT INVALID_REFERENCE_DATA UNKNOWN_ASSET ALREADY_EXISTS
         ACCOUNT INVALID_REFERENCE_DATA ALREADY_EXISTS
         GENESIS INVALID_REFERENCE_DATA ALREADY_EXISTS
+        CLOSE INVALID_ENUM_VALUE INVALID_REFERENCE_DATA
         """;
 
     private CoverageGoals()
@@ -118,6 +120,11 @@ final class CoverageGoals
     {
         final Set<RejectCode> codes = EnumSet.complementOf(EnumSet.copyOf(NOT_FROM_A_WORKLOAD));
         codes.forEach(code -> goals.add("refusal " + code));
+        for (final String kind : List.of("PLACE", "PLACE_LIST", "PLACE_TRAILING", "REPLACE", "MOVE", "WITHDRAW", "HOLD",
+            "TRANSFER", "COMPLETE", "ACCOUNT", "INSTRUMENT_STATUS"))
+        {
+            goals.add("refusal of " + kind + " EXCHANGE_CLOSED");
+        }
         for (final String line : REFUSALS.split("\n"))
         {
             final String[] words = line.split(" ");
@@ -167,7 +174,7 @@ final class CoverageGoals
         goals.addAll(List.of(
             "order by quote BUY", "order by quote SELL", "order with a cap BUY", "order with a cap SELL",
             "order with a display quantity", "iceberg came again", "cascade", "auction trade", "auction without trades",
-            "ended by time before a command", "self trade"));
+            "ended by time before a command", "self trade", "triggered by the opening"));
         for (final SelfTradePrevention mode : SelfTradePrevention.values())
         {
             goals.add("mode " + mode);
@@ -191,6 +198,10 @@ final class CoverageGoals
         for (final BalanceReason reason : BalanceReason.values())
         {
             goals.add("BALANCE_CHANGED " + reason);
+        }
+        for (final ClosureReason reason : ClosureReason.values())
+        {
+            goals.add("CLOSURE_CHANGED " + reason);
         }
         for (final InstrumentStatus from : InstrumentStatus.values())
         {
@@ -252,7 +263,7 @@ final class CoverageGoals
         for (final String kind : List.of("GENESIS", "ASSET", "INSTRUMENT", "ACCOUNT", "PLACE", "CANCEL", "REPLACE",
             "AMEND", "MOVE", "PLACE_LIST", "CANCEL_LIST", "UPDATE_ACCOUNT", "INSTRUMENT_STATUS", "HALT", "FEES",
             "ORDER_RATES", "DEPOSIT", "WITHDRAW", "TRANSFER", "HOLD", "ADJUST", "COMPLETE", "UPDATE_INSTRUMENT",
-            "RESUME"))
+            "RESUME", "CLOSE", "OPEN"))
         {
             goals.add(kind + " duplicate");
         }

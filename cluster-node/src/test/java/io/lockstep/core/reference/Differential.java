@@ -78,6 +78,11 @@ final class Differential
         {
             throw new Mismatch("the reference is inconsistent: " + broken, expected, actual, null);
         }
+        if (Command.Kind.RESTART == command.kind())
+        {
+            restore();
+            audit(true);
+        }
         if (0 == commands % auditEvery)
         {
             audits++;

@@ -9,6 +9,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
@@ -314,5 +315,16 @@ public final class FullEventText implements ExchangeEvents
     {
         add(identity(new Line("SELF_TRADE_PREVENTED"), maker).with("price", maker.priceTicks())
             .with("taker", taker.orderId()).with("takerLots", takerLots).with("makerLots", makerLots));
+    }
+
+    @Override
+    public void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
+    {
+        add(closure(reason, idFloor, lastTradeId));
+    }
+
+    static Line closure(final ClosureReason reason, final long idFloor, final long lastTradeId)
+    {
+        return new Line("CLOSURE_CHANGED").with("reason", reason).with("floor", idFloor).with("trade", lastTradeId);
     }
 }

@@ -19,12 +19,15 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 final class IncomingOrders
 {
     private final OrderChecks checks;
+    private final ModelClosure closure;
     private final Settlement settlement;
     private final ModelEvents events;
 
-    IncomingOrders(final OrderChecks checks, final Settlement settlement, final ModelEvents events)
+    IncomingOrders(
+        final OrderChecks checks, final ModelClosure closure, final Settlement settlement, final ModelEvents events)
     {
         this.checks = checks;
+        this.closure = closure;
         this.settlement = settlement;
         this.events = events;
     }
@@ -178,7 +181,7 @@ final class IncomingOrders
     /** One after another, until the last trade reaches none that waits. */
     void trigger(final ModelInstrument instrument)
     {
-        while (InstrumentStatus.TRADING == instrument.status)
+        while (InstrumentStatus.TRADING == instrument.status && !closure.isClosed())
         {
             settlement.queueReached(instrument);
             if (!instrument.due.isEmpty())

@@ -93,7 +93,7 @@ final class ModelAudit
                     return "should not rest: " + order.stateText();
                 }
             }
-            if (InstrumentStatus.TRADING == instrument.status &&
+            if (InstrumentStatus.TRADING == instrument.status && !exchange.closure.isClosed() &&
                 instrument.waiting.stream().anyMatch(IncomingOrders::isReached))
             {
                 return "left untriggered in " + instrument.definition.instrumentId();

@@ -17,12 +17,14 @@ final class ModelCatalog
     final Map<Integer, Asset> assets = new TreeMap<>();
     final Map<Integer, ModelInstrument> instruments = new TreeMap<>();
     final Map<Long, ModelAccount> accounts = new TreeMap<>();
+    final ModelClosure closure;
     private final Limits limits;
     private final ModelLedger ledger;
     private final ModelEvents events;
 
-    ModelCatalog(final Limits limits, final ModelLedger ledger, final ModelEvents events)
+    ModelCatalog(final Limits limits, final ModelLedger ledger, final ModelClosure closure, final ModelEvents events)
     {
+        this.closure = closure;
         this.limits = limits;
         this.ledger = ledger;
         this.events = events;
@@ -138,6 +140,7 @@ final class ModelCatalog
         }
         Refused.when(null != before, RejectCode.ALREADY_EXISTS);
         Refused.when(accountId < 1 || accountId > limits.maxId || feeGroupId < 0, RejectCode.INVALID_REFERENCE_DATA);
+        closure.checkOperator();
         Refused.when(accounts.size() >= limits.maxAccounts, RejectCode.BUSY);
         final ModelAccount account = new ModelAccount(accountId, feeGroupId);
         accounts.put(accountId, account);

@@ -25,7 +25,7 @@ final class ModelEvents
         return taken;
     }
 
-    private void add(final Line line)
+    void add(final Line line)
     {
         lines.add(line.toString());
     }

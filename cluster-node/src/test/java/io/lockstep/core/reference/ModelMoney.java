@@ -119,8 +119,11 @@ final class ModelMoney
         }
         else
         {
-            Refused.when(
-                AccountStatus.SUSPENDED == account.status && !isAdjustment, RejectCode.ACCOUNT_NOT_ACTIVE);
+            if (!isAdjustment && !catalog.closure.isCorrection())
+            {
+                catalog.closure.checkOpen();
+                Refused.when(AccountStatus.SUSPENDED == account.status, RejectCode.ACCOUNT_NOT_ACTIVE);
+            }
             // Compared as negatives: the least long has no opposite.
             Refused.when(
                 -ledger.available(command.accountId, command.assetId) > -Math.abs(command.amount),
@@ -227,6 +230,10 @@ final class ModelMoney
         final Remembered known = find(command.accountId, command.transferId.toString());
         if (null != known && known.isPending)
         {
+            if (!command.isSettle)
+            {
+                catalog.closure.checkRestored();
+            }
             return complete(known, command.isSettle);
         }
         if (null != known && known.isTwoPhase && known.wasSettled == command.isSettle)

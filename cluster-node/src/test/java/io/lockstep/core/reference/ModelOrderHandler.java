@@ -235,6 +235,7 @@ final class ModelOrderHandler
             return Answer.duplicate(order);
         }
         Refused.when(isAhead || command.requestTimeNs <= order.requestTimeNs, RejectCode.STALE_REQUEST);
+        catalog.closure.checkOpen();
         Refused.when(AccountStatus.ACTIVE != order.account.status, RejectCode.ACCOUNT_NOT_ACTIVE);
         Refused.when(
             !Combinations.takes(
@@ -343,6 +344,7 @@ final class ModelOrderHandler
         Refused.when(
             NULL_VALUE == requestTimeNs || isForgotten || requestTimeNs > nowNs + limits.maxRequestTimeAheadNs,
             RejectCode.STALE_REQUEST);
+        catalog.closure.checkOpen();
         Refused.when(AccountStatus.ACTIVE != account.status, RejectCode.ACCOUNT_NOT_ACTIVE);
         rates.check(account.accountId, nowNs, orderCount);
     }

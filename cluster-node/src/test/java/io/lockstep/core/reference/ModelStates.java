@@ -77,6 +77,11 @@ final class ModelStates
             return Answer.duplicate();
         }
         Refused.when(InstrumentStatus.DELISTED == from && featureLevel < 7, RejectCode.INVALID_COMBINATION);
+        if (InstrumentStatus.PRE_OPEN == from && InstrumentStatus.DELISTED != status &&
+            NULL_VALUE != new Auction(instrument).priceTicks())
+        {
+            catalog.closure.checkOpen();
+        }
         instrument.statusBeforeHalt = null;
         instrument.status = status;
         if (InstrumentStatus.DELISTED == status)

@@ -13,6 +13,8 @@ public final class OracleRun
 {
     private static final int GOLDEN_LEVEL = 5;
     private static final int SHOWN = 12;
+    /** The workload with the commands of a {@link ControlTarget} is so many times shorter than the other. */
+    private static final int CONTROL_DIVISOR = 6;
     private static final int OFTEN = 10;
     private static final int WHOLE_EVERY = 16;
     private static final long SHRINK_LIMIT_NS = 20_000_000_000L;
@@ -32,8 +34,20 @@ public final class OracleRun
     /** Null, or how and where the two differ. */
     Mismatch run(final Coverage coverage)
     {
+        final Mismatch mismatch = run(coverage, false);
+        return null == mismatch && GOLDEN_LEVEL != featureLevel() ? run(coverage, true) : mismatch;
+    }
+
+    /** Closures would starve the rare cases of trading, so they have a workload and an exchange of their own. */
+    Mismatch run(final Coverage coverage, final boolean hasControl)
+    {
         final Differential differential = new Differential(coverage, auditEvery, WHOLE_EVERY, featureLevel());
         final Workload workload = new Workload(seed, differential.reference());
+        given.clear();
+        if (hasControl)
+        {
+            workload.useControl();
+        }
         if (0 == seed % 3)
         {
             workload.useBinanceIds();
@@ -44,7 +58,7 @@ public final class OracleRun
             {
                 give(differential, command);
             }
-            for (int i = 0; i < commands; i++)
+            for (int i = 0; i < (hasControl ? commands / CONTROL_DIVISOR : commands); i++)
             {
                 give(differential, workload.next());
             }

@@ -17,6 +17,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.BalanceReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
@@ -29,7 +30,7 @@ import java.util.function.Supplier;
  * The reference model: the exchange of docs/trading, written for clarity. It is slow, and keeps everything in lists and
  * maps.
  */
-public final class ReferenceExchange implements CommandTarget<Answer>
+public final class ReferenceExchange implements ControlTarget<Answer>
 {
     final Limits limits;
     final ModelEvents events = new ModelEvents();
@@ -41,6 +42,8 @@ public final class ReferenceExchange implements CommandTarget<Answer>
     final ModelRates rates;
     final ModelOrderLimits counts;
     final ModelCountdowns countdowns;
+    final ModelClosure closure;
+    private final IncomingOrders incoming;
     private final ModelOrderHandler desk;
     private final ModelStates states;
     private final ModelInstrumentUpdates instrumentUpdates;
@@ -54,14 +57,15 @@ public final class ReferenceExchange implements CommandTarget<Answer>
     {
         limits = new Limits(featureLevel);
         ledger = new ModelLedger(limits);
-        catalog = new ModelCatalog(limits, ledger, events);
         orders = new ModelOrders(limits);
+        closure = new ModelClosure(orders, events);
+        catalog = new ModelCatalog(limits, ledger, closure, events);
         fees = new ModelFees(limits, catalog, events);
         money = new ModelMoney(limits, catalog, ledger, events);
         rates = new ModelRates(catalog, events);
         counts = new ModelOrderLimits(catalog, orders, events);
         final Settlement settlement = new Settlement(limits, ledger, orders, fees, rates, events);
-        final IncomingOrders incoming = new IncomingOrders(new OrderChecks(limits, ledger, orders), settlement, events);
+        incoming = new IncomingOrders(new OrderChecks(limits, ledger, orders), closure, settlement, events);
         desk = new ModelOrderHandler(limits, catalog, ledger, orders, rates, counts, settlement, incoming);
         states = new ModelStates(featureLevel, catalog, orders, desk, settlement, incoming, events);
         instrumentUpdates = new ModelInstrumentUpdates(catalog, orders, settlement, events);
@@ -364,5 +368,25 @@ public final class ReferenceExchange implements CommandTarget<Answer>
     public Answer tick()
     {
         return Answer.done();
+    }
+
+    @Override
+    public void sender(final Sender sender)
+    {
+        closure.sender = sender;
+    }
+
+    @Override
+    public Answer closeExchange(final ClosureReason reason, final long idFloor)
+    {
+        return answer(Subject.nothing(), () -> closure.close(reason, idFloor));
+    }
+
+    @Override
+    public Answer openExchange()
+    {
+        final Answer answer = answer(Subject.nothing(), closure::open);
+        catalog.instruments.values().forEach(incoming::trigger);
+        return answer;
     }
 }

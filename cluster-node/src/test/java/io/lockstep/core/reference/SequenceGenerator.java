@@ -4,6 +4,7 @@ import io.lockstep.core.command.AccountUpdate;
 import io.lockstep.core.command.OrderReference;
 import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.types.AccountStatus;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.SelfTradePrevention;
@@ -426,6 +427,27 @@ final class SequenceGenerator
         stop(instrument, Side.SELL, middle + 2);
         crossing(instrument, middle + 1);
         status(instrumentId, InstrumentStatus.TRADING);
+    }
+
+    /** A closure holds back an auction, and then the stop whose price that auction reaches. */
+    void stopsBehindAClosure(final ModelInstrument instrument)
+    {
+        final int instrumentId = instrument.definition.instrumentId();
+        final long middle = maker.middleTicks(instrument);
+        workload.then(() -> workload.command(Command.Kind.OPEN, ""));
+        status(instrumentId, InstrumentStatus.PRE_OPEN);
+        stop(instrument, Side.BUY, middle + 1);
+        crossing(instrument, middle + 3);
+        statusWhileClosed(instrumentId, chance.of(InstrumentStatus.TRADING, InstrumentStatus.HALT));
+        status(instrumentId, InstrumentStatus.POST_ONLY);
+        statusWhileClosed(instrumentId, InstrumentStatus.TRADING);
+    }
+
+    private void statusWhileClosed(final int instrumentId, final InstrumentStatus status)
+    {
+        workload.then(() -> workload.command(Command.Kind.CLOSE, new Command.NewClosure(ClosureReason.OPERATOR, 0)));
+        status(instrumentId, status);
+        workload.then(() -> workload.command(Command.Kind.OPEN, ""));
     }
 
     private void stop(final ModelInstrument instrument, final Side side, final long ticks)

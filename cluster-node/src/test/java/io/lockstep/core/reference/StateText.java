@@ -37,6 +37,7 @@ final class StateText implements StateVisitor
     static List<String> of(final ExchangeStateMachine machine, final boolean hasMemory)
     {
         final StateText text = new StateText(hasMemory);
+        text.showIds(machine.nextOrderId(), machine.nextTradeId());
         machine.visit(text);
         return text.lines;
     }
@@ -44,8 +45,14 @@ final class StateText implements StateVisitor
     static List<String> of(final ReferenceExchange exchange, final boolean hasMemory)
     {
         final StateText text = new StateText(hasMemory);
+        text.showIds(exchange.orders.nextOrderId, exchange.orders.nextTradeId);
         text.show(exchange);
         return text.lines;
+    }
+
+    private void showIds(final long nextOrderId, final long nextTradeId)
+    {
+        add(new Line("NEXT").with("order", nextOrderId).with("trade", nextTradeId));
     }
 
     private void add(final Line line)
@@ -239,6 +246,10 @@ final class StateText implements StateVisitor
             .with("account", list.account().accountId).with("type", list.type()).with("client", list.clientListId())));
         exchange.countdowns.inOrder().forEach(
             countdown -> onCountdown(countdown.accountId(), countdown.instrumentId(), countdown.deadlineNs()));
+        if (exchange.closure.isClosed())
+        {
+            onControl(exchange.closure.reason, 0);
+        }
         exchange.counts.limits.forEach(this::onOrderLimits);
         exchange.rates.show(exchange.nowNs(), this);
     }

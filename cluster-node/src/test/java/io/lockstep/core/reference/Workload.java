@@ -51,6 +51,7 @@ final class Workload
     private long timestampNs = WorkloadSetUp.START_NS;
     private long sequence;
     private boolean hasBinanceIds;
+    private ControlGenerator control;
 
     Workload(final long seed, final ReferenceExchange exchange)
     {
@@ -71,7 +72,7 @@ final class Workload
     Command next()
     {
         passTime();
-        final Command command = script.isEmpty() ? choose() : script.poll().get();
+        final Command command = null == control ? scriptedOrAny() : controlled();
         if (hasBinanceIds)
         {
             chooseIdRule(command.content());
@@ -82,6 +83,29 @@ final class Workload
             recent.remove(0);
         }
         return command;
+    }
+
+    private Command scriptedOrAny()
+    {
+        return script.isEmpty() ? choose() : script.poll().get();
+    }
+
+    private Command controlled()
+    {
+        if (script.isEmpty() && chance.oneIn(80))
+        {
+            plays.stopsBehindAClosure(instrument());
+        }
+        final Sender sender = control.sender();
+        final Command between = control.next();
+        final Command command = null == between ? scriptedOrAny() : between;
+        return Command.Kind.CLOSE == command.kind() ? command : command.from(sender);
+    }
+
+    /** From now on there are also the commands of a {@link ControlTarget}, and restarts. */
+    void useControl()
+    {
+        control = new ControlGenerator(this);
     }
 
     /** From now on accounts with odd ids follow Binance's rule for client order ids. */

@@ -18,6 +18,7 @@ final class Mutants
         orders();
         lists();
         books();
+        control();
         rest();
     }
 
@@ -166,6 +167,12 @@ final class Mutants
         add("gtd expires by age", "book/ExpiryQueue.java",
             "order.expireTimeNs() == other.expireTimeNs() && order.orderId() < other.orderId()",
             "order.expireTimeNs() == other.expireTimeNs() && order.orderId() > other.orderId()");
+    }
+
+    private static void control()
+    {
+        add("id floor spares trade ids", "ClosureHandler.java",
+            "state.nextTradeId = Math.max(state.nextTradeId, idFloor);", "");
     }
 
     private static void rest()

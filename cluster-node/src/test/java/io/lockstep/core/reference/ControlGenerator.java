@@ -1,0 +1,81 @@
+package io.lockstep.core.reference;
+
+import io.lockstep.core.types.ClosureReason;
+
+import java.util.List;
+
+/** Generates closures and restarts, which interrupt the other commands, and chooses each command's sender. */
+final class ControlGenerator
+{
+    private final Workload workload;
+    private final Chance chance;
+    private final ReferenceExchange exchange;
+
+    ControlGenerator(final Workload workload)
+    {
+        this.workload = workload;
+        this.chance = workload.chance;
+        this.exchange = workload.exchange;
+    }
+
+    /** A command that comes between two of the workload's, or null. */
+    Command next()
+    {
+        final boolean isClosed = exchange.closure.isClosed();
+        if (chance.oneIn(isClosed ? 70 : 200))
+        {
+            return workload.command(Command.Kind.RESTART, "");
+        }
+        if (chance.oneIn(isClosed ? 12 : 50))
+        {
+            return closure();
+        }
+        if (isClosed && chance.oneIn(3))
+        {
+            return whileClosed();
+        }
+        return null;
+    }
+
+    Sender sender()
+    {
+        return chance.of(Sender.OPERATOR, Sender.CORRECTOR, Sender.CASHIER, Sender.key("staff-" + chance.below(3)));
+    }
+
+    private Command closure()
+    {
+        if (chance.percent(exchange.closure.isClosed() ? 60 : 15))
+        {
+            return workload.command(Command.Kind.OPEN, "");
+        }
+        final ClosureReason reason = chance.oneIn(4) ? chance.orNull(ClosureReason.NONE, ClosureReason.SUPERSEDED) :
+            chance.of(ClosureReason.OPERATOR, ClosureReason.RESTORE, ClosureReason.RESTORE);
+        return workload.command(Command.Kind.CLOSE, new Command.NewClosure(reason, idFloor()));
+    }
+
+    private long idFloor()
+    {
+        if (chance.oneIn(8))
+        {
+            return ModelClosure.MAX_ID_FLOOR + chance.of(1L, 1L, 0L, -1L - ModelClosure.MAX_ID_FLOOR);
+        }
+        final long nextId = chance.of(exchange.orders.nextOrderId, exchange.orders.nextTradeId);
+        return chance.oneIn(2) ? 0 : Math.min(ModelClosure.MAX_ID_FLOOR, nextId + chance.of(-1L, 0L, 1L, 1_000_000L));
+    }
+
+    /** The commands that a closure concerns, and that a workload seldom has. */
+    private Command whileClosed()
+    {
+        return switch (chance.below(8))
+        {
+            case 0 -> workload.command(Command.Kind.ACCOUNT, new Command.NewAccount(chance.between(500, 520), 0));
+            case 1 -> workload.move();
+            case 2 -> workload.administration().next();
+            case 3 -> workload.cashier().complete();
+            case 4 -> workload.cashier().outOf(chance.of(List.copyOf(exchange.catalog.accounts.keySet())));
+            default -> workload.cashier().money(chance.of(
+                Command.Kind.DEPOSIT, Command.Kind.WITHDRAW, Command.Kind.TRANSFER, Command.Kind.HOLD,
+                Command.Kind.ADJUST));
+        };
+    }
+}

@@ -1,0 +1,18 @@
+package io.lockstep.core.reference;
+
+import io.lockstep.core.types.ClosureReason;
+
+/**
+ * A receiver that also knows who sends a command, and takes the commands that control the whole exchange.
+ *
+ * @param <R> the result of a command.
+ */
+interface ControlTarget<R> extends CommandTarget<R>
+{
+    /** Sets the sender of the next command. */
+    void sender(Sender sender);
+
+    R closeExchange(ClosureReason reason, long idFloor);
+
+    R openExchange();
+}

@@ -1,0 +1,24 @@
+package io.lockstep.core.reference;
+
+/**
+ * Who sends a command.
+ *
+ * @param name of the API key, or of the SBE principal.
+ * @param isCorrection whether an operator's audit reason starts with "restore:".
+ */
+public record Sender(String name, Role role, boolean isCorrection)
+{
+    public enum Role
+    {
+        API_KEY, CASHIER, OPERATOR
+    }
+
+    static final Sender OPERATOR = new Sender("1", Role.OPERATOR, false);
+    static final Sender CORRECTOR = new Sender("1", Role.OPERATOR, true);
+    static final Sender CASHIER = new Sender("2", Role.CASHIER, false);
+
+    static Sender key(final String name)
+    {
+        return new Sender(name, Role.API_KEY, false);
+    }
+}
