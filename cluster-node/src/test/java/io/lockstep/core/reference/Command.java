@@ -32,7 +32,7 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
         GENESIS, ASSET, INSTRUMENT, ACCOUNT, PLACE, CANCEL, REPLACE, AMEND, MOVE, MASS_CANCEL, QUERY,
         UPDATE_ACCOUNT, INSTRUMENT_STATUS, HALT, FEES, ORDER_RATES, DEPOSIT, WITHDRAW, TRANSFER, HOLD, ADJUST,
         COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING, UPDATE_INSTRUMENT, RESUME,
-        ORDER_LIMITS, RESTART, CLOSE, OPEN
+        ORDER_LIMITS, RESTART, CLOSE, OPEN, APPROVAL_RULE, DECIDE
     }
 
     public Command(final long timestampNs, final Kind kind, final Object content)
@@ -43,6 +43,14 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
     Command from(final Sender other)
     {
         return new Command(timestampNs, kind, content, other);
+    }
+
+    record NewRule(int assetId, ModelApprovals.Rule rule)
+    {
+    }
+
+    record Decision(long approvalId, boolean isApproved, boolean isKnown)
+    {
     }
 
     record NewClosure(ClosureReason reason, long idFloor)
@@ -93,6 +101,8 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
             case RESTART -> target.tick();
             case CLOSE -> target.closeExchange(((NewClosure)content).reason, ((NewClosure)content).idFloor);
             case OPEN -> target.openExchange();
+            case APPROVAL_RULE -> target.setApprovalRule(((NewRule)content).assetId, ((NewRule)content).rule);
+            case DECIDE -> target.decideApproval((Decision)content);
             default -> sendCommonTo(target);
         };
     }

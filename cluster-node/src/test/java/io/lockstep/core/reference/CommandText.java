@@ -310,4 +310,16 @@ final class CommandText implements ControlTarget<String>
     {
         return "open";
     }
+
+    @Override
+    public String setApprovalRule(final int assetId, final ModelApprovals.Rule rule)
+    {
+        return "approval-rule " + assetId + " " + rule;
+    }
+
+    @Override
+    public String decideApproval(final Command.Decision decision)
+    {
+        return decision.toString();
+    }
 }

@@ -4,18 +4,20 @@ import io.lockstep.core.types.ClosureReason;
 
 import java.util.List;
 
-/** Generates closures and restarts, which interrupt the other commands, and chooses each command's sender. */
+/** Generates closures, approvals and restarts between the other commands, and chooses each command's sender. */
 final class ControlGenerator
 {
     private final Workload workload;
     private final Chance chance;
     private final ReferenceExchange exchange;
+    private final ApprovalGenerator approvals;
 
     ControlGenerator(final Workload workload)
     {
         this.workload = workload;
         this.chance = workload.chance;
         this.exchange = workload.exchange;
+        this.approvals = new ApprovalGenerator(workload);
     }
 
     /** A command that comes between two of the workload's, or null. */
@@ -34,12 +36,12 @@ final class ControlGenerator
         {
             return whileClosed();
         }
-        return null;
+        return chance.oneIn(4) ? approvals.next() : null;
     }
 
     Sender sender()
     {
-        return chance.of(Sender.OPERATOR, Sender.CORRECTOR, Sender.CASHIER, Sender.key("staff-" + chance.below(3)));
+        return chance.of(Sender.OPERATOR, Sender.CORRECTOR, Sender.CASHIER, Sender.key("" + (1 + chance.below(3))));
     }
 
     private Command closure()

@@ -15,4 +15,8 @@ interface ControlTarget<R> extends CommandTarget<R>
     R closeExchange(ClosureReason reason, long idFloor);
 
     R openExchange();
+
+    R setApprovalRule(int assetId, ModelApprovals.Rule rule);
+
+    R decideApproval(Command.Decision decision);
 }

@@ -24,6 +24,7 @@ import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderLimits;
 
+import java.util.Arrays;
 import java.util.StringJoiner;
 
 /** Applies commands to the core, and formats each outcome as {@link Answer#text} does for the reference model. */
@@ -258,6 +259,10 @@ public final class CoreTarget implements ControlTarget<String>
     public void sender(final Sender sender)
     {
         final Requester requester = machine.requester();
+        PackedText.set(requester.name, sender.name());
+        final String reason = sender.reason();
+        Arrays.setAll(requester.reason, i -> PackedText.word(reason, i));
+        requester.personId = Requester.personId(requester.name, Sender.Role.API_KEY == sender.role());
         requester.isOperator = Sender.Role.OPERATOR == sender.role();
         requester.isCorrection = sender.isCorrection();
     }
@@ -272,5 +277,17 @@ public final class CoreTarget implements ControlTarget<String>
     public String openExchange()
     {
         return text(machine.openExchange());
+    }
+
+    @Override
+    public String setApprovalRule(final int assetId, final ModelApprovals.Rule rule)
+    {
+        return text(machine.setApprovalRule(assetId, rule.adjustmentsAbove(), rule.withdrawalsAbove()));
+    }
+
+    @Override
+    public String decideApproval(final Command.Decision decision)
+    {
+        return text(machine.decideApproval(decision.approvalId(), decision.isApproved(), decision.isKnown()));
     }
 }

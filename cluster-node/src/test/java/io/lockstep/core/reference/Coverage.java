@@ -124,6 +124,10 @@ final class Coverage
                 count(word + " " + value(line, "reason"));
                 break;
 
+            case "APPROVAL_CHANGED":
+                count("approval " + value(line, "kind") + " " + value(line, "status"));
+                break;
+
             case "TRADE":
                 if (value(line, "buyerAccount").equals(value(line, "sellerAccount")))
                 {

@@ -23,15 +23,13 @@ final class CoverageGoals
     /**
      * Codes that no command to the core is answered with: of messages that are no commands or may not be given
      * (service). BUSY is at bounds that a workload does not come to: io.lockstep.core.simulation.SmallLimitsTest has a
-     * core with smaller ones. The model has no approvals and API keys: see ApprovalTest and
-     * ApiKeyCommandsTest in io.lockstep.service.
+     * core with smaller ones. The model has no API keys: see ApiKeyCommandsTest in io.lockstep.service.
      */
     static final Set<RejectCode> NOT_FROM_A_WORKLOAD = EnumSet.of(
         RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE, RejectCode.UNAUTHORISED, RejectCode.BUSY,
-        RejectCode.APPROVAL_REQUIRED, RejectCode.UNKNOWN_APPROVAL, RejectCode.SAME_PERSON,
         RejectCode.UNKNOWN_API_KEY, RejectCode.API_KEY_CHANGED, RejectCode.UNKNOWN_LISTEN_KEY);
     private static final Set<String> UNMODELLED_EVENTS = Set.of(
-        "onApprovalRuleChanged", "onApprovalChanged", "onApiKeyChanged", "onApiKeyRevoked",
+        "onApiKeyChanged", "onApiKeyRevoked",
         "onListenKeyChanged");
 
     /**
@@ -92,6 +90,11 @@ final class CoverageGoals
         INSTRUMENT INVALID_REFERENCE_DATA UNKNOWN_ASSET ALREADY_EXISTS
         ACCOUNT INVALID_REFERENCE_DATA ALREADY_EXISTS
         GENESIS INVALID_REFERENCE_DATA ALREADY_EXISTS
+        WITHDRAW APPROVAL_REQUIRED
+        HOLD APPROVAL_REQUIRED
+        ADJUST APPROVAL_REQUIRED
+        APPROVAL_RULE UNKNOWN_ASSET INVALID_AMOUNT APPROVAL_REQUIRED
+        DECIDE INVALID_ENUM_VALUE UNKNOWN_APPROVAL SAME_PERSON INSUFFICIENT_BALANCE
         CLOSE INVALID_ENUM_VALUE INVALID_REFERENCE_DATA
         """;
 
@@ -106,6 +109,7 @@ final class CoverageGoals
         refusals(goals);
         orders(goals);
         events(goals);
+        approvals(goals);
         commands(goals);
         for (final String what : List.of("asset id", "instrument id", "account id", "price", "quantity", "amount"))
         {
@@ -254,6 +258,16 @@ final class CoverageGoals
         }
     }
 
+    private static void approvals(final List<String> goals)
+    {
+        for (final String kind : List.of("ADJUSTMENT", "WITHDRAWAL", "WITHDRAWAL_HOLD", "RULE"))
+        {
+            List.of("WAITING", "APPLIED", "DECLINED", "EXPIRED")
+                .forEach(status -> goals.add("approval " + kind + " " + status));
+        }
+        goals.addAll(List.of("approval WITHDRAWAL PERMITTED", "approval WITHDRAWAL_HOLD PERMITTED"));
+    }
+
     private static void commands(final List<String> goals)
     {
         for (final Command.Kind kind : Command.Kind.values())
@@ -263,7 +277,7 @@ final class CoverageGoals
         for (final String kind : List.of("GENESIS", "ASSET", "INSTRUMENT", "ACCOUNT", "PLACE", "CANCEL", "REPLACE",
             "AMEND", "MOVE", "PLACE_LIST", "CANCEL_LIST", "UPDATE_ACCOUNT", "INSTRUMENT_STATUS", "HALT", "FEES",
             "ORDER_RATES", "DEPOSIT", "WITHDRAW", "TRANSFER", "HOLD", "ADJUST", "COMPLETE", "UPDATE_INSTRUMENT",
-            "RESUME", "CLOSE", "OPEN"))
+            "RESUME", "CLOSE", "OPEN", "APPROVAL_RULE", "DECIDE"))
         {
             goals.add(kind + " duplicate");
         }

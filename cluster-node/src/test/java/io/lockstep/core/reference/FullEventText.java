@@ -1,5 +1,6 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.core.Approval;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
@@ -326,5 +327,33 @@ public final class FullEventText implements ExchangeEvents
     static Line closure(final ClosureReason reason, final long idFloor, final long lastTradeId)
     {
         return new Line("CLOSURE_CHANGED").with("reason", reason).with("floor", idFloor).with("trade", lastTradeId);
+    }
+
+    @Override
+    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        add(rule(assetId, adjustmentsAbove, withdrawalsAbove));
+    }
+
+    static Line rule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        return new Line("APPROVAL_RULE_CHANGED").with("asset", assetId).with("adjustments", adjustmentsAbove)
+            .with("withdrawals", withdrawalsAbove);
+    }
+
+    @Override
+    public void onApprovalChanged(final Approval approval)
+    {
+        add(approval("APPROVAL_CHANGED", approval));
+    }
+
+    static Line approval(final String word, final Approval approval)
+    {
+        return new Line(word).with("id", approval.approvalId).with("kind", approval.kind)
+            .with("status", approval.status).with("account", approval.accountId).with("asset", approval.assetId)
+            .with("amount", approval.amount).with("withdrawals", approval.withdrawalsAbove)
+            .with("transfer", approval.transferId).with("note", approval.note)
+            .with("requested", approval.requestTimeNs).with("expires", approval.expireTimeNs)
+            .with("by", PackedText.of(approval.requestedBy)).with("reason", PackedText.of(approval.reason));
     }
 }

@@ -18,6 +18,7 @@ final class Limits
     final int maxTransfers = (int)of("MAX_TRANSFERS");
     final int maxPendingWithdrawals = (int)of("MAX_PENDING_WITHDRAWALS");
     final int maxFeeRates = (int)of("MAX_FEE_RATES");
+    final int maxApprovals = (int)of("MAX_APPROVALS");
     final long transferMemoryNs = of("TRANSFER_MEMORY_NS");
     final long maxRequestTimeAheadNs = of("MAX_REQUEST_TIME_AHEAD_NS");
     final long maxId = of("MAX_ID");

@@ -89,7 +89,8 @@ final class ModelMoney
         nowNs = timeNs;
     }
 
-    Answer move(final MoneyCommand command, final BalanceReason kind)
+    /** @param lastCheck runs after all other checks, and may throw. */
+    Answer move(final MoneyCommand command, final BalanceReason kind, final Runnable lastCheck)
     {
         final boolean isTransfer = BalanceReason.TRANSFER_OUT == kind;
         final boolean isAdjustment = BalanceReason.ADJUSTMENT == kind;
@@ -133,6 +134,7 @@ final class ModelMoney
         Refused.when(
             !hasRoomFor(isHold ? 2 : 1) || !ledger.hasRoomFor(1) ||
             (isHold && pendingWithdrawals() >= limits.maxPendingWithdrawals), RejectCode.BUSY);
+        lastCheck.run();
         final Leg after = apply(command, kind);
         final Remembered remembered =
             new Remembered(fields, command.accountId, command.transferId.toString(), nowNs, after);

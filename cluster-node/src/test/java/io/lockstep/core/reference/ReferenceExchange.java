@@ -43,6 +43,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     final ModelOrderLimits counts;
     final ModelCountdowns countdowns;
     final ModelClosure closure;
+    final ModelApprovals approvals;
     private final IncomingOrders incoming;
     private final ModelOrderHandler desk;
     private final ModelStates states;
@@ -60,6 +61,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         orders = new ModelOrders(limits);
         closure = new ModelClosure(orders, events);
         catalog = new ModelCatalog(limits, ledger, closure, events);
+        approvals = new ModelApprovals(limits, catalog, events);
         fees = new ModelFees(limits, catalog, events);
         money = new ModelMoney(limits, catalog, ledger, events);
         rates = new ModelRates(catalog, events);
@@ -81,6 +83,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     {
         nowNs = Math.max(nowNs, timestampNs);
         rates.timeNs = nowNs;
+        approvals.nowNs = nowNs;
         money.advanceTime(nowNs);
         desk.expire(nowNs);
         countdowns.end(nowNs);
@@ -316,7 +319,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     {
         return answer(
             Subject.money(command.accountId, command.assetId, command.transferId),
-            () -> money.move(command, kind));
+            () -> money.move(command, kind, () -> approvals.check(command, kind)));
     }
 
     @Override
@@ -388,5 +391,31 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         final Answer answer = answer(Subject.nothing(), closure::open);
         catalog.instruments.values().forEach(incoming::trigger);
         return answer;
+    }
+
+    @Override
+    public Answer setApprovalRule(final int assetId, final ModelApprovals.Rule rule)
+    {
+        return answer(Subject.asset(assetId), () -> approvals.setRule(assetId, rule));
+    }
+
+    @Override
+    public Answer decideApproval(final Command.Decision decision)
+    {
+        return answer(approvals.subject(decision), () -> approvals.decide(decision, this::adjustApproved));
+    }
+
+    private Answer adjustApproved(final ModelApproval.Terms terms)
+    {
+        final MoneyCommand command = new MoneyCommand();
+        command.accountId = terms.accountId();
+        command.assetId = terms.assetId();
+        command.amount = terms.amount();
+        command.requestTimeNs = nowNs;
+        command.transferId.set(terms.transferId());
+        command.note.set(terms.note());
+        return answer(
+            Subject.money(command.accountId, command.assetId, command.transferId),
+            () -> money.move(command, BalanceReason.ADJUSTMENT, () -> {}));
     }
 }

@@ -2,7 +2,7 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.types.RejectCode;
 
-/** Rejects a command in the reference model. All checks precede all changes, so throwing this leaves no effect. */
+/** Rejects a command in the reference model. Its checks precede its changes, except for those of approvals. */
 final class Refused extends RuntimeException
 {
     private static final long serialVersionUID = 1;

@@ -21,4 +21,15 @@ public record Sender(String name, Role role, boolean isCorrection)
     {
         return new Sender(name, Role.API_KEY, false);
     }
+
+    /** An API key and a principal of the same name are two persons. */
+    String person()
+    {
+        return (Role.API_KEY == role ? "key " : "principal ") + name;
+    }
+
+    String reason()
+    {
+        return (isCorrection ? "restore:" : "ticket-of-") + name;
+    }
 }

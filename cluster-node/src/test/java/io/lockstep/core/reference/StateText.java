@@ -185,7 +185,7 @@ final class StateText implements StateVisitor
     @Override
     public void onApproval(final Approval approval)
     {
-        add(new Line("APPROVAL").with("id", approval.approvalId).with("status", approval.status));
+        add(FullEventText.approval("APPROVAL", approval));
     }
 
     @Override
@@ -246,12 +246,21 @@ final class StateText implements StateVisitor
             .with("account", list.account().accountId).with("type", list.type()).with("client", list.clientListId())));
         exchange.countdowns.inOrder().forEach(
             countdown -> onCountdown(countdown.accountId(), countdown.instrumentId(), countdown.deadlineNs()));
-        if (exchange.closure.isClosed())
-        {
-            onControl(exchange.closure.reason, 0);
-        }
+        showControl(exchange);
         exchange.counts.limits.forEach(this::onOrderLimits);
         exchange.rates.show(exchange.nowNs(), this);
+    }
+
+    private void showControl(final ReferenceExchange exchange)
+    {
+        final ModelApprovals approvals = exchange.approvals;
+        if (exchange.closure.isClosed() || 0 != approvals.lastApprovalId)
+        {
+            onControl(exchange.closure.reason, approvals.lastApprovalId);
+        }
+        approvals.rules.forEach(
+            (assetId, rule) -> onApprovalRule(assetId, rule.adjustmentsAbove(), rule.withdrawalsAbove()));
+        approvals.open.forEach(approval -> add(approval.line("APPROVAL")));
     }
 
     private void showPending(final ReferenceExchange exchange)

@@ -173,6 +173,7 @@ final class Mutants
     {
         add("id floor spares trade ids", "ClosureHandler.java",
             "state.nextTradeId = Math.max(state.nextTradeId, idFloor);", "");
+        add("permit covers any amount", "Approval.java", "amount == other.amount && ", "");
     }
 
     private static void rest()

@@ -28,6 +28,7 @@ class SmallLimitsTest
         limit("MIN_CLOSED_ORDERS_PER_ACCOUNT = 8", "MIN_CLOSED_ORDERS_PER_ACCOUNT = 3"),
         limit("MAX_TRANSFERS = 4_000_000", "MAX_TRANSFERS = 25"),
         limit("MAX_PENDING_WITHDRAWALS = 1_000_000", "MAX_PENDING_WITHDRAWALS = 5"),
+        limit("MAX_APPROVALS = 4_096", "MAX_APPROVALS = 4"),
         limit("MAX_FEE_RATES = 100_000", "MAX_FEE_RATES = 9"));
     /** Three less than what the workload's accounts come to. */
     private static final List<Patch> FEW_BALANCES = List.of(

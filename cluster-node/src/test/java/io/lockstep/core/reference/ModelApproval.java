@@ -1,0 +1,39 @@
+package io.lockstep.core.reference;
+
+import io.lockstep.core.types.ApprovalKind;
+import io.lockstep.core.types.ApprovalStatus;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/** A request for a second person in the reference model. */
+final class ModelApproval
+{
+    /** What is asked for. For a rule, the amount is the threshold of adjustments. */
+    record Terms(
+        ApprovalKind kind, long accountId, int assetId, long amount, long withdrawalsAbove, String transferId,
+        String note)
+    {
+    }
+
+    final Terms terms;
+    final Sender sender;
+    long approvalId;
+    long requestTimeNs;
+    long expireTimeNs = NULL_VALUE;
+    ApprovalStatus status = ApprovalStatus.WAITING;
+
+    ModelApproval(final Terms terms, final Sender sender)
+    {
+        this.terms = terms;
+        this.sender = sender;
+    }
+
+    Line line(final String word)
+    {
+        return new Line(word).with("id", approvalId).with("kind", terms.kind).with("status", status)
+            .with("account", terms.accountId).with("asset", terms.assetId).with("amount", terms.amount)
+            .with("withdrawals", terms.withdrawalsAbove).with("transfer", terms.transferId).with("note", terms.note)
+            .with("requested", requestTimeNs).with("expires", expireTimeNs).with("by", sender.name())
+            .with("reason", sender.reason());
+    }
+}

@@ -1,0 +1,215 @@
+package io.lockstep.core.reference;
+
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.types.ApprovalKind;
+import io.lockstep.core.types.ApprovalStatus;
+import io.lockstep.core.types.BalanceReason;
+import io.lockstep.core.types.RejectCode;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
+/** The reference model's second person: docs/operating/approvals.md. */
+final class ModelApprovals
+{
+    static final long DAY_NS = 86_400_000_000_000L;
+
+    /** NULL_VALUE stands for no threshold. */
+    record Rule(long adjustmentsAbove, long withdrawalsAbove)
+    {
+        static final Rule NONE = new Rule(NULL_VALUE, NULL_VALUE);
+
+        boolean isLooserThan(final Rule other)
+        {
+            return isHigher(adjustmentsAbove, other.adjustmentsAbove) ||
+                isHigher(withdrawalsAbove, other.withdrawalsAbove);
+        }
+
+        private static boolean isHigher(final long threshold, final long other)
+        {
+            return NULL_VALUE != other && (NULL_VALUE == threshold || threshold > other);
+        }
+    }
+
+    final Map<Integer, Rule> rules = new TreeMap<>();
+    /** Oldest first. */
+    final List<ModelApproval> open = new ArrayList<>();
+    private final Limits limits;
+    private final ModelCatalog catalog;
+    private final ModelEvents events;
+    long lastApprovalId;
+    long nowNs;
+
+    ModelApprovals(final Limits limits, final ModelCatalog catalog, final ModelEvents events)
+    {
+        this.limits = limits;
+        this.catalog = catalog;
+        this.events = events;
+    }
+
+    Rule rule(final int assetId)
+    {
+        return rules.getOrDefault(assetId, Rule.NONE);
+    }
+
+    Answer setRule(final int assetId, final Rule rule)
+    {
+        Refused.when(!catalog.assets.containsKey(assetId), RejectCode.UNKNOWN_ASSET);
+        Refused.when(
+            isNegative(rule.adjustmentsAbove) || isNegative(rule.withdrawalsAbove), RejectCode.INVALID_AMOUNT);
+        if (rule.equals(rule(assetId)))
+        {
+            return Answer.duplicate();
+        }
+        if (rule.isLooserThan(rule(assetId)) && !catalog.closure.isCorrection())
+        {
+            require(new ModelApproval.Terms(
+                ApprovalKind.RULE, NULL_VALUE, assetId, rule.adjustmentsAbove, rule.withdrawalsAbove, "", ""));
+        }
+        apply(assetId, rule);
+        return Answer.done();
+    }
+
+    private static boolean isNegative(final long threshold)
+    {
+        return NULL_VALUE != threshold && threshold < 0;
+    }
+
+    private void apply(final int assetId, final Rule rule)
+    {
+        rules.put(assetId, rule);
+        rules.values().remove(Rule.NONE);
+        events.add(FullEventText.rule(assetId, rule.adjustmentsAbove, rule.withdrawalsAbove));
+    }
+
+    /** The last check of a money command. */
+    void check(final MoneyCommand command, final BalanceReason reason)
+    {
+        final ApprovalKind kind = switch (reason)
+        {
+            case ADJUSTMENT -> ApprovalKind.ADJUSTMENT;
+            case WITHDRAWAL -> ApprovalKind.WITHDRAWAL;
+            case WITHDRAWAL_HOLD -> ApprovalKind.WITHDRAWAL_HOLD;
+            default -> null;
+        };
+        final boolean isAdjustment = ApprovalKind.ADJUSTMENT == kind;
+        final Rule rule = rule(command.assetId);
+        final long threshold = isAdjustment ? rule.adjustmentsAbove : rule.withdrawalsAbove;
+        if (null == kind || NULL_VALUE == threshold || Math.abs(command.amount) <= threshold ||
+            catalog.closure.isCorrection())
+        {
+            return;
+        }
+        require(new ModelApproval.Terms(
+            kind, command.accountId, command.assetId, command.amount, NULL_VALUE, command.transferId.toString(),
+            isAdjustment ? command.note.toString() : ""));
+    }
+
+    /** Uses up a permit for these terms, or leaves a request for them and throws. */
+    private void require(final ModelApproval.Terms terms)
+    {
+        expire();
+        final ModelApproval known = find(approval -> approval.terms.equals(terms));
+        if (null == known)
+        {
+            final ModelApproval approval = new ModelApproval(terms, catalog.closure.sender);
+            approval.expireTimeNs = nowNs + DAY_NS;
+            add(approval);
+        }
+        Refused.when(null == known || ApprovalStatus.PERMITTED != known.status, RejectCode.APPROVAL_REQUIRED);
+        end(known, ApprovalStatus.APPLIED);
+    }
+
+    private void add(final ModelApproval approval)
+    {
+        if (open.size() >= limits.maxApprovals)
+        {
+            end(open.get(0), ApprovalStatus.EXPIRED);
+        }
+        lastApprovalId = Math.max(lastApprovalId + 1, TimeUnit.NANOSECONDS.toMillis(nowNs));
+        approval.approvalId = lastApprovalId;
+        approval.requestTimeNs = nowNs;
+        open.add(approval);
+        events.add(approval.line("APPROVAL_CHANGED"));
+    }
+
+    /** The reject of an approval names the request's asset. */
+    Subject subject(final Command.Decision decision)
+    {
+        final ModelApproval approval = find(other -> other.approvalId == decision.approvalId());
+        return Subject.asset(
+            null != approval && decision.isKnown() && decision.isApproved() ? approval.terms.assetId() : 0);
+    }
+
+    /** @param adjuster applies or rejects an adjustment. */
+    Answer decide(final Command.Decision decision, final Function<ModelApproval.Terms, Answer> adjuster)
+    {
+        Refused.when(!decision.isKnown(), RejectCode.INVALID_ENUM_VALUE);
+        expire();
+        final ModelApproval approval = find(other -> other.approvalId == decision.approvalId());
+        Refused.when(null == approval, RejectCode.UNKNOWN_APPROVAL);
+        if (!decision.isApproved())
+        {
+            end(approval, ApprovalStatus.DECLINED);
+            return Answer.done();
+        }
+        Refused.when(catalog.closure.sender.person().equals(approval.sender.person()), RejectCode.SAME_PERSON);
+        if (ApprovalStatus.PERMITTED == approval.status)
+        {
+            return Answer.duplicate();
+        }
+        final ModelApproval.Terms terms = approval.terms;
+        Answer answer = Answer.done();
+        switch (terms.kind())
+        {
+            case ADJUSTMENT -> answer = adjuster.apply(terms);
+            case RULE -> apply(terms.assetId(), new Rule(terms.amount(), terms.withdrawalsAbove()));
+            default ->
+            {
+                approval.status = ApprovalStatus.PERMITTED;
+                approval.expireTimeNs = nowNs + DAY_NS;
+                events.add(approval.line("APPROVAL_CHANGED"));
+                return answer;
+            }
+        }
+        if (RejectCode.NONE == answer.code())
+        {
+            end(approval, ApprovalStatus.APPLIED);
+        }
+        return answer;
+    }
+
+    /** The next request or decision reports the approvals whose time is over, newest first. */
+    private void expire()
+    {
+        final List<ModelApproval> over = new ArrayList<>(open.stream().filter(this::isOver).toList());
+        Collections.reverse(over);
+        over.forEach(approval -> end(approval, ApprovalStatus.EXPIRED));
+    }
+
+    /** An open approval whose time is not over, or null. */
+    private ModelApproval find(final Predicate<ModelApproval> isMeant)
+    {
+        return open.stream().filter(approval -> !isOver(approval)).filter(isMeant).findFirst().orElse(null);
+    }
+
+    private boolean isOver(final ModelApproval approval)
+    {
+        return NULL_VALUE != approval.expireTimeNs && approval.expireTimeNs <= nowNs;
+    }
+
+    private void end(final ModelApproval approval, final ApprovalStatus status)
+    {
+        open.remove(approval);
+        approval.status = status;
+        events.add(approval.line("APPROVAL_CHANGED"));
+    }
+}
