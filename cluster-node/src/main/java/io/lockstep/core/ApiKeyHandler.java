@@ -130,7 +130,9 @@ final class ApiKeyHandler
         };
         if (ApiKeyAction.CONFIGURE != action)
         {
-            stored.issuedBy.set(key.issuedBy);
+            // A key that rotates itself keeps its issuer. Otherwise that person could approve it after a restore.
+            final boolean isOwnRotation = ApiKeyAction.ROTATE == action && key.issuedBy.equals(key.name);
+            stored.issuedBy.set(isOwnRotation ? stored.issuedBy : key.issuedBy);
             stored.issuedTimeNs = ApiKeyAction.RESTORE == action ? key.issuedTimeNs : state.nowNs;
         }
     }

@@ -124,6 +124,9 @@ class ApiKeyCommandsTest
 
         assertEquals(APPLIED, send("bob", put(ROTATE, 1, changed().keyVersion(), 20).encodedLength()));
         assertEquals("bob " + service.core.nowNs(), changed().issuedBy() + ' ' + changed().issuedTimeNs());
+
+        assertEquals(APPLIED, send("key-1", put(ROTATE, 1, changed().keyVersion(), 20).encodedLength()));
+        assertEquals("bob", changed().issuedBy(), "a restore takes the key's person from this");
     }
 
     @Test

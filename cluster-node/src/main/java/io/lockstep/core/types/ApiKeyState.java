@@ -11,7 +11,7 @@ public final class ApiKeyState
 
     /** How the audit trail shows the key. Empty if the key was revoked before it was known. */
     public final Name name = new Name();
-    /** The requester of the key's creation or last rotation. Empty if that command was not attributed. */
+    /** The requester of the key's creation or last rotation by another. Empty if that was not attributed. */
     public final Name issuedBy = new Name();
     /** The sealed bytes in little-endian words. The first {@link #sealedWords()} are valid, padded with zeros. */
     public final long[] sealed = new long[MAX_SEALED_LENGTH / Long.BYTES];

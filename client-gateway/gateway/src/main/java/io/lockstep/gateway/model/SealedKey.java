@@ -6,7 +6,7 @@ package io.lockstep.gateway.model;
  * @param version rises with every change of the key.
  * @param permissions bits by the ordinals of the permissions.
  * @param sealed the key, its secret and its options, encrypted; empty for a revoked key.
- * @param issuedBy the requester of its creation or last rotation; empty if unknown.
+ * @param issuedBy the requester of its creation or last rotation by another; empty if unknown.
  * @param listenOpenedTimeNs identifies its listen key; 0 if it has none.
  * @param listenExpireTimeNs in cluster time; 0 if it has no listen key.
  */
