@@ -16,8 +16,10 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
+import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
 
 /**
@@ -32,7 +34,7 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
         GENESIS, ASSET, INSTRUMENT, ACCOUNT, PLACE, CANCEL, REPLACE, AMEND, MOVE, MASS_CANCEL, QUERY,
         UPDATE_ACCOUNT, INSTRUMENT_STATUS, HALT, FEES, ORDER_RATES, DEPOSIT, WITHDRAW, TRANSFER, HOLD, ADJUST,
         COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING, UPDATE_INSTRUMENT, RESUME,
-        ORDER_LIMITS, RESTART, CLOSE, OPEN, APPROVAL_RULE, DECIDE
+        ORDER_LIMITS, RESTART, CLOSE, OPEN, APPROVAL_RULE, DECIDE, PUT_KEY, REVOKE_KEY, LISTEN_KEY
     }
 
     public Command(final long timestampNs, final Kind kind, final Object content)
@@ -43,6 +45,14 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
     Command from(final Sender other)
     {
         return new Command(timestampNs, kind, content, other);
+    }
+
+    record KeyChange(ApiKeyAction action, ModelKey key)
+    {
+    }
+
+    record ListenKeyChange(ListenKeyAction action, ModelKey key)
+    {
     }
 
     record NewRule(int assetId, ModelApprovals.Rule rule)
@@ -103,6 +113,10 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
             case OPEN -> target.openExchange();
             case APPROVAL_RULE -> target.setApprovalRule(((NewRule)content).assetId, ((NewRule)content).rule);
             case DECIDE -> target.decideApproval((Decision)content);
+            case PUT_KEY -> target.putApiKey(((KeyChange)content).action, ((KeyChange)content).key);
+            case REVOKE_KEY -> target.revokeApiKey((ModelKey.Digest)content);
+            case LISTEN_KEY ->
+                target.changeListenKey(((ListenKeyChange)content).action, ((ListenKeyChange)content).key);
             default -> sendCommonTo(target);
         };
     }

@@ -16,8 +16,10 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
+import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
 
 import java.util.List;
@@ -321,5 +323,23 @@ final class CommandText implements ControlTarget<String>
     public String decideApproval(final Command.Decision decision)
     {
         return decision.toString();
+    }
+
+    @Override
+    public String putApiKey(final ApiKeyAction action, final ModelKey key)
+    {
+        return key.line("put-key " + action).toString();
+    }
+
+    @Override
+    public String revokeApiKey(final ModelKey.Digest digest)
+    {
+        return "revoke-key " + digest;
+    }
+
+    @Override
+    public String changeListenKey(final ListenKeyAction action, final ModelKey key)
+    {
+        return key.line("listen-key " + action).toString();
     }
 }

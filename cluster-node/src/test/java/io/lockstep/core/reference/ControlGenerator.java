@@ -4,13 +4,14 @@ import io.lockstep.core.types.ClosureReason;
 
 import java.util.List;
 
-/** Generates closures, approvals and restarts between the other commands, and chooses each command's sender. */
+/** Generates closures, approvals, keys and restarts between the other commands, and chooses the senders. */
 final class ControlGenerator
 {
     private final Workload workload;
     private final Chance chance;
     private final ReferenceExchange exchange;
     private final ApprovalGenerator approvals;
+    private final KeyGenerator keys;
 
     ControlGenerator(final Workload workload)
     {
@@ -18,10 +19,11 @@ final class ControlGenerator
         this.chance = workload.chance;
         this.exchange = workload.exchange;
         this.approvals = new ApprovalGenerator(workload);
+        this.keys = new KeyGenerator(workload);
     }
 
     /** A command that comes between two of the workload's, or null. */
-    Command next()
+    Command next(final Sender sender)
     {
         final boolean isClosed = exchange.closure.isClosed();
         if (chance.oneIn(isClosed ? 70 : 200))
@@ -36,12 +38,12 @@ final class ControlGenerator
         {
             return whileClosed();
         }
-        return chance.oneIn(4) ? approvals.next() : null;
+        return chance.oneIn(3) ? approvals.next() : chance.oneIn(4) ? keys.next(sender) : null;
     }
 
     Sender sender()
     {
-        return chance.of(Sender.OPERATOR, Sender.CORRECTOR, Sender.CASHIER, Sender.key("" + (1 + chance.below(3))));
+        return chance.oneIn(2) ? Sender.key(keys.name()) : chance.of(Sender.OPERATOR, Sender.CORRECTOR, Sender.CASHIER);
     }
 
     private Command closure()

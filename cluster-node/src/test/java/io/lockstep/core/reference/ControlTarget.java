@@ -1,6 +1,8 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ClosureReason;
+import io.lockstep.core.types.ListenKeyAction;
 
 /**
  * A receiver that also knows who sends a command, and takes the commands that control the whole exchange.
@@ -19,4 +21,10 @@ interface ControlTarget<R> extends CommandTarget<R>
     R setApprovalRule(int assetId, ModelApprovals.Rule rule);
 
     R decideApproval(Command.Decision decision);
+
+    R putApiKey(ApiKeyAction action, ModelKey key);
+
+    R revokeApiKey(ModelKey.Digest digest);
+
+    R changeListenKey(ListenKeyAction action, ModelKey key);
 }

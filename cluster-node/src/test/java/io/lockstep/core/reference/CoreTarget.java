@@ -20,8 +20,11 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
 
 import java.util.Arrays;
@@ -289,5 +292,39 @@ public final class CoreTarget implements ControlTarget<String>
     public String decideApproval(final Command.Decision decision)
     {
         return text(machine.decideApproval(decision.approvalId(), decision.isApproved(), decision.isKnown()));
+    }
+
+    @Override
+    public String putApiKey(final ApiKeyAction action, final ModelKey key)
+    {
+        return text(machine.putApiKey(action, state(key)));
+    }
+
+    @Override
+    public String revokeApiKey(final ModelKey.Digest digest)
+    {
+        return text(machine.revokeApiKey(digest.high(), digest.low()));
+    }
+
+    @Override
+    public String changeListenKey(final ListenKeyAction action, final ModelKey key)
+    {
+        return text(machine.changeListenKey(action, state(key)));
+    }
+
+    private static ApiKeyState state(final ModelKey key)
+    {
+        final ApiKeyState state = new ApiKeyState();
+        state.reset(key.digest.high(), key.digest.low());
+        PackedText.set(state.name, key.name);
+        PackedText.set(state.issuedBy, key.issuedBy);
+        Arrays.setAll(state.sealed, i -> PackedText.word(key.sealed, i));
+        state.sealedLength = key.sealed.length();
+        state.accountId = key.accountId;
+        state.version = key.version;
+        state.issuedTimeNs = key.issuedTimeNs;
+        state.listenOpenedTimeNs = key.listenOpenedTimeNs;
+        state.permissions = key.permissions;
+        return state;
     }
 }

@@ -128,6 +128,10 @@ final class Coverage
                 count("approval " + value(line, "kind") + " " + value(line, "status"));
                 break;
 
+            case "API_KEY_CHANGED":
+                count("key " + value(line, "action"));
+                break;
+
             case "TRADE":
                 if (value(line, "buyerAccount").equals(value(line, "sellerAccount")))
                 {

@@ -2,6 +2,7 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.types.AccountStatus;
+import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ClosureReason;
@@ -23,14 +24,10 @@ final class CoverageGoals
     /**
      * Codes that no command to the core is answered with: of messages that are no commands or may not be given
      * (service). BUSY is at bounds that a workload does not come to: io.lockstep.core.simulation.SmallLimitsTest has a
-     * core with smaller ones. The model has no API keys: see ApiKeyCommandsTest in io.lockstep.service.
+     * core with smaller ones.
      */
     static final Set<RejectCode> NOT_FROM_A_WORKLOAD = EnumSet.of(
-        RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE, RejectCode.UNAUTHORISED, RejectCode.BUSY,
-        RejectCode.UNKNOWN_API_KEY, RejectCode.API_KEY_CHANGED, RejectCode.UNKNOWN_LISTEN_KEY);
-    private static final Set<String> UNMODELLED_EVENTS = Set.of(
-        "onApiKeyChanged", "onApiKeyRevoked",
-        "onListenKeyChanged");
+        RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE, RejectCode.UNAUTHORISED, RejectCode.BUSY);
 
     /**
      * Reasons that no OrderClosed has: NONE is of a fill, REPLACED is reported by OrderReplaced, DISCONNECT
@@ -95,6 +92,11 @@ final class CoverageGoals
         ADJUST APPROVAL_REQUIRED
         APPROVAL_RULE UNKNOWN_ASSET INVALID_AMOUNT APPROVAL_REQUIRED
         DECIDE INVALID_ENUM_VALUE UNKNOWN_APPROVAL SAME_PERSON INSUFFICIENT_BALANCE
+        DECIDE INVALID_COMBINATION UNKNOWN_API_KEY
+        ADJUST UNKNOWN_API_KEY
+        PUT_KEY INVALID_ENUM_VALUE INVALID_REFERENCE_DATA ALREADY_EXISTS UNKNOWN_API_KEY UNKNOWN_ACCOUNT
+        PUT_KEY INVALID_COMBINATION API_KEY_CHANGED SAME_PERSON
+        LISTEN_KEY INVALID_ENUM_VALUE UNKNOWN_API_KEY API_KEY_CHANGED UNKNOWN_LISTEN_KEY
         CLOSE INVALID_ENUM_VALUE INVALID_REFERENCE_DATA
         """;
 
@@ -193,15 +195,16 @@ final class CoverageGoals
     {
         for (final Method method : ExchangeEvents.class.getMethods())
         {
-            if (!UNMODELLED_EVENTS.contains(method.getName()))
-            {
-                goals.add("event " + method.getName().substring(2).replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase());
-            }
+            goals.add("event " + method.getName().substring(2).replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase());
         }
         ends(goals);
         for (final BalanceReason reason : BalanceReason.values())
         {
             goals.add("BALANCE_CHANGED " + reason);
+        }
+        for (final ApiKeyAction action : ApiKeyAction.values())
+        {
+            goals.add("key " + action);
         }
         for (final ClosureReason reason : ClosureReason.values())
         {
@@ -266,6 +269,7 @@ final class CoverageGoals
                 .forEach(status -> goals.add("approval " + kind + " " + status));
         }
         goals.addAll(List.of("approval WITHDRAWAL PERMITTED", "approval WITHDRAWAL_HOLD PERMITTED"));
+        goals.addAll(List.of("approval KEY WAITING", "approval KEY APPLIED", "approval KEY DECLINED"));
     }
 
     private static void commands(final List<String> goals)
@@ -277,7 +281,7 @@ final class CoverageGoals
         for (final String kind : List.of("GENESIS", "ASSET", "INSTRUMENT", "ACCOUNT", "PLACE", "CANCEL", "REPLACE",
             "AMEND", "MOVE", "PLACE_LIST", "CANCEL_LIST", "UPDATE_ACCOUNT", "INSTRUMENT_STATUS", "HALT", "FEES",
             "ORDER_RATES", "DEPOSIT", "WITHDRAW", "TRANSFER", "HOLD", "ADJUST", "COMPLETE", "UPDATE_INSTRUMENT",
-            "RESUME", "CLOSE", "OPEN", "APPROVAL_RULE", "DECIDE"))
+            "RESUME", "CLOSE", "OPEN", "APPROVAL_RULE", "DECIDE", "PUT_KEY", "REVOKE_KEY"))
         {
             goals.add(kind + " duplicate");
         }

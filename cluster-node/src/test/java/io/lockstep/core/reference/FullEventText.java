@@ -9,6 +9,8 @@ import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
@@ -20,6 +22,7 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Formats every field of every core event, one line per event. {@link ModelEvents} must produce the same text. */
@@ -355,5 +358,33 @@ public final class FullEventText implements ExchangeEvents
             .with("transfer", approval.transferId).with("note", approval.note)
             .with("requested", approval.requestTimeNs).with("expires", approval.expireTimeNs)
             .with("by", PackedText.of(approval.requestedBy)).with("reason", PackedText.of(approval.reason));
+    }
+
+    @Override
+    public void onApiKeyChanged(final ApiKeyState key, final ApiKeyAction action)
+    {
+        add(key("API_KEY_CHANGED", key).with("action", action));
+    }
+
+    @Override
+    public void onApiKeyRevoked(final ApiKeyState key)
+    {
+        add(key("API_KEY_REVOKED", key));
+    }
+
+    @Override
+    public void onListenKeyChanged(final ApiKeyState key)
+    {
+        add(key("LISTEN_KEY_CHANGED", key));
+    }
+
+    static Line key(final String word, final ApiKeyState key)
+    {
+        return new Line(word).with("high", key.digestHigh).with("low", key.digestLow)
+            .with("name", PackedText.of(key.name)).with("account", key.accountId).with("permissions", key.permissions)
+            .with("version", key.version).with("by", PackedText.of(key.issuedBy)).with("issued", key.issuedTimeNs)
+            .with("opened", key.listenOpenedTimeNs).with("expires", key.listenExpireTimeNs)
+            .with("length", key.sealedLength)
+            .with("sealed", PackedText.of(Arrays.copyOf(key.sealed, key.sealedWords())));
     }
 }

@@ -19,6 +19,8 @@ final class Limits
     final int maxPendingWithdrawals = (int)of("MAX_PENDING_WITHDRAWALS");
     final int maxFeeRates = (int)of("MAX_FEE_RATES");
     final int maxApprovals = (int)of("MAX_APPROVALS");
+    final int maxUnapprovedKeys = (int)of("MAX_UNAPPROVED_KEYS");
+    final int maxApiKeys = (int)of("MAX_API_KEYS");
     final long transferMemoryNs = of("TRANSFER_MEMORY_NS");
     final long maxRequestTimeAheadNs = of("MAX_REQUEST_TIME_AHEAD_NS");
     final long maxId = of("MAX_ID");

@@ -3,6 +3,8 @@ package io.lockstep.core.reference;
 import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.ApprovalStatus;
 
+import java.util.List;
+
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /** A request for a second person in the reference model. */
@@ -17,6 +19,10 @@ final class ModelApproval
 
     final Terms terms;
     final Sender sender;
+    /** The persons who cannot approve it. For a key, the first is its issuer and the second the key. */
+    List<String> persons;
+    /** The sender's reason; for a key, its name. */
+    String reason;
     long approvalId;
     long requestTimeNs;
     long expireTimeNs = NULL_VALUE;
@@ -26,6 +32,7 @@ final class ModelApproval
     {
         this.terms = terms;
         this.sender = sender;
+        this.reason = sender.reason();
     }
 
     Line line(final String word)
@@ -34,6 +41,6 @@ final class ModelApproval
             .with("account", terms.accountId).with("asset", terms.assetId).with("amount", terms.amount)
             .with("withdrawals", terms.withdrawalsAbove).with("transfer", terms.transferId).with("note", terms.note)
             .with("requested", requestTimeNs).with("expires", expireTimeNs).with("by", sender.name())
-            .with("reason", sender.reason());
+            .with("reason", reason);
     }
 }

@@ -44,14 +44,16 @@ final class ModelApprovals
     final List<ModelApproval> open = new ArrayList<>();
     private final Limits limits;
     private final ModelCatalog catalog;
+    private final ModelKeys keys;
     private final ModelEvents events;
     long lastApprovalId;
     long nowNs;
 
-    ModelApprovals(final Limits limits, final ModelCatalog catalog, final ModelEvents events)
+    ModelApprovals(final Limits limits, final ModelCatalog catalog, final ModelKeys keys, final ModelEvents events)
     {
         this.limits = limits;
         this.catalog = catalog;
+        this.keys = keys;
         this.events = events;
     }
 
@@ -120,7 +122,11 @@ final class ModelApprovals
         final ModelApproval known = find(approval -> approval.terms.equals(terms));
         if (null == known)
         {
-            final ModelApproval approval = new ModelApproval(terms, catalog.closure.sender);
+            final Sender sender = unrevokedSender();
+            final ModelApproval unapproved = ofKey(sender);
+            final ModelApproval approval = new ModelApproval(terms, sender);
+            approval.persons =
+                List.of(null == unapproved ? sender.person() : unapproved.persons.get(0), sender.person());
             approval.expireTimeNs = nowNs + DAY_NS;
             add(approval);
         }
@@ -132,13 +138,63 @@ final class ModelApprovals
     {
         if (open.size() >= limits.maxApprovals)
         {
-            end(open.get(0), ApprovalStatus.EXPIRED);
+            end(open.stream().filter(other -> !isOfKey(other)).findFirst().orElseThrow(), ApprovalStatus.EXPIRED);
         }
         lastApprovalId = Math.max(lastApprovalId + 1, TimeUnit.NANOSECONDS.toMillis(nowNs));
         approval.approvalId = lastApprovalId;
         approval.requestTimeNs = nowNs;
         open.add(approval);
         events.add(approval.line("APPROVAL_CHANGED"));
+    }
+
+    /** Checks that the sender may issue this staff key. Returns whether the key then has to wait. */
+    boolean checkIssue(final String name)
+    {
+        if (rules.isEmpty() || Sender.key(name).equals(catalog.closure.sender))
+        {
+            return false;
+        }
+        Refused.when(null != ofKey(unrevokedSender()), RejectCode.SAME_PERSON);
+        Refused.when(
+            open.stream().filter(ModelApprovals::isOfKey).count() >= limits.maxUnapprovedKeys, RejectCode.BUSY);
+        return true;
+    }
+
+    void awaitKey(final String name, final Sender issuer)
+    {
+        dropKey(name);
+        final ModelApproval approval = new ModelApproval(
+            new ModelApproval.Terms(ApprovalKind.KEY, NULL_VALUE, 0, NULL_VALUE, NULL_VALUE, "", ""),
+            catalog.closure.sender);
+        approval.persons = List.of(issuer.person(), Sender.key(name).person());
+        approval.reason = name;
+        add(approval);
+    }
+
+    void dropKey(final String name)
+    {
+        final ModelApproval waiting = ofKey(Sender.key(name));
+        if (null != waiting)
+        {
+            end(waiting, ApprovalStatus.DECLINED);
+        }
+    }
+
+    private Sender unrevokedSender()
+    {
+        Refused.when(keys.isRevoked(catalog.closure.sender), RejectCode.UNKNOWN_API_KEY);
+        return catalog.closure.sender;
+    }
+
+    /** The approval that the sender's own key waits for, or null. */
+    private ModelApproval ofKey(final Sender sender)
+    {
+        return find(approval -> isOfKey(approval) && approval.persons.get(1).equals(sender.person()));
+    }
+
+    private static boolean isOfKey(final ModelApproval approval)
+    {
+        return ApprovalKind.KEY == approval.terms.kind();
     }
 
     /** The reject of an approval names the request's asset. */
@@ -158,28 +214,29 @@ final class ModelApprovals
         Refused.when(null == approval, RejectCode.UNKNOWN_APPROVAL);
         if (!decision.isApproved())
         {
+            Refused.when(isOfKey(approval), RejectCode.INVALID_COMBINATION);
             end(approval, ApprovalStatus.DECLINED);
             return Answer.done();
         }
-        Refused.when(catalog.closure.sender.person().equals(approval.sender.person()), RejectCode.SAME_PERSON);
+        final Sender sender = unrevokedSender();
+        Refused.when(approval.persons.contains(sender.person()) || null != ofKey(sender), RejectCode.SAME_PERSON);
         if (ApprovalStatus.PERMITTED == approval.status)
         {
             return Answer.duplicate();
         }
         final ModelApproval.Terms terms = approval.terms;
-        Answer answer = Answer.done();
-        switch (terms.kind())
+        if (ApprovalKind.WITHDRAWAL == terms.kind() || ApprovalKind.WITHDRAWAL_HOLD == terms.kind())
         {
-            case ADJUSTMENT -> answer = adjuster.apply(terms);
-            case RULE -> apply(terms.assetId(), new Rule(terms.amount(), terms.withdrawalsAbove()));
-            default ->
-            {
-                approval.status = ApprovalStatus.PERMITTED;
-                approval.expireTimeNs = nowNs + DAY_NS;
-                events.add(approval.line("APPROVAL_CHANGED"));
-                return answer;
-            }
+            approval.status = ApprovalStatus.PERMITTED;
+            approval.expireTimeNs = nowNs + DAY_NS;
+            events.add(approval.line("APPROVAL_CHANGED"));
+            return Answer.done();
         }
+        if (ApprovalKind.RULE == terms.kind())
+        {
+            apply(terms.assetId(), new Rule(terms.amount(), terms.withdrawalsAbove()));
+        }
+        final Answer answer = ApprovalKind.ADJUSTMENT == terms.kind() ? adjuster.apply(terms) : Answer.done();
         if (RejectCode.NONE == answer.code())
         {
             end(approval, ApprovalStatus.APPLIED);

@@ -16,9 +16,11 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
+import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
@@ -44,6 +46,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     final ModelCountdowns countdowns;
     final ModelClosure closure;
     final ModelApprovals approvals;
+    final ModelKeys keys;
     private final IncomingOrders incoming;
     private final ModelOrderHandler desk;
     private final ModelStates states;
@@ -61,7 +64,8 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         orders = new ModelOrders(limits);
         closure = new ModelClosure(orders, events);
         catalog = new ModelCatalog(limits, ledger, closure, events);
-        approvals = new ModelApprovals(limits, catalog, events);
+        keys = new ModelKeys(limits, catalog, events);
+        approvals = new ModelApprovals(limits, catalog, keys, events);
         fees = new ModelFees(limits, catalog, events);
         money = new ModelMoney(limits, catalog, ledger, events);
         rates = new ModelRates(catalog, events);
@@ -250,14 +254,19 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> countdowns.set(command, nowNs));
     }
 
-    /** A query emits no event, even when it is rejected. */
     @Override
     public Answer queryOrder(final OrderReference query)
+    {
+        return silently(() -> desk.query(query));
+    }
+
+    /** The reject of a query or a listen key emits no event. */
+    private Answer silently(final Supplier<Answer> command)
     {
         try
         {
             Refused.when(0 == chainId, RejectCode.NOT_INITIALISED);
-            return desk.query(query);
+            return command.get();
         }
         catch (final Refused refused)
         {
@@ -417,5 +426,25 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         return answer(
             Subject.money(command.accountId, command.assetId, command.transferId),
             () -> money.move(command, BalanceReason.ADJUSTMENT, () -> {}));
+    }
+
+    @Override
+    public Answer putApiKey(final ApiKeyAction action, final ModelKey key)
+    {
+        return answer(
+            0 == key.accountId ? Subject.nothing() : Subject.account(key.accountId),
+            () -> keys.put(action, key, approvals, nowNs));
+    }
+
+    @Override
+    public Answer revokeApiKey(final ModelKey.Digest digest)
+    {
+        return answer(Subject.nothing(), () -> keys.revoke(digest, approvals));
+    }
+
+    @Override
+    public Answer changeListenKey(final ListenKeyAction action, final ModelKey key)
+    {
+        return silently(() -> keys.changeListenKey(action, key, nowNs));
     }
 }

@@ -166,7 +166,7 @@ final class StateText implements StateVisitor
     @Override
     public void onApiKey(final ApiKeyState key)
     {
-        add(new Line("API_KEY").with("digest", key.digestHigh).with("version", key.version));
+        add(FullEventText.key("API_KEY", key));
     }
 
     @Override
@@ -253,6 +253,7 @@ final class StateText implements StateVisitor
 
     private void showControl(final ReferenceExchange exchange)
     {
+        exchange.keys.all.values().forEach(key -> add(key.line("API_KEY")));
         final ModelApprovals approvals = exchange.approvals;
         if (exchange.closure.isClosed() || 0 != approvals.lastApprovalId)
         {

@@ -97,7 +97,7 @@ final class Workload
             plays.stopsBehindAClosure(instrument());
         }
         final Sender sender = control.sender();
-        final Command between = control.next();
+        final Command between = control.next(sender);
         final Command command = null == between ? scriptedOrAny() : between;
         return Command.Kind.CLOSE == command.kind() ? command : command.from(sender);
     }

@@ -174,6 +174,8 @@ final class Mutants
         add("id floor spares trade ids", "ClosureHandler.java",
             "state.nextTradeId = Math.max(state.nextTradeId, idFloor);", "");
         add("permit covers any amount", "Approval.java", "amount == other.amount && ", "");
+        add("unapproved key is a person of its own", "ApprovalGate.java",
+            "null == key ? requester.personId : key.personId", "requester.personId");
     }
 
     private static void rest()

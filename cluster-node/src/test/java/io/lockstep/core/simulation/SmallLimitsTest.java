@@ -29,6 +29,8 @@ class SmallLimitsTest
         limit("MAX_TRANSFERS = 4_000_000", "MAX_TRANSFERS = 25"),
         limit("MAX_PENDING_WITHDRAWALS = 1_000_000", "MAX_PENDING_WITHDRAWALS = 5"),
         limit("MAX_APPROVALS = 4_096", "MAX_APPROVALS = 4"),
+        limit("MAX_UNAPPROVED_KEYS = 1_024", "MAX_UNAPPROVED_KEYS = 2"),
+        limit("MAX_API_KEYS = 8_000_000", "MAX_API_KEYS = 6"),
         limit("MAX_FEE_RATES = 100_000", "MAX_FEE_RATES = 9"));
     /** Three less than what the workload's accounts come to. */
     private static final List<Patch> FEW_BALANCES = List.of(
@@ -44,7 +46,9 @@ class SmallLimitsTest
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldRefuseAtEveryBoundAndGoOn()
     {
-        assertEquals("[ACCOUNT, ADJUST, DEPOSIT, FEES, HOLD, PLACE, PLACE_LIST, PLACE_TRAILING, TRANSFER, WITHDRAW]",
+        assertEquals(
+            "[ACCOUNT, ADJUST, DEPOSIT, FEES, HOLD, PLACE, PLACE_LIST, PLACE_TRAILING, PUT_KEY, REVOKE_KEY, " +
+            "TRANSFER, WITHDRAW]",
             busyCommands("small-limits", SMALL), "commands that were answered BUSY");
     }
 
