@@ -6,7 +6,6 @@ import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.OrderType;
@@ -23,7 +22,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /**
  * Finds the instrument filters that an order breaks, each with its limit and the order's value. Only the exchange
- * accepts or rejects a real order. This class checks test orders and explains the exchange's rejects.
+ * gives a real order its verdict. This class checks test orders and explains the exchange's rejects.
  */
 public final class OrderFilterChecker
 {
@@ -91,14 +90,15 @@ public final class OrderFilterChecker
         return filters.failures;
     }
 
-    /** Throws for the first broken rule that depends on no state, so every copy of a request gets the same result. */
-    public static void requireStaticFilters(final OrderRequest order, final Instrument instrument)
+    /**
+     * The first broken rule that depends only on the instrument, or null. The instrument's rules can change between two
+     * copies of a request, so this alone must not reject a real order.
+     */
+    public static Failure firstFailure(final OrderRequest order, final Instrument instrument)
     {
         final List<Failure> failures = failures(order, instrument, null);
-        if (!failures.isEmpty())
-        {
-            throw failures.get(0).error();
-        }
+
+        return failures.isEmpty() ? null : failures.get(0);
     }
 
     private void fail(final RejectCode reject, final String detail)
@@ -132,12 +132,11 @@ public final class OrderFilterChecker
     /** The band is centred on the last trade. Before the first trade, only the exchange knows its centre. */
     private void checkBand(final ReadModel model)
     {
-        final List<TradeView> last = model.book(instrument.instrumentId()).trades(1);
-        if (0 == instrument.priceBandBps() || last.isEmpty() || OrderState.NONE == order.price())
+        final long lastPrice = model.book(instrument.instrumentId()).fittedLastPrice();
+        if (0 == instrument.priceBandBps() || 0 == lastPrice || OrderState.NONE == order.price())
         {
             return;
         }
-        final long lastPrice = last.get(0).price();
         final long tickSize = instrument.tickSize();
         final long distance = Math.max(1, BigDecimal.valueOf(lastPrice / tickSize)
             .multiply(BigDecimal.valueOf(instrument.priceBandBps())).longValue() / BPS_PER_ONE) * tickSize;

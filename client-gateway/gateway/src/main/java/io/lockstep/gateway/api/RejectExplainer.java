@@ -17,7 +17,6 @@ import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderState;
@@ -292,8 +291,8 @@ final class RejectExplainer
 
     private static String lastPrice(final Instrument instrument, final ReadModel model)
     {
-        final List<TradeView> last = null == model ? List.of() : model.book(instrument.instrumentId()).trades(1);
-        return last.isEmpty() ? "" : ' ' + price(last.get(0).price(), instrument);
+        final long price = null == model ? 0 : model.book(instrument.instrumentId()).fittedLastPrice();
+        return 0 == price ? "" : ' ' + price(price, instrument);
     }
 
     /** Explains the reject of a command that targets an existing order. */

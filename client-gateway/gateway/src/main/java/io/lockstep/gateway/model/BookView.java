@@ -28,6 +28,7 @@ public final class BookView
     }
 
     private static final int SINCE_OPENING_PRICE = 7;
+    private static final int SINCE_FITTED_PRICE = 8;
     private static final int MAX_AGGREGATES = 5_000;
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
     /** Enough slices to cover a day at a resolution of 33 s. */
@@ -48,6 +49,8 @@ public final class BookView
     private long restoredEventSeq;
     /** The instrument's reference price at its creation; 0 for none. */
     private long openingPrice;
+    /** The last price as a change of the market's rules has rounded it; 0 if there was a trade since. */
+    private long fittedPrice;
     private long lastEvictedTradeId = -1;
     private long lastEvictedTradeNs = -1;
 
@@ -164,10 +167,22 @@ public final class BookView
         return trades.isEmpty() ? lastEvictedTradeId : trades.getLast().tradeId();
     }
 
+    /** The last price as the band and the stops see it, which is on the current tick. 0 if it is unknown. */
+    public long fittedLastPrice()
+    {
+        return 0 != fittedPrice || trades.isEmpty() ? fittedPrice : lastPrice();
+    }
+
+    /** {@code price} is negative before the first trade. */
+    void fittedLastPrice(final long price)
+    {
+        fittedPrice = Math.max(0, price);
+    }
+
     /** The centre of the price band: the last price, or before the first trade the configured one. 0 for none. */
     public long referencePrice()
     {
-        return 0 == lastPrice() ? openingPrice : lastPrice();
+        return 0 != fittedPrice ? fittedPrice : 0 == lastPrice() ? openingPrice : lastPrice();
     }
 
     /** {@code price} is negative if the instrument has none. */
@@ -209,6 +224,7 @@ public final class BookView
             lastEvictedTradeNs = evicted.timeNs();
         }
         trades.addLast(trade);
+        fittedPrice = 0;
         day.add(trade);
         fiveMinutes.add(trade);
         candles.add(trade);
@@ -241,6 +257,10 @@ public final class BookView
         {
             openingPrice = image.value(openingPrice);
         }
+        if (image.isSince(SINCE_FITTED_PRICE))
+        {
+            fittedPrice = image.value(fittedPrice);
+        }
     }
 
     /** Marks the trades up to and including {@code last} as unavailable. */
@@ -265,6 +285,7 @@ public final class BookView
         fiveMinutes = other.fiveMinutes;
         candles = other.candles;
         openingPrice = other.openingPrice;
+        fittedPrice = other.fittedPrice;
         lastUpdateId.setRelease(other.lastUpdateId());
         restoredEventSeq = other.restoredEventSeq;
         lastEvictedTradeId = other.lastEvictedTradeId;

@@ -88,6 +88,11 @@ final class EventApplier implements EventListener
             state.eventSeq > state.accountOf(accountId).restoredEventSeq();
     }
 
+    private boolean isNewTo(final BookView book)
+    {
+        return state.eventSeq > state.restoredEventSeq || state.eventSeq > book.restoredEventSeq();
+    }
+
     /** Lets a save in progress copy the order before it changes. Returns whether the event is new to the account. */
     private boolean beginChange(final long accountId, final long orderId)
     {
@@ -138,7 +143,12 @@ final class EventApplier implements EventListener
     public void onInstrumentUpdated(final InstrumentUpdatedDecoder event)
     {
         state.referenceData = state.referenceData.with(event);
-        state.bookOf(event.instrumentId()).openingPrice(event.referencePrice());
+        final BookView book = state.bookOf(event.instrumentId());
+        book.openingPrice(event.referencePrice());
+        if (isNewTo(book))
+        {
+            book.fittedLastPrice(event.lastPrice());
+        }
     }
 
     @Override
@@ -424,7 +434,7 @@ final class EventApplier implements EventListener
         final TradeView trade = new TradeView(
             event.tradeId(), event.price(), event.quantity(), event.quoteAmount(), state.clusterTimeNs, buyerIsMaker);
         final BookView book = state.bookOf(event.instrumentId());
-        if (state.eventSeq > state.restoredEventSeq || state.eventSeq > book.restoredEventSeq())
+        if (isNewTo(book))
         {
             book.add(trade);
             book.aggregateTrades().add(trade, Bool.TRUE == event.auction() ? AggregateTrades.NO_TAKER :

@@ -323,6 +323,80 @@ class RepeatedRequestsTest
         assertEquals(-2011, cancel("r").rejectCode(), "another request");
     }
 
+    private void updateMarket(final String rules)
+    {
+        new Request(ADMIN, "POST", "/api/v1/admin/instrument-updates", "symbol=BTCUSDT&" + rules).send();
+    }
+
+    @Test
+    void shouldKeepTheVerdictWhenAMarketsRulesChange()
+    {
+        final String pegged = BUY + "1&pegPriceType=PRIMARY_PEG&newClientOrderId=pegged";
+        final String replace = BUY + "1&cancelReplaceMode=ALLOW_FAILURE&cancelOrigClientOrderId=";
+        final String cancelOnly = "orderRateLimitExceededMode=CANCEL_ONLY&newClientOrderId=new&" + replace + "old2";
+        final String list = "listClientOrderId=pegs&workingType=LIMIT&workingSide=BUY&workingTimeInForce=GTC" +
+            "&workingQuantity=1&workingPrice=100&workingPegPriceType=PRIMARY_PEG&pendingType=LIMIT_MAKER" +
+            "&pendingSide=SELL&pendingQuantity=1&pendingPrice=900";
+        List.of("old1", "old2", "old3").forEach((id) -> order(ALICE, BUY + "1&newClientOrderId=" + id).send());
+        final List<Request> applied = List.of(
+            order(ALICE, pegged), trade(ALICE, "POST", "orderList/oto", list),
+            trade(ALICE, "POST", "order/cancelReplace", cancelOnly),
+            trade(ALICES_BOT, "POST", "order/cancelReplace", replace + "old1"));
+        applied.forEach(Request::send);
+        final List<String> open = openOrders();
+        final List<Request> rejected = List.of(
+            order(ALICE, pegged + 2), trade(ALICES_BOT, "POST", "order/cancelReplace", replace + "old3"));
+
+        updateMarket("minNotional=500");
+        try
+        {
+            applied.forEach((request) -> assertTrue(request.send().findPath("duplicate").asBoolean(), request.query));
+            assertTrue(order(ALICE, pegged).send().get("duplicate").asBoolean(), "a retry");
+            trade(ALICE, "POST", "orderList/oto", list).send();
+            assertEquals("SUCCESS", trade(ALICE, "POST", "order/cancelReplace", cancelOnly)
+                .send(exchange.tradingPort(), 409).at("/data/newOrderResult").asText());
+            rejected.forEach((request) -> assertEquals(-1013, request.rejectCode()));
+        }
+        finally
+        {
+            updateMarket("minNotional=0");
+        }
+        rejected.forEach(Request::rejectCode);
+        assertEquals(open, openOrders());
+    }
+
+    @Test
+    void shouldCentreTheBandOfATestOrderAsTheCoreDoes()
+    {
+        order(ALICE, BUY + 1).send();
+        order(BOB, SELL + 1).send();
+        try
+        {
+            // The last price of 100 becomes 98, and a finer tick does not bring it back.
+            updateMarket("tickSize=7&priceBandBps=1000");
+            assertBand("91", "105", "112");
+            updateMarket("tickSize=0.01&minPrice=0.01");
+            assertBand("88.20", "107.80", "107.81");
+            order(BOB, SELL + 1).send();
+            assertBand("97.02", "118.58", "118.59");
+        }
+        finally
+        {
+            updateMarket("tickSize=0.01&minPrice=0.01&priceBandBps=0");
+        }
+    }
+
+    private void assertBand(final String lowest, final String highest, final String beyond)
+    {
+        final String buy = "side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=";
+        for (final String route : List.of("order/test", "order"))
+        {
+            trade(ALICE, "POST", route, buy + lowest).send();
+            trade(ALICE, "POST", route, buy + highest).send();
+            assertEquals(-1013, trade(ALICE, "POST", route, buy + beyond).rejectCode(), route);
+        }
+    }
+
     @Test
     void shouldApplyASignedWebSocketRequestOnce()
     {

@@ -4,6 +4,7 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.OrderFilterChecker;
+import io.lockstep.gateway.api.OrderFilterChecker.Failure;
 import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.RequestRateLimiter;
@@ -28,6 +29,7 @@ import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.TimeInForce;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -119,14 +121,14 @@ public final class CancelReplaceResource
         {
             return checkAndReplace(call, wanted);
         }
-        if (isCancelOnly)
-        {
-            OrderFilterChecker.requireStaticFilters(wanted.order().terms(), wanted.instrument());
+        // As at Binance, the old order stays if the new one breaks a filter.
+        final Failure ofPeg = OrderOptionParams.dropPeggedPrices(List.of(order), instrument);
+        final Failure failure = null == ofPeg && (isCancelOnly || call.hasBinanceRule()) ?
+            OrderFilterChecker.firstFailure(order.terms(), instrument) : ofPeg;
 
-            return cancelThenPlace.handle(call, wanted, exceededLimit(call));
-        }
-
-        return call.hasBinanceRule() ? checkThenCancel(call, wanted) : cancelThenPlace.handle(call, wanted, null);
+        return null == failure ? cancelAndPlace(call, wanted, isCancelOnly) :
+            preconditions.failUnlessReplaced(call, cancel.command(call.accountId()), order, failure)
+                .thenCompose((ignored) -> cancelThenPlace.handle(call, wanted, null));
     }
 
     private static boolean isFirst(final String name, final String given, final String first, final String second)
@@ -166,13 +168,16 @@ public final class CancelReplaceResource
             rule + ", unless cancelReplaceMode is ALLOW_FAILURE or the key has Binance's rule");
     }
 
-    /** As at Binance, the old order stays if the new one breaks a filter or an order rate limit. */
-    private CompletableFuture<Void> checkThenCancel(final HttpCall call, final Replacement wanted)
+    /** As at Binance, the old order stays if the new one breaks an order rate limit, except with CANCEL_ONLY. */
+    private CompletableFuture<Void> cancelAndPlace(
+        final HttpCall call, final Replacement wanted, final boolean isCancelOnly)
     {
-        OrderFilterChecker.requireStaticFilters(wanted.order().terms(), wanted.instrument());
-        meter.requireClusterRoom(call.accountId());
+        if (!isCancelOnly && call.hasBinanceRule())
+        {
+            meter.requireClusterRoom(call.accountId());
+        }
 
-        return cancelThenPlace.handle(call, wanted, null);
+        return cancelThenPlace.handle(call, wanted, isCancelOnly ? exceededLimit(call) : null);
     }
 
     /** Counts the new order. Returns the error of the rate limit that it exceeds, or null. */

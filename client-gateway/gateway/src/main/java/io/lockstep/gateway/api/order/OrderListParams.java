@@ -324,7 +324,7 @@ public final class OrderListParams
             .displayQuantity(null != names.displayQuantity() && params.has(names.displayQuantity()) ?
                 OrderParams.display(params, names.displayQuantity(), instrument, terms.quantity()) : OrderState.NONE)
             .clientOrderId(null == clientOrderId ? idOf(terms.clientListId(), number) : clientOrderId);
-        names.options().addTo(order, params, instrument);
+        names.options().addTo(order, params);
 
         return new NewOrder(order, trailingDelta, false);
     }

@@ -3,6 +3,7 @@ package io.lockstep.gateway.api.order;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.OrderFilterChecker.Failure;
 import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
@@ -42,6 +43,7 @@ public final class OrderListResource
     private final SymbolResolver symbols;
     private final OrderListParams listParams;
     private final HistoryPager history;
+    private final OrderPreconditions preconditions;
 
     public OrderListResource(
         final AsyncClusterClient port, final OrderListParams listParams, final HistoryPager history)
@@ -50,6 +52,7 @@ public final class OrderListResource
         this.symbols = new SymbolResolver(port);
         this.history = history;
         this.listParams = listParams;
+        this.preconditions = new OrderPreconditions(cluster);
     }
 
     public void addTo(final Router router)
@@ -73,7 +76,11 @@ public final class OrderListResource
         final NewOrderList command = reader.apply(call, instrument);
         final OrderJsonWriter.Detail given = OrderParams.detail(call.params(), null);
         call.params().requireAllRead();
-        return cluster.execute(call, command)
+        final Failure failure = OrderOptionParams.dropPeggedPrices(command.orders(), instrument);
+        final CompletableFuture<Outcome> verdict = null == failure ? cluster.execute(call, command) :
+            preconditions.failUnlessPlaced(call, command, command.orders().get(0), failure)
+                .thenCompose((ignored) -> cluster.execute(call, command));
+        return verdict
             .thenCompose((outcome) -> cluster.readOrElse(
                 call,
                 (model) ->

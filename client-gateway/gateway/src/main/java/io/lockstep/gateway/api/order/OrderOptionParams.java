@@ -2,7 +2,9 @@ package io.lockstep.gateway.api.order;
 
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.OrderFilterChecker;
+import io.lockstep.gateway.api.OrderFilterChecker.Failure;
 import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.projection.Instrument;
@@ -11,6 +13,7 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.TimeInForce;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -40,8 +43,8 @@ record OrderOptionParams(String prefix)
             OrderParams.price(params, priceName, instrument);
     }
 
-    /** Adds the options to an order that has all its other terms. */
-    void addTo(final OrderRequest order, final Params params, final Instrument instrument)
+    /** Adds the options to an order that has all its other terms. {@link #dropPeggedPrices} must follow. */
+    void addTo(final OrderRequest order, final Params params)
     {
         order.strategyId(params.optionalLong(name("StrategyId"), 0, Long.MAX_VALUE, OrderRequest.NULL_VALUE));
         final String typeName = name("StrategyType");
@@ -69,9 +72,29 @@ record OrderOptionParams(String prefix)
             OrderParams.choice(pegName, params.mandatory(pegName), PEGS, -1210, "Invalid pegPriceType.");
         final int offset = pegOffset(params);
         requirePeggable(order, peg, pegName);
-        // As at Binance, a price that was sent must pass the filters, though the book sets the price.
-        OrderFilterChecker.requireStaticFilters(order, instrument);
-        order.price(OrderRequest.NULL_VALUE).peg(peg, offset);
+        order.peg(peg, offset);
+    }
+
+    /**
+     * Removes the prices that were sent with pegged orders, because the book sets them. As at Binance, they must pass
+     * the filters all the same.
+     *
+     * @return the first filter that an order breaks with such a price, or null.
+     */
+    static Failure dropPeggedPrices(final List<NewOrder> orders, final Instrument instrument)
+    {
+        Failure first = null;
+        for (final NewOrder order : orders)
+        {
+            final OrderRequest terms = order.terms();
+            if (PegPriceType.NONE != terms.pegPriceType() && OrderRequest.NULL_VALUE != terms.price())
+            {
+                first = null != first ? first : OrderFilterChecker.firstFailure(terms, instrument);
+                terms.price(OrderRequest.NULL_VALUE);
+            }
+        }
+
+        return first;
     }
 
     private int pegOffset(final Params params)

@@ -102,7 +102,7 @@ public final class OrderParams
             case STOP_LOSS_LIMIT, TAKE_PROFIT_LIMIT -> conditionalLimit(params, instrument, order);
             default -> conditionalMarket(params, instrument, order);
         };
-        OrderOptionParams.SINGLE.addTo(order, params, instrument);
+        OrderOptionParams.SINGLE.addTo(order, params);
         return new NewOrder(order.clientOrderId(clientOrderId(params)), trailingDelta, false);
     }
 

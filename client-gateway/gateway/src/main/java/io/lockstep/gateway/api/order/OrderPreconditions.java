@@ -2,12 +2,15 @@ package io.lockstep.gateway.api.order;
 
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.OrderFilterChecker.Failure;
 import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.RejectRequest;
 import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.projection.OrderState;
@@ -17,11 +20,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /**
- * Checks the conditions on an existing order that the exchange does not check itself. A resent copy of the request may
- * see the order in another state. The gateway therefore records each of these rejects in the cluster, which gives all
- * copies the same verdict: applied or rejected.
+ * Checks the conditions that the exchange does not check itself. A resent copy of the request may see the order in
+ * another state, or the market with other rules. The gateway therefore records each of these rejects in the cluster,
+ * which gives all copies the same verdict: applied or rejected.
  */
 public final class OrderPreconditions
 {
@@ -66,6 +70,79 @@ public final class OrderPreconditions
                 throw error;
             }
         });
+    }
+
+    /**
+     * Fails with a filter failure that the gateway has found. If an earlier copy or attempt may have placed the order
+     * under other rules, the future completes normally instead, and the caller must send the command.
+     *
+     * @param order the command's first order.
+     */
+    CompletableFuture<Void> failUnlessPlaced(
+        final HttpCall call, final ClusterCommand command, final NewOrder order, final Failure failure)
+    {
+        return isRetry(call, order, null).thenCompose((isRetry) ->
+            isRetry ? completedFuture(null) : recordFailure(call, command, failure));
+    }
+
+    /** As {@link #failUnlessPlaced}, for a cancel and then a new order. A later copy can apply neither. */
+    CompletableFuture<Void> failUnlessReplaced(
+        final HttpCall call, final CancelOrder cancel, final NewOrder order, final Failure failure)
+    {
+        return isRetry(call, order, cancel).thenCompose((isRetry) -> isRetry ? completedFuture(null) :
+            recordReject(call, cancel, failure.reject()).thenCompose((verdict) ->
+            ClusterFacade.isRejected(verdict) ? recordFailure(call, order, failure) : completedFuture(null)));
+    }
+
+    private CompletableFuture<Void> recordFailure(
+        final HttpCall call, final ClusterCommand command, final Failure failure)
+    {
+        return recordReject(call, command, failure.reject()).thenAccept((verdict) ->
+        {
+            // A copy that found the id taken may have gone on to place the order with a second command.
+            if (ClusterFacade.isRejected(verdict) && RejectCode.DUPLICATE_CLIENT_ORDER_ID != verdict.reject())
+            {
+                throw failure.error();
+            }
+        });
+    }
+
+    /**
+     * Whether another order holds the client order id, so that the cluster would report that one and place none.
+     *
+     * @param cancel frees the id of its order first; may be null.
+     */
+    private CompletableFuture<Boolean> isRetry(final HttpCall call, final NewOrder order, final CancelOrder cancel)
+    {
+        if (call.hasBinanceRule())
+        {
+            return completedFuture(false);
+        }
+        final QueryOrder query =
+            new QueryOrder(call.accountId(), order.terms().instrumentId(), OrderState.NONE, order.requestId());
+
+        return cluster.submit(call, query).thenApply((outcome) ->
+        {
+            if (Outcome.Kind.UNKNOWN == outcome.kind())
+            {
+                throw ApiErrors.busy("the exchange has not answered a query");
+            }
+
+            return !ClusterFacade.isRejected(outcome) && !isSignedAfterCancel(call, outcome.order()) &&
+                (null == cancel ||
+                cancel.orderId() != outcome.order().orderId() && !order.requestId().equals(cancel.requestId()));
+        });
+    }
+
+    /** Whether the order's owner had cancelled it when this request was signed, which frees its client order id. */
+    boolean isSignedAfterCancel(final HttpCall call, final OrderState order)
+    {
+        return switch (order.closeReason())
+        {
+            case USER_REQUEST, MASS_CANCEL, REPLACED -> NANOSECONDS.toMillis(call.signedAtNs()) >=
+                NANOSECONDS.toMillis(cluster.cancelSignedAtNs(call.accountId(), order.updateTimeNs()));
+            default -> false;
+        };
     }
 
     /** As {@link #check}, but a violation fails the future. */

@@ -5,6 +5,7 @@ import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.OrderFilterChecker;
+import io.lockstep.gateway.api.OrderFilterChecker.Failure;
 import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /** The Binance routes that place, test, cancel and query single orders. */
 public final class OrderResource
@@ -59,6 +59,11 @@ public final class OrderResource
     record Cancellation(
         Instrument instrument, OrderIdentifier name, String cancelId, CancelRestriction restriction)
     {
+        CancelOrder command(final long accountId)
+        {
+            return new CancelOrder(
+                accountId, instrument.instrumentId(), name.orderId(), name.clientOrderId(), cancelId);
+        }
     }
 
     public void addTo(final Router router)
@@ -75,7 +80,10 @@ public final class OrderResource
         final NewOrder order = orderParams.newOrder(call, instrument);
         final OrderJsonWriter.Detail detail = OrderParams.detail(call.params(), order.terms().orderType());
         call.params().requireAllRead();
-        return place(call, instrument, order, detail);
+        final Failure failure = OrderOptionParams.dropPeggedPrices(List.of(order), instrument);
+        return null == failure ? place(call, instrument, order, detail) :
+            preconditions.failUnlessPlaced(call, order, order, failure)
+                .thenCompose((ignored) -> place(call, instrument, order, detail));
     }
 
     CompletableFuture<Void> place(
@@ -117,9 +125,7 @@ public final class OrderResource
     private boolean isSignedAfterCancel(final HttpCall call, final ReadModel model, final NewOrder order)
     {
         final OrderState old = call.accountIn(model).order(order.requestId());
-        return null != old && isCancelledByOwner(old) &&
-            NANOSECONDS.toMillis(call.signedAtNs()) >=
-            NANOSECONDS.toMillis(cluster.cancelSignedAtNs(call.accountId(), old.updateTimeNs()));
+        return null != old && preconditions.isSignedAfterCancel(call, old);
     }
 
     /**
@@ -131,26 +137,23 @@ public final class OrderResource
         return RejectCode.DUPLICATE_CLIENT_ORDER_ID == again.reject();
     }
 
-    private static boolean isCancelledByOwner(final OrderState order)
-    {
-        return switch (order.closeReason())
-        {
-            case USER_REQUEST, MASS_CANCEL, REPLACED -> true;
-            default -> false;
-        };
-    }
-
     /** Checks an order against the instrument's filters, without asking the cluster. */
     private CompletableFuture<Void> check(final HttpCall call)
     {
         final Instrument instrument = symbols.mandatoryInstrument(call);
-        final OrderRequest order = orderParams.newOrder(call, instrument).terms();
+        final NewOrder parsed = orderParams.newOrder(call, instrument);
+        final OrderRequest order = parsed.terms();
         OrderParams.detail(call.params(), order.orderType());
         final boolean hasRates = call.params().optionalBoolean("computeCommissionRates");
         call.params().requireAllRead();
+        final Failure failure = OrderOptionParams.dropPeggedPrices(List.of(parsed), instrument);
+        if (null != failure)
+        {
+            throw failure.error();
+        }
         return cluster.read(call, (model) ->
         {
-            final List<OrderFilterChecker.Failure> failures = OrderFilterChecker.failures(order, instrument, model);
+            final List<Failure> failures = OrderFilterChecker.failures(order, instrument, model);
             if (!failures.isEmpty())
             {
                 throw failures.get(0).error();
@@ -176,8 +179,7 @@ public final class OrderResource
     {
         final OrderIdentifier name = wanted.name();
         final Instrument instrument = wanted.instrument();
-        final CancelOrder command = new CancelOrder(
-            call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId(), wanted.cancelId());
+        final CancelOrder command = wanted.command(call.accountId());
         return preconditions.require(call, command, instrument.instrumentId(), name, wanted.restriction())
             .thenCompose((ignored) -> cluster.execute(call, command))
             .thenApply(OrderResource::requireNotCancelledBefore)
