@@ -1,11 +1,14 @@
 package io.lockstep.projection;
 
 import io.lockstep.sbe.client.AttributedCommandDecoder;
+import io.lockstep.sbe.client.CancelOrderDecoder;
+import io.lockstep.sbe.client.CreateAccountDecoder;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,6 +17,9 @@ import java.util.stream.Collectors;
 public final class CommandNames
 {
     private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"(\\d+)\"");
+    /** The replies, queries and envelopes among the messages that follow order entry in the schema. */
+    private static final Pattern UNAUDITED =
+        Pattern.compile(".*(Report|Ack|Query|Command)|RejectRequest|OrderOptions|ChangeListenKey");
     private static final Map<Integer, String> BY_TEMPLATE_ID = read();
 
     private CommandNames()
@@ -29,6 +35,15 @@ public final class CommandNames
     public static boolean has(final String name)
     {
         return BY_TEMPLATE_ID.containsValue(name);
+    }
+
+    /** The commands that the audit trail can name, in alphabetical order. */
+    public static List<String> audited()
+    {
+        return BY_TEMPLATE_ID.entrySet().stream()
+            .filter((message) -> CancelOrderDecoder.TEMPLATE_ID == message.getKey() ||
+            message.getKey() >= CreateAccountDecoder.TEMPLATE_ID && !UNAUDITED.matcher(message.getValue()).matches())
+            .map(Map.Entry::getValue).sorted().toList();
     }
 
     private static Map<Integer, String> read()

@@ -181,6 +181,15 @@ class AdminCommandTest
     }
 
     @Test
+    void shouldPrintAWarningOnStandardError()
+    {
+        responses.add("200 {\"apiKey\":\"k\",\"warning\":\"not yours\"}");
+        assertEquals(0, admin("rotate-key", "k"));
+        assertEquals("lockstep: warning: not yours", err.toString().strip());
+        assertFalse(out.toString().contains("not yours"));
+    }
+
+    @Test
     void shouldKeepASecretInItsFile() throws IOException
     {
         final Path file = dir.resolve("new.key");

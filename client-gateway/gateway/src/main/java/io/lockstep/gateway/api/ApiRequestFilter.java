@@ -33,6 +33,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import static io.lockstep.gateway.api.Router.sync;
 
@@ -348,12 +349,20 @@ public final class ApiRequestFilter implements RequestDispatcher
     {
         if (!key.permits(permission) && !(Permission.SUPPORT == permission && key.permits(Permission.ADMIN)))
         {
-            throw ApiErrors.notPermitted("X-MBX-APIKEY: the key lacks the permission " + permission);
+            // The back office's routes are signed, so only the key's holder learns what it is.
+            throw ApiErrors.notPermitted("X-MBX-APIKEY: the key lacks the permission " + permission +
+                (Permission.SUPPORT == permission ? "; it belongs to " + describe(key) : ""));
         }
         if ((Permission.READ == permission || Permission.TRADE == permission) && ApiKey.NO_ACCOUNT == key.accountId())
         {
             throw ApiErrors.notPermitted("X-MBX-APIKEY: the key belongs to no account");
         }
+    }
+
+    private static String describe(final ApiKey key)
+    {
+        return (ApiKey.NO_ACCOUNT == key.accountId() ? "no account" : "account " + key.accountId()) + " and has " +
+            key.permissions().stream().sorted().map(Permission::name).collect(Collectors.joining(","));
     }
 
     private static void readParams(final Params params, final RawRequest request)

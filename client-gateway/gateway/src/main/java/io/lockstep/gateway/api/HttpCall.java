@@ -575,6 +575,10 @@ public final class HttpCall
         {
             json.field("reject", error.reject().name());
         }
+        if (0 != error.approvalId())
+        {
+            json.field("approvalId", error.approvalId());
+        }
         sink.error(error);
         reply(error.httpStatus(), json.endObject());
     }

@@ -44,7 +44,6 @@ final class RejectExplainer
     /** The details that do not depend on the command. */
     private static final Map<RejectCode, String> DETAILS = Map.of(
         RejectCode.EXCHANGE_CLOSED, "the exchange is closed; orders can be cancelled",
-        RejectCode.APPROVAL_REQUIRED, "it is above the asset's approval rule, and waits in admin/approvals",
         RejectCode.UNKNOWN_APPROVAL, "approvalId: is unknown, decided or expired",
         RejectCode.SAME_PERSON, "this key made the request, issued the key that did, or waits for approval itself");
 
@@ -69,6 +68,10 @@ final class RejectExplainer
         if (null != ofOption)
         {
             return ofOption;
+        }
+        if (RejectCode.APPROVAL_REQUIRED == reject && command instanceof MoveMoney movement)
+        {
+            return ApprovalRejectExplainer.error(movement, model);
         }
         if (DETAILS.containsKey(reject))
         {

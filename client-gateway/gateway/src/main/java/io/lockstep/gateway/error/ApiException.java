@@ -21,6 +21,7 @@ public final class ApiException extends RuntimeException
     private ApiException binanceError;
     private boolean isUntilWindowEnd;
     private long bannedUntilMs;
+    private long approvalId;
 
     /**
      * @param code Binance's error code, negative.
@@ -65,6 +66,18 @@ public final class ApiException extends RuntimeException
     public long retryAfterSeconds()
     {
         return retryAfterSeconds;
+    }
+
+    /** The approval that the request waits for, or 0. */
+    public long approvalId()
+    {
+        return approvalId;
+    }
+
+    public ApiException awaiting(final long id)
+    {
+        approvalId = id;
+        return this;
     }
 
     /** Gives keys with Binance's rule another code and message. Other keys keep the released ones. */

@@ -89,7 +89,8 @@ public final class FundingHistory
             {
                 internal = internal();
                 pools.movements.add(internal, MoneyMovement.internal(
-                    eventSeq, event.transferId(), event.assetId(), event.availableDelta(), timeNs));
+                    eventSeq, event.transferId(), event.assetId(), event.availableDelta(), timeNs,
+                    BalanceReason.ADJUSTMENT == reason));
             }
         }
     }

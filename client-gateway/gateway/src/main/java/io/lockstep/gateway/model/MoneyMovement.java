@@ -29,16 +29,29 @@ public record MoneyMovement(
         DONE,
         /** The withdrawal was cancelled, and its funds are available again. */
         RELEASED,
-        /** A transfer between accounts or an adjustment, which is complete at once. */
-        INTERNAL
+        /** A transfer between accounts, which is complete at once. An older model file has its adjustments as such. */
+        INTERNAL,
+        /** A correction of the balance, which is complete at once. */
+        ADJUSTMENT
     }
 
     /** {@code amount} is negative for a debit. */
     public static MoneyMovement internal(
-        final long eventSeq, final String transferId, final int assetId, final long amount, final long timeNs)
+        final long eventSeq,
+        final String transferId,
+        final int assetId,
+        final long amount,
+        final long timeNs,
+        final boolean isAdjustment)
     {
-        return new MoneyMovement(
-            eventSeq, transferId, amount > 0, assetId, Math.abs(amount), State.INTERNAL, timeNs, timeNs);
+        final State state = isAdjustment ? State.ADJUSTMENT : State.INTERNAL;
+
+        return new MoneyMovement(eventSeq, transferId, amount > 0, assetId, Math.abs(amount), state, timeNs, timeNs);
+    }
+
+    public boolean isInternal()
+    {
+        return State.INTERNAL == state || State.ADJUSTMENT == state;
     }
 
     @Override

@@ -80,7 +80,8 @@ final class StoredLedgerReader
                     row.getLong("event_seq") <= dropped.eventSeq())
                 {
                     Optional.of(MoneyMovement.internal(
-                        row.getLong("event_seq"), row.getString("ref_id"), assetId, row.getLong("delta_avail"), timeNs))
+                        row.getLong("event_seq"), row.getString("ref_id"), assetId, row.getLong("delta_avail"), timeNs,
+                        LegType.ADJUSTMENT.word().equals(row.getString("event_type"))))
                         .filter(filter).ifPresent(found::add);
                 }
             }

@@ -108,7 +108,7 @@ public final class WholeHistory implements HistoryStore
         final Dropped dropped)
     {
         return movements.stream().filter((movement) -> movement.eventSeq() <= dropped.eventSeq() &&
-            isInternal == (MoneyMovement.State.INTERNAL == movement.state()))
+            isInternal == movement.isInternal())
             .filter(filter).limit(query.limit()).toList();
     }
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -89,14 +90,15 @@ class ControlRoutesTest
         send(ADMIN, "POST v1/admin/approval-rules", "asset=BTC&adjustmentsAbove=0&withdrawalsAbove=2", 200);
         final BigDecimal before = freeBitcoin();
         final String withdrawal = "request_id=large&user_id=1001&asset=BTC&amount=3";
-        send(ADMIN, "POST v1/admin/balance-adjustments",
+        final JsonNode adjustment = send(ADMIN, "POST v1/admin/balance-adjustments",
             "transferId=a&accountId=1001&asset=BTC&amount=0.5&note=t-7&reason=f%C3%BCr%20Alice", 409);
-        assertEquals(
-            "APPROVAL_REQUIRED", send(CASHIER, "POST v1/withdraw_hold", withdrawal, 409).get("reject").asText());
+        final JsonNode hold = send(CASHIER, "POST v1/withdraw_hold", withdrawal, 409);
+        assertEquals("APPROVAL_REQUIRED", hold.get("reject").asText());
 
         final JsonNode waiting = send(second, "GET v1/admin/approvals", "", 200);
         assertEquals("ADJUSTMENT 0.50000000 admin f\u00fcr Alice", Stream.of("kind", "amount", "requestedBy", "reason")
             .map((field) -> waiting.get(0).get(field).asText()).collect(Collectors.joining(" ")));
+        assertEquals(waiting.findValues("approvalId"), List.of(adjustment.path("approvalId"), hold.path("approvalId")));
         assertEquals(waiting, listAtRestartedGateway());
         assertEquals(before, freeBitcoin());
 
@@ -107,6 +109,39 @@ class ControlRoutesTest
         send(CASHIER, "POST v1/withdraw_hold", withdrawal, 200);
         assertEquals(before.subtract(new BigDecimal("2.5")), freeBitcoin());
         assertEquals(0, send(second, "GET v1/admin/approvals", "", 200).size());
+        assertEquals(
+            List.of("DecideApproval", "AdjustBalance"),
+            send(ADMIN, "GET v1/admin/audit", "command=AdjustBalance&accountId=1001", 200).findValuesAsText("command"));
+
+        final JsonNode looser = send(ADMIN, "POST v1/admin/approval-rules", "asset=BTC&withdrawalsAbove=2", 409);
+        assertEquals(
+            "it loosens the asset's approval rule, and waits for a second person as approval " +
+            send(second, "GET v1/admin/approvals", "", 200).at("/0/approvalId"), looser.get("detail").asText());
+        send(second, "POST v1/admin/approvals", "decision=DECLINE&approvalId=" + looser.get("approvalId"), 200);
+    }
+
+    @Test
+    void shouldNameTheStaffMemberWhoCancelsAnOrder()
+    {
+        final String id = "orderId=" +
+            send(ALICE, "POST v3/order", BadDayFixture.order("BUY", 100, null), 200).get("orderId");
+        send(ADMIN, "POST v1/admin/order-cancellations", id + "&reason=ticket", 200);
+
+        final JsonNode found = send(ADMIN, "GET v1/admin/order", id, 200);
+        assertEquals("CANCELED by admin with CancelOrder: ticket", found.at("/life/1/detail").asText());
+        assertEquals("STAFF_REQUEST", found.at("/order/closeReason").asText());
+        assertEquals("admin", found.at("/order/closedBy").asText());
+    }
+
+    @Test
+    void shouldWarnWhoRotatesAnotherPersonsKey()
+    {
+        for (final String owner : List.of("accountId=0&permissions=SUPPORT", "accountId=1001&permissions=READ"))
+        {
+            final String key = "apiKey=" + send(ADMIN, "POST v1/admin/api-keys", owner, 200).get("apiKey").asText();
+            final JsonNode rotated = send(ADMIN, "POST v1/admin/api-keys/rotation", key, 200);
+            assertEquals(owner.contains("SUPPORT"), rotated.has("warning"), rotated.toString());
+        }
     }
 
     private static JsonNode listAtRestartedGateway() throws IOException

@@ -125,6 +125,10 @@ public final class AdminCommand implements Runnable
             {
                 err.println("more may follow: add --all, or --cursor " + AdminPrinter.escape(next));
             }
+            if (fields.get("warning") instanceof String warning)
+            {
+                err.println("lockstep: warning: " + AdminPrinter.escape(warning));
+            }
             if (fields.get("incomplete") instanceof String incomplete)
             {
                 err.println("lockstep: " + AdminPrinter.escape(incomplete));

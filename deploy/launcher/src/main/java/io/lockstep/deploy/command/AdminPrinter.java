@@ -24,7 +24,7 @@ final class AdminPrinter
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
     private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
     /** The exit code and the notes on standard error say as much. */
-    private static final Set<String> OMITTED = Set.of("success", "message", "next", "incomplete");
+    private static final Set<String> OMITTED = Set.of("success", "message", "next", "incomplete", "warning");
 
     /** A longer requester is an API key. It is shown in the gateway's short form, which filters accept too. */
     private static final int MAX_REQUESTER_LENGTH = 32;
@@ -122,7 +122,8 @@ final class AdminPrinter
                 .map((field) -> ("event".equals(field.getKey()) ? "" : escape(field.getKey()) + '=') +
                 cell(field.getKey(), field.getValue())).collect(Collectors.joining(" "));
         }
-        if ("requestedBy".equals(name) && value instanceof String key && key.length() > MAX_REQUESTER_LENGTH)
+        if (("requestedBy".equals(name) || "closedBy".equals(name)) &&
+            value instanceof String key && key.length() > MAX_REQUESTER_LENGTH)
         {
             return escape(key.substring(0, SHORT_KEY_LENGTH)) + "...";
         }

@@ -224,7 +224,8 @@ final class AdminRoutes
             .with(positional("ACCOUNT", "accountId", "The account's id; 0 for a key of staff."))
             .with(positional("PERMISSIONS", "permissions", "Any of READ,TRADE,CASHIER,ADMIN,SUPPORT."))
             .with(options).with(publicKey);
-        post("rotate-key", KEYS + "/rotation", "Replace a key's secret.").withSecret().with(KEY, publicKey);
+        post("rotate-key", KEYS + "/rotation", "Replace a key's secret. The old one is invalid at once, for everyone.")
+            .withSecret().with(KEY, publicKey);
         add("update-key", "PUT", KEYS, "Change a key's options.").with(KEY).with(options);
         add("revoke-key", "DELETE", KEYS, "Revoke a key.").with(KEY);
         add("whoami", "GET", "identity", "Show the permissions of the signing key.");

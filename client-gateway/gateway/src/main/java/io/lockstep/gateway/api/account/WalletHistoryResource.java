@@ -111,7 +111,7 @@ public final class WalletHistoryResource
         {
             case RELEASED -> 1;
             case HELD -> 4;
-            case DONE, INTERNAL -> 6;
+            case DONE, INTERNAL, ADJUSTMENT -> 6;
         };
     }
 
@@ -151,7 +151,7 @@ public final class WalletHistoryResource
                     .field("network", "")
                     .field("address", "")
                     .field("addressTag", "")
-                    .field("transferType", MoneyMovement.State.INTERNAL == movement.state() ? 1 : 0);
+                    .field("transferType", movement.isInternal() ? 1 : 0);
                 writer.write(json, movement, asset);
                 json.endObject();
             }

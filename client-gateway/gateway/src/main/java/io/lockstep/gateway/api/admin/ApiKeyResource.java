@@ -31,6 +31,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 /** The admin routes that list, create, configure, rotate and revoke API keys. */
 public final class ApiKeyResource
 {
+    private static final List<Permission> STAFF = List.of(Permission.ADMIN, Permission.CASHIER, Permission.SUPPORT);
+    private static final String FOREIGN_ROTATION = "this staff key is not yours. Its holder is locked out until you " +
+        "hand it over, and the audit trail names this key for whatever is done with it. While an approval rule is " +
+        "set, an ADMIN or CASHIER key counts as you until another person approves it";
     private static final String PATH = "/api/v1/admin/api-keys";
     private static final long MAX_ID = (1L << 53) - 1;
     private static final String ANYWHERE = "ANY";
@@ -142,7 +146,7 @@ public final class ApiKeyResource
         final Credential credential = credentialOf(secret, publicKey);
         return changer(call)
             .thenCompose((changer) -> changer.change(call, apiKey, true, (old) -> old.with(credential)))
-            .thenAccept((changed) -> answer(call, changed, secret));
+            .thenAccept((changed) -> answer(call, changed, secret, true));
     }
 
     private CompletableFuture<Void> configure(final HttpCall call)
@@ -200,6 +204,12 @@ public final class ApiKeyResource
      */
     private void answer(final HttpCall call, final KeyChanger.Changed changed, final String secret)
     {
+        answer(call, changed, secret, false);
+    }
+
+    private void answer(
+        final HttpCall call, final KeyChanger.Changed changed, final String secret, final boolean isRotation)
+    {
         final JsonWriter json = new JsonWriter().beginObject().field("apiKey", changed.apiKey());
         if (changed.isCopy())
         {
@@ -210,6 +220,11 @@ public final class ApiKeyResource
             json.field("secret", secret);
         }
         final ApiKey key = keys.find(changed.apiKey());
+        if (isRotation && null != key && !key.digest().equals(call.key().digest()) &&
+            STAFF.stream().anyMatch(key::permits))
+        {
+            json.field("warning", FOREIGN_ROTATION);
+        }
         call.reply((null == key ? json : write(call, json, key)).endObject());
     }
 

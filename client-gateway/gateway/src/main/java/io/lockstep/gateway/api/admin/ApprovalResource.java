@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api.admin;
 
+import io.lockstep.gateway.api.ApprovalRejectExplainer;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
@@ -7,6 +8,7 @@ import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.ApprovalRegistry;
@@ -16,6 +18,7 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ApprovalKind;
+import io.lockstep.sbe.common.RejectCode;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -70,8 +73,21 @@ public final class ApprovalResource
         call.params().requireAllRead();
         final PlainCommand command = new PlainCommand("SetApprovalRule", OrderState.NONE, true, (client) ->
             client.setApprovalRule(asset.assetId(), adjustmentsAbove, withdrawalsAbove));
-        return cluster.execute(call, call.attributed(command)).thenAccept((outcome) ->
-            call.reply(rule(AdminParams.applied(outcome), asset, adjustmentsAbove, withdrawalsAbove).endObject()));
+        final ApprovalRegistry.Rule wanted =
+            new ApprovalRegistry.Rule(asset.assetId(), adjustmentsAbove, withdrawalsAbove);
+        return cluster.submit(call, call.attributed(command))
+            .thenCompose((outcome) -> RejectCode.APPROVAL_REQUIRED == outcome.reject() ?
+                failAsWaiting(call, wanted) : cluster.requireApplied(call, command, outcome))
+            .thenAccept((outcome) ->
+                call.reply(rule(AdminParams.applied(outcome), asset, adjustmentsAbove, withdrawalsAbove).endObject()));
+    }
+
+    private CompletableFuture<Outcome> failAsWaiting(final HttpCall call, final ApprovalRegistry.Rule rule)
+    {
+        return cluster.readOrElse(
+            call,
+            (model) -> ApprovalRejectExplainer.error(rule, model),
+            () -> ApprovalRejectExplainer.error(rule, null)).thenCompose(CompletableFuture::failedFuture);
     }
 
     private static long threshold(final Params params, final String name, final Asset asset)

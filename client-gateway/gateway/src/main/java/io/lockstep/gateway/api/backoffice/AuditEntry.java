@@ -35,6 +35,11 @@ record AuditEntry(
     String reject,
     List<Map<String, Object>> changes)
 {
+    /** By the kind of an approval, or the reason of a balance change. */
+    private static final Map<Object, String> COMMANDS = Map.of(
+        "ADJUSTMENT", "AdjustBalance", "WITHDRAWAL", "Withdraw", "WITHDRAWAL_HOLD", "HoldWithdrawal",
+        "DEPOSIT", "Deposit", "RULE", "SetApprovalRule");
+
     /**
      * Builds the entry from a command's audited events, oldest first. Returns null for a customer's own cancel or
      * reject.
@@ -75,6 +80,25 @@ record AuditEntry(
             first.eventSeq(), first.timeNs(), first.chainHash(), by.requestedBy(),
             by.reason().isEmpty() ? null : by.reason(), by.principalId(), CommandNames.of(by.refTemplateId()),
             accountId, reject, changes);
+    }
+
+    /** Whether this is the named command, or the decision on such a command. */
+    boolean isOf(final String name)
+    {
+        return name.equals(command) || changes.stream().anyMatch((change) -> name.equals(commandOf(change)));
+    }
+
+    /** The command that a change stems from, even if that was unattributed or had to wait; null if it does not say. */
+    private String commandOf(final Map<String, Object> change)
+    {
+        if ("BalanceChanged".equals(change.get("event")))
+        {
+            return COMMANDS.get(change.get("reason"));
+        }
+        final boolean isDecision = "DecideApproval".equals(command) && "ApprovalChanged".equals(change.get("event")) &&
+            !"EXPIRED".equals(change.get("status"));
+
+        return isDecision ? COMMANDS.get(change.get("kind")) : null;
     }
 
     /** The change of a cancel by staff. */

@@ -42,13 +42,14 @@ public final class AuditResource
         final String command = params.optional("command");
         if (null != command && !CommandNames.has(command))
         {
-            throw ApiErrors.invalid("command", "must name a command, such as UpdateAccount, not " + command);
+            throw ApiErrors.invalid(
+                "command", "must be one of " + String.join(", ", CommandNames.audited()) + ", not " + command);
         }
         final TimeRange range = TimeRange.of(params);
         final PageRequest page = PageRequest.read(call, 1);
         final TrailScanner.Selection<AuditEntry> selection = new TrailScanner.Selection<>(
             accountId, page.cursor()[0], range,
-            (entry) -> (null == command || command.equals(entry.command())) &&
+            (entry) -> (null == command || entry.isOf(command)) &&
             (null == requestedBy || isRequester(requestedBy, entry.requestedBy())), page.limit());
 
         return cluster.withModel(call, (model) ->
@@ -64,10 +65,11 @@ public final class AuditResource
         });
     }
 
-    /** Matches the whole id or its masked form. Matching any prefix would let support staff guess an id. */
+    /** Matches the whole id, or its masked form with or without the dots. Any prefix would let staff guess an id. */
     private static boolean isRequester(final String wanted, final String requestedBy)
     {
-        return null != requestedBy && (wanted.equals(requestedBy) || wanted.equals(HttpCall.maskedKey(requestedBy)));
+        return null != requestedBy && (wanted.equals(requestedBy) ||
+            HttpCall.maskedKey(requestedBy).equals(wanted.endsWith("...") ? wanted : wanted + "..."));
     }
 
     private CompletableFuture<Void> rejects(final HttpCall call)

@@ -21,6 +21,11 @@ record BackOfficeJson(HttpCall call, ReferenceData names)
 {
     void order(final JsonWriter json, final OrderState order)
     {
+        order(json, order, CloseReason.NONE == order.closeReason() ? null : order.closeReason().name());
+    }
+
+    void order(final JsonWriter json, final OrderState order, final String closeReason)
+    {
         final Instrument market = names.instrument(order.instrumentId());
         json.field("orderId", order.orderId())
             .field("clientOrderId", order.clientOrderId())
@@ -36,7 +41,7 @@ record BackOfficeJson(HttpCall call, ReferenceData names)
             .field("filledQuantity", order.cumQuantity(), market.quantityScale())
             .field("filledAmount", order.cumQuoteAmount(), market.quote().scale())
             .field("status", order.status().name())
-            .field("closeReason", CloseReason.NONE == order.closeReason() ? null : order.closeReason().name())
+            .field("closeReason", closeReason)
             .field("open", isOpen(order))
             .field("time", call.time(order.createTimeNs()))
             .field("updateTime", call.time(order.updateTimeNs()));
@@ -83,10 +88,10 @@ record BackOfficeJson(HttpCall call, ReferenceData names)
     void movement(final JsonWriter json, final MoneyMovement movement)
     {
         final Asset asset = names.asset(movement.assetId());
-        final boolean isInternal = MoneyMovement.State.INTERNAL == movement.state();
+        final boolean isInternal = movement.isInternal();
         json.field("eventSeq", movement.eventSeq())
             .field("time", call.time(movement.timeNs()))
-            .field("kind", isInternal ? "INTERNAL" : movement.isDeposit() ? "DEPOSIT" : "WITHDRAWAL")
+            .field("kind", isInternal ? movement.state().name() : movement.isDeposit() ? "DEPOSIT" : "WITHDRAWAL")
             .field("asset", asset.code())
             .field("amount", movement.isDeposit() ? movement.amount() : -movement.amount(), asset.scale())
             .field("status", (isInternal ? MoneyMovement.State.DONE : movement.state()).name())

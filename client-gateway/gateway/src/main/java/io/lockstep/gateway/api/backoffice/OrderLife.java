@@ -2,6 +2,7 @@ package io.lockstep.gateway.api.backoffice;
 
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.OrderAmendment;
 import io.lockstep.gateway.model.OrderChangeRecord;
 import io.lockstep.gateway.model.RejectedCommand;
 import io.lockstep.projection.Asset;
@@ -21,6 +22,7 @@ final class OrderLife
     private final BackOfficeJson json;
     private final OrderState order;
     private final Instrument market;
+    private AuditEntry closedBy;
 
     /** {@code eventSeq} orders the steps of one millisecond, and is 0 if it is unknown. */
     private record Step(long timeNs, long eventSeq, String event, long price, long quantity, String detail)
@@ -33,13 +35,27 @@ final class OrderLife
         this.json = json;
         this.order = order;
         this.market = null == order ? null : json.names().instrument(order.instrumentId());
-        if (null != order)
-        {
-            // The order has its latest price and quantity, which need not be its first.
-            steps.add(new Step(
-                order.createTimeNs(), 0, "ACCEPTED", OrderState.NONE, OrderState.NONE,
-                order.side() + " " + order.orderType() + " " + order.timeInForce() + " in " + market.symbol()));
-        }
+    }
+
+    /**
+     * Adds the order's acceptance and its changes. The order has its latest price and quantity, so the first ones are
+     * derived, and omitted if a change hides them.
+     */
+    void accept(final List<OrderChangeRecord> changes, final List<OrderAmendment> amendments)
+    {
+        final boolean hasMoved = changes.stream().anyMatch((change) -> OrderChangeRecord.Kind.MOVED == change.kind());
+        final boolean hasQuantity = OrderState.NONE != order.quantity() && amendments.size() >=
+            changes.stream().filter((change) -> CloseReason.USER_REQUEST.name().equals(change.reason())).count();
+        final long amended = amendments.stream().mapToLong((one) -> one.oldQuantity() - one.quantity()).sum();
+        final String quote = BackOfficeJson.decimal(order.quoteQuantity(), market.quote().scale());
+        final String stopPrice = BackOfficeJson.decimal(order.stopPrice(), market.priceScale());
+        steps.add(new Step(
+            order.createTimeNs(), 0, "ACCEPTED", hasMoved ? OrderState.NONE : order.price(),
+            hasQuantity ? order.originalQuantity() + amended : OrderState.NONE,
+            order.side() + " " + order.orderType() + " " + order.timeInForce() + " in " + market.symbol() +
+            (null == quote ? "" : " for " + quote + ' ' + market.quote().code()) +
+            (null == stopPrice ? "" : ", stop price " + stopPrice)));
+        changes.forEach(this::add);
     }
 
     boolean isEmpty()
@@ -56,7 +72,7 @@ final class OrderLife
             BackOfficeJson.decimal(fill.fee(), feeAsset.scale()) + ' ' + feeAsset.code()));
     }
 
-    void add(final OrderChangeRecord change)
+    private void add(final OrderChangeRecord change)
     {
         final String detail = switch (change.kind())
         {
@@ -79,6 +95,7 @@ final class OrderLife
     /** {@code cause} is the command of staff that closed the order, or null. */
     void close(final long eventSeq, final AuditEntry cause)
     {
+        closedBy = cause;
         final StringBuilder detail = new StringBuilder(order.status().name());
         if (null != cause)
         {
@@ -100,10 +117,17 @@ final class OrderLife
         {
             out.json("null");
         }
-        else
+        else if (null == closedBy)
         {
             json.order(out.beginObject(), order);
             out.endObject();
+        }
+        else
+        {
+            // The core closes an order for staff as it does for its owner.
+            final boolean isCancel = CloseReason.USER_REQUEST == order.closeReason();
+            json.order(out.beginObject(), order, isCancel ? "STAFF_REQUEST" : order.closeReason().name());
+            out.field("closedBy", json.call().shownKey(closedBy.requestedBy())).endObject();
         }
         out.beginArray("life");
         steps.sort(Comparator.comparingLong((final Step step) -> TimeUnit.NANOSECONDS.toMillis(step.timeNs()))

@@ -26,6 +26,7 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -143,7 +144,7 @@ public final class OrderLifeResource
             if (null != order)
             {
                 addFills(life, lookup, recent);
-                addChanges(life, lookup, recent, lastChange);
+                life.accept(changes(lookup, recent, lastChange), recent.amendments());
                 addClosing(life, lookup, recent, json.names());
             }
             addRejects(life, lookup, recent, wanted);
@@ -202,25 +203,27 @@ public final class OrderLifeResource
     }
 
     /** The model has no moves, and no reductions by self-trade prevention. So it only stands in for the store. */
-    private static void addChanges(
-        final OrderLife life, final StoreLookup lookup, final Recent recent, final HistoryStore.Dropped lastChange)
+    private static List<OrderChangeRecord> changes(
+        final StoreLookup lookup, final Recent recent, final HistoryStore.Dropped lastChange)
     {
         final OrderState order = recent.order();
         final List<OrderChangeRecord> stored = null == lastChange ? null :
             lookup.ask("changes of price", (store) -> store.changesOf(order, lastChange), null);
         if (null != stored)
         {
-            stored.forEach(life::add);
-            return;
+            return stored;
         }
+        final List<OrderChangeRecord> changes = new ArrayList<>();
         if (order.isConditional() && OrderState.NONE != order.workingTimeNs())
         {
-            life.add(new OrderChangeRecord(
+            changes.add(new OrderChangeRecord(
                 0, order.workingTimeNs(), OrderChangeRecord.Kind.TRIGGERED, OrderState.NONE, OrderState.NONE, null));
         }
-        recent.amendments().forEach((amendment) -> life.add(new OrderChangeRecord(
+        recent.amendments().forEach((amendment) -> changes.add(new OrderChangeRecord(
             amendment.eventSeq(), amendment.timeNs(), OrderChangeRecord.Kind.REDUCED, OrderState.NONE,
             amendment.quantity(), CloseReason.USER_REQUEST.name())));
+
+        return changes;
     }
 
     /** Adds the order's end, and the staff member whose command caused it. */

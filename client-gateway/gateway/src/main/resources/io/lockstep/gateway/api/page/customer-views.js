@@ -166,7 +166,8 @@ async function orderLife(office, params) {
         ['Market', order.symbol], ['Side', side(order.side)], ['Type', order.type], ['In force', order.timeInForce],
         ['Price', amount(order.price)], ['Stop price', amount(order.stopPrice)], ['Quantity', amount(order.quantity)],
         ['Quote quantity', amount(order.quoteQuantity)], ['Filled', amount(order.filledQuantity)],
-        ['Filled for', amount(order.filledAmount)], ['Status', order.status], ['Closed by', order.closeReason],
+        ['Filled for', amount(order.filledAmount)], ['Status', order.status],
+        ['Closed by', order.closedBy ? `${order.closeReason}, key ${order.closedBy}` : order.closeReason],
       ],
     ])),
     panel('Life', [], listOf(life, [

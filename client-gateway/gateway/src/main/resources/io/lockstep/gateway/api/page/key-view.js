@@ -8,9 +8,9 @@ const PUBLIC_KEY = { name: 'publicKey', label: 'Public key in PEM', ifEmpty: 'no
 
 const addressesOf = (key) => key.addresses.join() || 'ANY';
 
-function secretOf({ apiKey, secret, duplicate, signature }) {
+function secretOf({ apiKey, secret, duplicate, signature, warning }) {
   const lost = duplicate && signature?.startsWith('HMAC') ? 'It was in the lost response. Rotate the key.' : '';
-  return [['API key', apiKey], ['Secret, shown only now', secret ?? lost]];
+  return [['API key', apiKey], ['Secret, shown only now', secret ?? lost], ...warning ? [['Warning', warning]] : []];
 }
 
 /** The fields of a key's options, with their values under "value" for a new key, or under "current". */
@@ -48,7 +48,8 @@ function keyChanges(key) {
     ['Change', { ...subject, title: 'Change the key', method: 'PUT', fields: optionFields(key, 'current') }],
     ['Rotate', {
       ...subject, title: "Replace the key's secret", route: `${ROUTE}/rotation`, fields: [PUBLIC_KEY],
-      effect: 'The old secret is invalid at once.', outcome: secretOf,
+      effect: "The old secret is invalid at once. If the key is another person's, they are locked out.",
+      outcome: secretOf,
     }],
     ['Revoke', { ...subject, title: 'Revoke the key', method: 'DELETE', effect: 'This cannot be undone.' }],
   ];

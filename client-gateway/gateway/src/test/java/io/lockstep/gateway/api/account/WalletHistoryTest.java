@@ -191,7 +191,7 @@ class WalletHistoryTest
         }
         assertEquals(List.of(), ids(DEPOSITS, ""));
         assertError(400, -1127, get(DEPOSITS, "includeInternal=true&offset=999"));
-        http.store = http.everything(MoneyMovement.internal(firstSeq, "t0", EventScript.BTC, 1, 1));
+        http.store = http.everything(MoneyMovement.internal(firstSeq, "t0", EventScript.BTC, 1, 1, false));
         assertEquals(List.of("t1", "t0"), ids(DEPOSITS, "includeInternal=true&offset=999"));
     }
 }

@@ -43,6 +43,7 @@ import static io.lockstep.gateway.model.EventScript.BTC;
 import static io.lockstep.gateway.model.EventScript.USDT;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The back office's routes over HTTP, on a model that a script of events fills. */
@@ -225,8 +226,8 @@ class BackOfficeTest
         cancel(1, 4_000);
         final JsonNode found = get("order", "accountId=1001&clientOrderId=a1");
         assertEquals(
-            List.of("REJECTED null null", "ACCEPTED null null", "FILL 50000.00 0.004000", "REDUCED null 0.009000",
-            "CLOSED null null"), texts(found.get("life"), "event", "price", "quantity"));
+            List.of("REJECTED null null", "ACCEPTED 50000.00 0.010000", "FILL 50000.00 0.004000",
+            "REDUCED null 0.009000", "CLOSED null null"), texts(found.get("life"), "event", "price", "quantity"));
         assertEquals("CANCELED by AbCdEfGh... with CancelOrder: ticket 17", found.at("/life/4/detail").asText());
         assertTrue(found.get("incomplete").asText().startsWith("changes of price may be missing"));
         assertEquals(found.get("order"), get("order", "orderId=1").get("order"));
@@ -246,7 +247,7 @@ class BackOfficeTest
             all("withdrawals", "limit=2", "accountId", "transferId", "amount"));
         assertEquals(List.of("w2", "w3"), all("withdrawals", "limit=1&accountId=1001", "transferId"));
         assertEquals(
-            List.of("INTERNAL -0.00000009 DONE", "WITHDRAWAL -0.00000008 HELD", "WITHDRAWAL -0.00000007 HELD",
+            List.of("ADJUSTMENT -0.00000009 DONE", "WITHDRAWAL -0.00000008 HELD", "WITHDRAWAL -0.00000007 HELD",
             "WITHDRAWAL -0.00000005 RELEASED", "DEPOSIT 9000.00000000 DONE"),
             all("movements", "accountId=1001&limit=2", "kind", "amount", "status"));
         assertEquals(List.of(), all("movements", "accountId=1001&asset=USDT", "kind"));
@@ -267,7 +268,8 @@ class BackOfficeTest
             List.of("cas... Withdraw null INSUFFICIENT_BALANCE", freeze),
             all("audit", "limit=1&startTime=" + startMs, fields));
         for (final String filter : List.of("command=UpdateAccount", "requestedBy=AbCdEfGh...", "requestedBy=" + STAFF,
-            "accountId=1002&startTime=" + startMs, "startTime=" + startMs + "&endTime=" + startMs))
+            "requestedBy=AbCdEfGh", "accountId=1002&startTime=" + startMs,
+            "startTime=" + startMs + "&endTime=" + startMs))
         {
             assertEquals(List.of(freeze), all("audit", filter, fields), filter);
         }
@@ -276,7 +278,31 @@ class BackOfficeTest
             "[{\"event\":\"AccountChanged\",\"accountId\":1002,\"feeGroupId\":0,\"accountStatus\":\"SUSPENDED\"}]",
             get("audit", "accountId=1002").at("/items/0/changes").toString());
         assertTrue(http.signed("GET", "/api/v1/admin/audit", "", http.admin).body().contains(STAFF));
-        ask("GET", "audit", "command=Freeze", 400);
+    }
+
+    @Test
+    void shouldListTheCommandsOfTheAuditTrailAfterAWrongName()
+    {
+        final String detail = ask("GET", "audit", "command=Freeze", 400).get("detail").asText();
+        assertTrue(
+            detail.matches("command: must be one of AdjustBalance, .*CancelOrder, .*Withdraw, not Freeze"), detail);
+        assertFalse(detail.contains("Report") || detail.contains("NewOrder"), detail);
+    }
+
+    @Test
+    void shouldTellACustomersKeyWhatItIs()
+    {
+        final String body = http.signed("GET", "/api/v1/admin/identity", "", http.alice).body();
+        assertTrue(body.contains("; it belongs to account 1001 and has READ,TRADE"), body);
+    }
+
+    @Test
+    void shouldShowTheFirstQuantityOfAnOrderThatWasReduced()
+    {
+        sell(1);
+        script.reduced(1, ALICE, Side.SELL, 500, CloseReason.SELF_TRADE)
+            .reduced(1, ALICE, Side.SELL, 1_000, CloseReason.USER_REQUEST);
+        assertEquals("0.010000", get("order", "orderId=1").at("/life/0/quantity").asText());
     }
 
     @Test

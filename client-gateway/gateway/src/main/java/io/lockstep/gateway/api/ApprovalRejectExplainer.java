@@ -1,0 +1,48 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectCodeMapper;
+import io.lockstep.gateway.model.ApprovalRegistry;
+import io.lockstep.gateway.model.ApprovalView;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.sbe.common.ApprovalKind;
+import io.lockstep.sbe.common.RejectCode;
+
+import java.util.function.Predicate;
+
+/**
+ * Explains APPROVAL_REQUIRED. The reject lacks the approval's id, so that comes from the read model, which is null if
+ * it was not available in time. Stateless.
+ */
+public final class ApprovalRejectExplainer
+{
+    private ApprovalRejectExplainer()
+    {
+    }
+
+    public static ApiException error(final ApprovalRegistry.Rule rule, final ReadModel model)
+    {
+        return error("it loosens the asset's approval rule", model, (approval) ->
+            ApprovalKind.RULE == approval.kind() &&
+            rule.equals(new ApprovalRegistry.Rule(approval.assetId(), approval.amount(), approval.withdrawalsAbove())));
+    }
+
+    static ApiException error(final MoveMoney movement, final ReadModel model)
+    {
+        return error("it is above the asset's approval rule", model, (approval) ->
+            movement.accountId() == approval.accountId() && movement.assetId() == approval.assetId() &&
+            movement.amount() == Math.abs(approval.amount()) && movement.requestId().equals(approval.transferId()));
+    }
+
+    private static ApiException error(final String why, final ReadModel model, final Predicate<ApprovalView> isOfIt)
+    {
+        final long approvalId = null == model ? 0 :
+            model.approvals().approvals().stream().filter(isOfIt).mapToLong(ApprovalView::approvalId).max().orElse(0);
+        final String detail = why + (0 == approvalId ?
+            "; admin/approvals lists it while it waits" : ", and waits for a second person as approval " + approvalId);
+
+        return RejectCodeMapper.errorOf(RejectCode.APPROVAL_REQUIRED, RejectCodeMapper.Request.COMMAND, detail)
+            .awaiting(approvalId);
+    }
+}
