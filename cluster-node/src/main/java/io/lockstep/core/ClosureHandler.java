@@ -30,7 +30,8 @@ final class ClosureHandler
         this.outcome = outcome;
     }
 
-    CommandOutcome close(final ClosureReason reason, final long idFloor)
+    /** @param isCorrection only a correction may weaken a closure, from RESTORE to OPERATOR. */
+    CommandOutcome close(final ClosureReason reason, final long idFloor, final boolean isCorrection)
     {
         final RejectCode code = null == reason || ClosureReason.NONE == reason ? RejectCode.INVALID_ENUM_VALUE :
             idFloor < 0 || idFloor > ExchangeLimits.MAX_ID_FLOOR ? RejectCode.INVALID_REFERENCE_DATA : RejectCode.NONE;
@@ -40,7 +41,7 @@ final class ClosureHandler
             return outcome.reject(code);
         }
         // A restore always takes effect: the backup may come from a site that was superseded afterwards.
-        final boolean isNewReason = ClosureReason.RESTORE == reason ?
+        final boolean isNewReason = ClosureReason.RESTORE == reason || isCorrection ?
             reason != state.closure : reason.code() > state.closure.code();
         if (!isNewReason && idFloor <= Math.min(state.nextOrderId, state.nextTradeId))
         {

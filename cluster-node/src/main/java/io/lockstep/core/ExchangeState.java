@@ -73,6 +73,12 @@ final class ExchangeState
         return ClosureReason.RESTORE == closure && requester.isCorrection;
     }
 
+    /** Whether a command may come from an API key whose revocation a restore has lost. */
+    boolean isDistrusted(final Requester requester)
+    {
+        return ClosureReason.RESTORE == closure && requester.isGateway;
+    }
+
     void begin(final long chainId)
     {
         this.chainId = chainId;

@@ -19,6 +19,7 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.instrument.ReferenceData;
+import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.BalanceReason;
@@ -151,7 +152,7 @@ public final class ExchangeStateMachine
     /** Enables the commands and rules of a feature level. A level below the current one is rejected. */
     public CommandOutcome setFeatureLevel(final int featureLevel)
     {
-        if (!begin())
+        if (!beginChange())
         {
             return outcome;
         }
@@ -184,10 +185,26 @@ public final class ExchangeStateMachine
         return state.isInitialised();
     }
 
+    /** Like {@link #begin}, for administration that no API key may do after a restore. */
+    private boolean beginChange()
+    {
+        if (begin() && state.isDistrusted(requester))
+        {
+            reject(RejectCode.EXCHANGE_CLOSED, NULL_VALUE);
+        }
+        return RejectCode.NONE == outcome.code();
+    }
+
+    /** @param isOpenToKeys whether an API key may send this form of the command after a restore. */
+    private boolean beginChange(final boolean isOpenToKeys)
+    {
+        return isOpenToKeys ? begin() : beginChange();
+    }
+
     /** Creates an asset. The command is a duplicate if an identical asset exists. */
     public CommandOutcome createAsset(final Asset asset)
     {
-        if (!begin())
+        if (!beginChange())
         {
             return outcome;
         }
@@ -208,7 +225,7 @@ public final class ExchangeStateMachine
     /** Creates an instrument. The command is a duplicate if an identical instrument exists. */
     public CommandOutcome createInstrument(final InstrumentDefinition definition)
     {
-        if (!begin())
+        if (!beginChange())
         {
             return outcome;
         }
@@ -367,7 +384,9 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome updateAccount(final AccountUpdate command)
     {
-        return begin() ? administration.updateAccount(command) : outcome;
+        final boolean isStop =
+            !command.hasFeeGroup && (!command.hasStatus || AccountStatus.SUSPENDED == command.status);
+        return beginChange(isStop) ? administration.updateAccount(command) : outcome;
     }
 
     /**
@@ -377,7 +396,7 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
     {
-        return begin() ? instruments.setStatus(instrumentId, status) : outcome;
+        return beginChange(InstrumentStatus.HALT == status) ? instruments.setStatus(instrumentId, status) : outcome;
     }
 
     /** Halts every instrument that is TRADING or POST_ONLY. The command is a duplicate if there is none. */
@@ -389,13 +408,13 @@ public final class ExchangeStateMachine
     /** Undoes {@link #haltTrading} for each instrument whose status was not set since. A duplicate if there is none. */
     public CommandOutcome resumeTrading()
     {
-        return begin() ? instruments.resumeTrading() : outcome;
+        return beginChange() ? instruments.resumeTrading() : outcome;
     }
 
     /** Changes an instrument's trading rules. The command is a duplicate if it has these rules already. */
     public CommandOutcome updateInstrument(final InstrumentUpdate update)
     {
-        return begin() ? instrumentUpdates.update(update) : outcome;
+        return beginChange() ? instrumentUpdates.update(update) : outcome;
     }
 
     /**
@@ -407,7 +426,7 @@ public final class ExchangeStateMachine
     public CommandOutcome setFees(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {
-        return begin() ? administration.setFees(feeGroupId, instrumentId, makerFeePpm, takerFeePpm) : outcome;
+        return beginChange() ? administration.setFees(feeGroupId, instrumentId, makerFeePpm, takerFeePpm) : outcome;
     }
 
     /**
@@ -418,7 +437,7 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
     {
-        return begin() ? administration.setOrderRates(accountId, perTenSeconds, perDay) : outcome;
+        return beginChange() ? administration.setOrderRates(accountId, perTenSeconds, perDay) : outcome;
     }
 
     /**
@@ -428,7 +447,7 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome setOrderLimits(final int instrumentId, final OrderLimits limits)
     {
-        return begin() ? administration.setOrderLimits(instrumentId, limits) : outcome;
+        return beginChange() ? administration.setOrderLimits(instrumentId, limits) : outcome;
     }
 
     /**
@@ -439,7 +458,8 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome putApiKey(final ApiKeyAction action, final ApiKeyState key)
     {
-        return begin() ? apiKeys.put(action, key) : outcome;
+        // An import comes from the gateway's key file, and not from a request.
+        return beginChange(ApiKeyAction.IMPORT == action) ? apiKeys.put(action, key) : outcome;
     }
 
     /** Revokes an API key for good, even an unknown one. The command is a duplicate if the key is revoked. */
@@ -497,12 +517,12 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome closeExchange(final ClosureReason reason, final long idFloor)
     {
-        return begin() ? closures.close(reason, idFloor) : outcome;
+        return begin() ? closures.close(reason, idFloor, state.isCorrection(requester)) : outcome;
     }
 
     public CommandOutcome openExchange()
     {
-        return begin() ? closures.open() : outcome;
+        return beginChange() ? closures.open() : outcome;
     }
 
     public ClosureReason closure()
@@ -513,7 +533,7 @@ public final class ExchangeStateMachine
     /** Sets the amounts of an asset above which a second person must approve. NULL_VALUE stands for no threshold. */
     public CommandOutcome setApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
-        return begin() ? approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove) : outcome;
+        return beginChange() ? approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove) : outcome;
     }
 
     /**
@@ -523,7 +543,7 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome decideApproval(final long approvalId, final boolean isApproved, final boolean isKnown)
     {
-        return !begin() ? outcome : !isKnown ? reject(RejectCode.INVALID_ENUM_VALUE, NULL_VALUE) :
+        return !beginChange(!isApproved) ? outcome : !isKnown ? reject(RejectCode.INVALID_ENUM_VALUE, NULL_VALUE) :
             isApproved ? approvals.approve(approvalId) : approvals.decline(approvalId);
     }
 

@@ -206,6 +206,10 @@ final class MoneyCommandHandler
 
     private RejectCode checkFunds(final MoneyCommand command, final BalanceReason reason, final int accountIndex)
     {
+        if (state.isDistrusted(requester))
+        {
+            return RejectCode.EXCHANGE_CLOSED;
+        }
         final boolean isAdjustment = BalanceReason.ADJUSTMENT == reason;
         if (BalanceReason.DEPOSIT == reason || (isAdjustment && command.amount > 0))
         {
@@ -251,8 +255,8 @@ final class MoneyCommandHandler
         {
             final int pending = withdrawals.find(command.accountId, command.transferId);
             // After a restore, a hold may belong to a withdrawal that has been paid out.
-            final boolean isBlocked = !command.isSettle && ClosureReason.RESTORE == state.closure &&
-                !state.isCorrection(requester);
+            final boolean isBlocked = state.isDistrusted(requester) ||
+                !command.isSettle && ClosureReason.RESTORE == state.closure && !state.isCorrection(requester);
             if (PendingWithdrawals.NONE != pending && !isBlocked)
             {
                 return complete(command, pending);

@@ -92,6 +92,7 @@ final class AttributionHandler
             }
         }
         requester.personId = Requester.personId(requester.name, isNamed);
+        requester.isGateway = isGateway;
         requester.isOperator = !isGateway && principal.has(Role.ADMIN);
         requester.isCorrection = requester.isOperator && CORRECTION_PREFIX == requester.reason[0];
     }

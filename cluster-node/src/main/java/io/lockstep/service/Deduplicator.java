@@ -4,6 +4,7 @@ import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Quantities;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
@@ -118,7 +119,7 @@ final class Deduplicator
      */
     private void rememberCopyOfReject()
     {
-        if (hasOwnKey && RejectCode.BUSY != first.code && !verdicts.moneyRejects.find(ownKey, ownDigest, scratch))
+        if (hasOwnKey && !isRetryable(first.code) && !verdicts.moneyRejects.find(ownKey, ownDigest, scratch))
         {
             command.verdict.code = first.code;
             command.verdict.value = first.value;
@@ -253,13 +254,18 @@ final class Deduplicator
             add(isMoneyReject ? verdicts.moneyRejects : verdicts.requests,
                 requestKey, idempotencyKey.low, idempotencyKey.requestTimeNs);
         }
-        // BUSY is retryable: store it under the idempotency key only, so that a retry with a new key is evaluated.
-        final boolean isRetryable = isKeyed && RejectCode.BUSY == verdict.code;
-        if (hasOwnKey && !isRetryable && (isMoneyReject || !identity.isMoney()))
+        // A retryable reject is stored under the idempotency key only, so that a retry with a new key is evaluated.
+        if (hasOwnKey && !(isKeyed && isRetryable(verdict.code)) && (isMoneyReject || !identity.isMoney()))
         {
             verdict.isNewOrder = Scope.ORDER == identity.scope();
             add(isMoneyReject ? verdicts.moneyRejects : verdicts.commands, ownKey, ownDigest, ownRequestTimeNs);
         }
+    }
+
+    /** After a restore, a correction may yet apply the very transfer that is rejected now. */
+    private boolean isRetryable(final RejectCode code)
+    {
+        return RejectCode.BUSY == code || RejectCode.EXCHANGE_CLOSED == code && ClosureReason.RESTORE == core.closure();
     }
 
     private void stamp()

@@ -43,7 +43,6 @@ import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
-import io.lockstep.sbe.client.ResumeTradingDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
@@ -317,30 +316,6 @@ final class IngressAdapter
                 onOrderQuery(buffer, body);
                 break;
 
-            case GenesisDecoder.TEMPLATE_ID:
-            case GenesisAtLevelDecoder.TEMPLATE_ID:
-            case SetFeatureLevelDecoder.TEMPLATE_ID:
-                onGenesisOrLevel(buffer, body);
-                break;
-
-            case CreateAssetDecoder.TEMPLATE_ID:
-                onCreateAsset(buffer, body);
-                break;
-
-            case CreateInstrumentDecoder.TEMPLATE_ID, UpdateInstrumentDecoder.TEMPLATE_ID,
-                SetInstrumentStatusDecoder.TEMPLATE_ID, HaltTradingDecoder.TEMPLATE_ID,
-                ResumeTradingDecoder.TEMPLATE_ID:
-                dispatchInstrument(buffer, body);
-                break;
-
-            case SetFeesDecoder.TEMPLATE_ID:
-                onSetFees(buffer, body);
-                break;
-
-            case SetOrderRatesDecoder.TEMPLATE_ID, SetOrderLimitsDecoder.TEMPLATE_ID:
-                onSetLimits(buffer, body);
-                break;
-
             case StateHashRequestDecoder.TEMPLATE_ID:
                 onStateHashRequest();
                 break;
@@ -365,6 +340,12 @@ final class IngressAdapter
         attribution.describe(core.requester());
         switch (decoder.kind())
         {
+            case GENESIS, GENESIS_AT_LEVEL, SET_FEATURE_LEVEL -> onGenesisOrLevel(buffer, body);
+            case CREATE_ASSET -> onCreateAsset(buffer, body);
+            case CREATE_INSTRUMENT, UPDATE_INSTRUMENT, SET_INSTRUMENT_STATUS, HALT_TRADING, RESUME_TRADING ->
+                dispatchInstrument(buffer, body);
+            case SET_FEES -> onSetFees(buffer, body);
+            case SET_ORDER_RATES, SET_ORDER_LIMITS -> onSetLimits(buffer, body);
             case CLOSE_EXCHANGE, OPEN_EXCHANGE, SET_APPROVAL_RULE, DECIDE_APPROVAL ->
                 answer(controls.dispatch(decoder, buffer, body));
             case PUT_API_KEY, REVOKE_API_KEY, CHANGE_LISTEN_KEY ->

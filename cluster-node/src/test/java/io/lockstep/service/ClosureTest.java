@@ -67,7 +67,7 @@ class ClosureTest
         assertEquals(NONE, exchange.send(exchange.cancel(1001, "resting")));
         assertEquals(available, exchange.available());
 
-        assertEquals(NONE, exchange.send(exchange.open()));
+        assertEquals(NONE, exchange.send(exchange.operator, exchange.open()));
         assertEquals(NONE, exchange.send(exchange.withdraw(5, "b")));
         assertEquals(NONE, order(1002, Side.BUY, "e"));
     }
@@ -122,7 +122,7 @@ class ClosureTest
         exchange.send(exchange.close(RESTORE, FLOOR));
         exchange.send(exchange.close(RESTORE, 20));
         exchange.restart();
-        exchange.send(exchange.open());
+        exchange.send(exchange.operator, exchange.open());
         order(1002, Side.BUY, "new");
 
         final TradeDecoder trade = new TradeDecoder().wrap(

@@ -15,6 +15,8 @@ public final class Requester
     public final long[] reason = new long[REASON_WORDS];
     /** See {@link #personId(Name, boolean)}. */
     public long personId;
+    /** Whether the sender is a gateway, which acts for an API key. */
+    public boolean isGateway;
     /** Whether the sender is an administrator's own session, and not a gateway. */
     public boolean isOperator;
     /** Whether an operator has marked the command as the repetition of a change that a restore lost. */

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The {@code close} command. It connects to the cluster directly, so it works without a gateway. */
@@ -31,6 +32,11 @@ public final class CloseCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
+        if (cluster.hasReasonOfCorrection())
+        {
+            // The core would end a restore's closure, without the checks of open.
+            throw new ParameterException(spec.commandLine(), "--reason: must not begin with restore:");
+        }
         try (BlockingClient client = cluster.connect())
         {
             final boolean wasClosed =

@@ -28,6 +28,7 @@ final class ClusterAccess
 {
     /** A node's status port is its base port + 6, and its archive port is the base port + 1. */
     private static final int STATUS_PORT_OFFSET = 5;
+    private static final String CORRECTION = "restore:";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -97,6 +98,24 @@ final class ClusterAccess
      * @throws CommandFailure if it is rejected.
      */
     Reply send(final BlockingClient client, final ToLongFunction<ExchangeCommands> command)
+    {
+        return send(client, reason, command);
+    }
+
+    /** Whether the user's reason would make a command a correction. */
+    boolean hasReasonOfCorrection()
+    {
+        return null != reason && reason.startsWith(CORRECTION);
+    }
+
+    /** Sends a command with the reason that makes it a correction of a restore. */
+    Reply correct(final BlockingClient client, final ToLongFunction<ExchangeCommands> command)
+    {
+        return send(client, null == reason ? CORRECTION : CORRECTION + " " + reason, command);
+    }
+
+    private static Reply send(
+        final BlockingClient client, final String reason, final ToLongFunction<ExchangeCommands> command)
     {
         try
         {

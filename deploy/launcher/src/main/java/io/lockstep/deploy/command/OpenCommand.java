@@ -36,6 +36,11 @@ public final class OpenCommand implements Callable<Integer>
             "that has left may then leave again.")
     private boolean isForced;
 
+    @Option(names = "--no-trading",
+        description = "After a restore: let API keys deposit and administer again, but keep rejecting orders and " +
+            "withdrawals, as after the command close.")
+    private boolean isWithoutTrading;
+
     OpenCommand()
     {
     }
@@ -46,6 +51,10 @@ public final class OpenCommand implements Callable<Integer>
         final ProcessProperties bridge = cluster.bridge();
         final Map<String, Object> status = ClusterAccess.leaderStatus(bridge);
         final boolean isRestored = ClosureReason.RESTORE.name().equals(status.get("closure"));
+        if (isWithoutTrading && !isRestored && !ClosureReason.OPERATOR.name().equals(status.get("closure")))
+        {
+            throw new CommandFailure("--no-trading: the closure must be RESTORE, not " + status.get("closure"));
+        }
         if (!isForced && ClosureReason.SUPERSEDED.name().equals(status.get("closure")))
         {
             throw new CommandFailure("another site was promoted in place of this one" + OR_FORCE);
@@ -61,6 +70,12 @@ public final class OpenCommand implements Callable<Integer>
                 // A prepared backup can be installed again after it has traded, and its own floor is then used up.
                 final long idFloor = IdFloor.at(System.currentTimeMillis());
                 cluster.send(client, (commands) -> commands.closeExchange(ClosureReason.RESTORE, idFloor));
+            }
+            if (isWithoutTrading)
+            {
+                cluster.correct(client, (commands) -> commands.closeExchange(ClosureReason.OPERATOR, 0));
+                spec.commandLine().getOut().println("API keys work again; orders and withdrawals wait for open");
+                return 0;
             }
             final boolean wasOpen = cluster.send(client, ExchangeCommands::openExchange).duplicate();
             spec.commandLine().getOut().println("the exchange " + (wasOpen ? "was open already" : "is open"));

@@ -113,9 +113,15 @@ class RestoreTest
         assertEquals("9300", usdt());
         assertContains(withdraw("second", "5000").toString(), "EXCHANGE_CLOSED");
         assertContains(order(seller, "SELL").toString(), "EXCHANGE_CLOSED");
+        assertContains(move("transfer_in", "early", BUYER, "USDT", "1").toString(), "EXCHANGE_CLOSED");
         local(0, "close");
+        assertContains(local(2, "close", "--reason", "restore: running"), "must not begin with");
+        assertContains(local(1, "open", "--no-trading"), "corrections are outstanding");
         assertContains(local(1, "open"), "corrections are outstanding");
         local(0, "loss", "apply");
+        local(0, "open", "--no-trading");
+        ok(move("transfer_in", "in-4", SUSPECT, "USDT", "1"));
+        assertContains(order(seller, "SELL").toString(), "EXCHANGE_CLOSED");
         assertContains(local(0, "open"), "the exchange is open");
         assertCorrected();
         trade();
