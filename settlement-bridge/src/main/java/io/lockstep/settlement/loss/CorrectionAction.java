@@ -40,6 +40,7 @@ enum CorrectionAction
         .feeGroupId(it.integer("feeGroupId")).accountStatus(AccountStatus.valueOf(it.text("status"))))),
     SET_MARKET_STATUS((to, it) ->
         to.setInstrumentStatus(it.integer("instrumentId"), InstrumentStatus.valueOf(it.text("status")))),
+    HALT_TRADING((to, it) -> to.haltTrading()),
     SET_FEES((to, it) -> to.setFees(new FeesRequest().feeGroupId(it.integer("feeGroupId"))
         .instrumentId(it.integer("instrumentId")).makerFeePpm(it.integer("makerFeePpm"))
         .takerFeePpm(it.integer("takerFeePpm")))),
@@ -55,6 +56,7 @@ enum CorrectionAction
         .maxOpenOrders(it.integer("maxOpenOrders")).priceBandBps(it.integer("priceBandBps")))),
     SET_APPROVAL_RULE((to, it) ->
         to.setApprovalRule(it.integer("assetId"), it.number("adjustmentsAbove"), it.number("withdrawalsAbove"))),
+    DECLINE_APPROVAL((to, it) -> to.decideApproval(it.number("approvalId"), false)),
     REVOKE_KEY((to, it) -> to.revokeApiKey(
         HexFormat.fromHexDigitsToLong(it.text("digest"), 0, 16),
         HexFormat.fromHexDigitsToLong(it.text("digest"), 16, 32))),

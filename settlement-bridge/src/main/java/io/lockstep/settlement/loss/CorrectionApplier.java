@@ -122,6 +122,11 @@ final class CorrectionApplier
             outcome = CorrectionLog.Outcome.FAILED;
             detail = "the source lacks some of its fields: make the change by hand and waive this correction";
         }
+        else if (CorrectionAction.HALT_TRADING == correction.action() && followsOpenStatus(log, id))
+        {
+            outcome = CorrectionLog.Outcome.FAILED;
+            detail = "it waits for the SET_MARKET_STATUS corrections before it";
+        }
         else
         {
             final CommandSender.Result result = sender.send((commands) ->
@@ -134,6 +139,13 @@ final class CorrectionApplier
         return outcome;
     }
 
+    /** A status that is set after the halt would let that market trade. */
+    private static boolean followsOpenStatus(final CorrectionLog log, final String id)
+    {
+        return log.openIds().stream().takeWhile((other) -> !other.equals(id))
+            .anyMatch((other) -> CorrectionAction.SET_MARKET_STATUS == log.correction(other).action());
+    }
+
     private static CorrectionLog.Outcome outcome(final Correction correction, final CommandSender.Result result)
     {
         return switch (result.code())
@@ -141,6 +153,8 @@ final class CorrectionApplier
             case NONE -> result.isDuplicate() ? CorrectionLog.Outcome.DUPLICATE : CorrectionLog.Outcome.APPLIED;
             // The order has expired, or was cancelled with its list or by its owner.
             case UNKNOWN_ORDER, ORDER_ALREADY_CLOSED -> CorrectionLog.Outcome.DUPLICATE;
+            // The approval has expired, or was declined meanwhile.
+            case UNKNOWN_APPROVAL -> CorrectionLog.Outcome.DUPLICATE;
             case UNAUTHORISED -> throw new LossException("the cluster answers UNAUTHORISED to " + correction.action() +
                 ": the key must have the roles ADMIN and CASHIER, and not GATEWAY");
             default -> CorrectionLog.Outcome.FAILED;

@@ -1,6 +1,9 @@
 package io.lockstep.settlement.loss;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.common.ApprovalDecoder;
+import io.lockstep.sbe.common.ApprovalKind;
+import io.lockstep.sbe.common.ApprovalStatus;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
@@ -11,29 +14,32 @@ import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
-import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
- * Derives the corrections from the lost events. They come in an order in which each can succeed: creations, cancels,
- * money, and then the last state of everything that was changed. Single-threaded.
+ * Derives the corrections from the lost events. They come in an order in which each can succeed: creations, keys,
+ * cancels, money, and then the last state of everything else that was changed. Single-threaded.
  */
 final class CorrectionPlanner
 {
     private final MarketNames names;
     private final long highestSharedOrderId;
     private final MoneyPlanner money;
+    private final MarketStatusPlanner statuses;
+    private final Set<Long> lostApprovalIds = new HashSet<>();
     private final List<Correction> creations = new ArrayList<>();
     private final Map<Long, Correction> cancels = new TreeMap<>();
     /** By what they set, in the order of their last change. */
@@ -48,11 +54,13 @@ final class CorrectionPlanner
         this.names = names;
         this.highestSharedOrderId = highestSharedOrderId;
         money = new MoneyPlanner(names, key);
+        statuses = new MarketStatusPlanner(names);
     }
 
     void onEvent(final EventView event)
     {
         final long eventSeq = event.header().eventSeq();
+        statuses.onEvent(event, true);
         OrderTouch.forEach(event, (order) -> cancel(eventSeq, order));
         switch (event.templateId())
         {
@@ -72,6 +80,7 @@ final class CorrectionPlanner
     /** Takes an event that an earlier record has, so that no older state is put in place of the one that it sets. */
     void onRecordedEvent(final EventView event)
     {
+        statuses.onEvent(event, false);
         onState(event, false);
     }
 
@@ -90,7 +99,6 @@ final class CorrectionPlanner
         final Correction state = switch (event.templateId())
         {
             case AccountChangedDecoder.TEMPLATE_ID -> account(event, event.accountChanged());
-            case InstrumentStatusChangedDecoder.TEMPLATE_ID -> status(event, event.instrumentStatus());
             case FeesChangedDecoder.TEMPLATE_ID -> fees(event, event.fees());
             case OrderRatesChangedDecoder.TEMPLATE_ID -> rates(event, event.orderRates());
             case OrderLimitsChangedDecoder.TEMPLATE_ID -> limits(event, event.orderLimits());
@@ -98,12 +106,7 @@ final class CorrectionPlanner
             case ApprovalRuleChangedDecoder.TEMPLATE_ID -> approvalRule(event, event.approvalRule());
             case ApiKeyChangedDecoder.TEMPLATE_ID -> key(event, event.apiKeyChanged());
             case ApiKeyRevokedDecoder.TEMPLATE_ID -> revocation(event, event.apiKeyRevoked());
-            case ApprovalChangedDecoder.TEMPLATE_ID ->
-            {
-                // An approval has no correction, but the list shows its asset.
-                names.asset(event.approval().approval().assetId());
-                yield null;
-            }
+            case ApprovalChangedDecoder.TEMPLATE_ID -> approval(event, event.approval().approval());
             default -> null;
         };
         if (null != state)
@@ -111,6 +114,7 @@ final class CorrectionPlanner
             final String key = switch (state.action())
             {
                 case RESTORE_KEY, REVOKE_KEY -> state.text("digest");
+                case DECLINE_APPROVAL -> state.arguments();
                 case SET_FEES -> state.action() + " " + state.text("feeGroupId") + " " + state.subject();
                 default -> state.action() + " " + state.accountId() + " " + state.subject();
             };
@@ -144,12 +148,6 @@ final class CorrectionPlanner
     {
         return correction(event, CorrectionAction.UPDATE_ACCOUNT, it.accountId(), "",
             "status", it.accountStatus(), "feeGroupId", it.feeGroupId());
-    }
-
-    private Correction status(final EventView event, final InstrumentStatusChangedDecoder it)
-    {
-        return correction(event, CorrectionAction.SET_MARKET_STATUS, 0, names.symbol(it.instrumentId()),
-            "instrumentId", it.instrumentId(), "status", it.instrumentStatus());
     }
 
     private Correction fees(final EventView event, final FeesChangedDecoder it)
@@ -193,6 +191,20 @@ final class CorrectionPlanner
             "withdrawalsAbove", it.withdrawalsAbove());
     }
 
+    /** An approval of the backup that has ended must not be granted or used again. A key's ends with the key. */
+    private Correction approval(final EventView event, final ApprovalDecoder it)
+    {
+        final String asset = names.asset(it.assetId()).code();
+        if (ApprovalStatus.WAITING == it.status())
+        {
+            lostApprovalIds.add(it.approvalId());
+        }
+        final boolean isEnded = ApprovalStatus.DECLINED == it.status() || ApprovalStatus.APPLIED == it.status();
+        return !isEnded || ApprovalKind.KEY == it.kind() || lostApprovalIds.remove(it.approvalId()) ? null :
+            correction(event, CorrectionAction.DECLINE_APPROVAL, Math.max(0, it.accountId()), asset,
+            "approvalId", it.approvalId());
+    }
+
     private static Correction key(final EventView event, final ApiKeyChangedDecoder it)
     {
         return correction(event, CorrectionAction.RESTORE_KEY, it.accountId(), "",
@@ -223,14 +235,21 @@ final class CorrectionPlanner
 
     List<Correction> finish()
     {
-        // A revoked key works again until its correction is applied, so these come first.
-        final Map<Boolean, List<Correction>> byUrgency = states.values().stream()
-            .collect(Collectors.partitioningBy((state) -> CorrectionAction.REVOKE_KEY == state.action()));
-        final List<Correction> all = new ArrayList<>(byUrgency.get(true));
+        // A revoked or rotated key can read until its correction is applied, so keys precede the money. The rules keep
+        // their place among the keys, because they decide whether a key needs a second person.
+        final Set<CorrectionAction> rights = Set.of(CorrectionAction.RESTORE_KEY, CorrectionAction.SET_APPROVAL_RULE);
+        final List<Correction> all = new ArrayList<>(states((action) -> CorrectionAction.REVOKE_KEY == action));
         all.addAll(creations);
+        all.addAll(states(rights::contains));
         all.addAll(cancels.values());
         all.addAll(money.finish());
-        all.addAll(byUrgency.get(false));
+        all.addAll(states((action) -> CorrectionAction.REVOKE_KEY != action && !rights.contains(action)));
+        all.addAll(statuses.finish());
         return all;
+    }
+
+    private List<Correction> states(final Predicate<CorrectionAction> which)
+    {
+        return states.values().stream().filter((state) -> which.test(state.action())).toList();
     }
 }

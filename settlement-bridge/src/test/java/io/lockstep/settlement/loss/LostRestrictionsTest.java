@@ -1,0 +1,173 @@
+package io.lockstep.settlement.loss;
+
+import io.lockstep.client.ApiKeyRequest;
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.client.InstrumentRequest;
+import io.lockstep.client.event.EventView;
+import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.ApiKeyAction;
+import io.lockstep.sbe.common.ApprovalKind;
+import io.lockstep.sbe.common.ApprovalStatus;
+import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.event.ApprovalChangedEncoder;
+import io.lockstep.settlement.source.SettlementEvent;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Halts and withdrawn rights of the lost history must hold after the corrections as they did before. */
+class LostRestrictionsTest
+{
+    private static final int NEW_MARKET = 77;
+
+    @TempDir
+    private Path directory;
+
+    private static long halt(final ExchangeCommands to)
+    {
+        return to.attributed("bob", "bad prices", ExchangeCommands::haltTrading);
+    }
+
+    private static ToLongFunction<ExchangeCommands> status(final int instrumentId, final InstrumentStatus status)
+    {
+        return (to) -> to.setInstrumentStatus(instrumentId, status);
+    }
+
+    private static ToLongFunction<ExchangeCommands> market(final int instrumentId, final InstrumentStatus status)
+    {
+        return (to) -> to.createInstrument(new InstrumentRequest().instrumentId(instrumentId).symbol("M" + instrumentId)
+            .baseAssetId(71).quoteAssetId(72).priceScale(2).quantityScale(2).tickSize(1).minPrice(1).maxPrice(1_000)
+            .lotSize(1).minQuantity(1).maxQuantity(1_000).minNotional(1).maxNotional(1_000_000_000).maxOpenOrders(9)
+            .instrumentStatus(status));
+    }
+
+    private RestoreFixture lose(final List<ToLongFunction<ExchangeCommands>> commands)
+    {
+        return new RestoreFixture(directory, 1, 0, 0, (send) ->
+        {
+            send.accept((to) -> to.createAsset(71, 8, "LOSTA"));
+            send.accept((to) -> to.createAsset(72, 8, "LOSTB"));
+            commands.forEach(send);
+        });
+    }
+
+    private static List<String> statuses(final RestoreFixture restore, final int count)
+    {
+        final Map<String, String> settings = new HistoryOutcome(restore.restoredEvents()).settings;
+        return IntStream.range(0, count).mapToObj((i) -> settings.get("status " + (NEW_MARKET + i))).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldResumeWhatALostHaltStopped(final boolean isAttributed) throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of(
+            market(NEW_MARKET, InstrumentStatus.TRADING),
+            market(NEW_MARKET + 1, InstrumentStatus.TRADING), status(NEW_MARKET + 1, InstrumentStatus.POST_ONLY),
+            market(NEW_MARKET + 2, InstrumentStatus.TRADING), status(NEW_MARKET + 2, InstrumentStatus.HALT),
+            market(NEW_MARKET + 3, InstrumentStatus.TRADING),
+            market(NEW_MARKET + 4, InstrumentStatus.TRADING),
+            isAttributed ? LostRestrictionsTest::halt : ExchangeCommands::haltTrading,
+            status(NEW_MARKET + 3, InstrumentStatus.HALT), status(NEW_MARKET + 4, InstrumentStatus.TRADING),
+            market(NEW_MARKET + 5, InstrumentStatus.TRADING))))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+            assertEquals(List.of("HALT", "HALT", "HALT", "HALT", "TRADING", "TRADING"), statuses(restore, 6));
+
+            restore.send(ExchangeCommands::resumeTrading);
+
+            assertEquals(List.of("TRADING", "POST_ONLY", "HALT", "HALT", "TRADING", "TRADING"), statuses(restore, 6));
+        }
+    }
+
+    @Test
+    void shouldResumeAfterALostHaltOfTheOnlyTradingMarket() throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of(
+            LostRestrictionsTest::halt, market(NEW_MARKET, InstrumentStatus.TRADING), LostRestrictionsTest::halt)))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+            assertEquals(List.of("HALT"), statuses(restore, 1));
+
+            restore.send(ExchangeCommands::resumeTrading);
+
+            assertEquals(List.of("TRADING"), statuses(restore, 1));
+        }
+    }
+
+    @Test
+    void shouldKeepTheHaltOpenWhileAnEarlierStatusIsOpen() throws IOException
+    {
+        try (RestoreFixture restore =
+            lose(List.of(market(NEW_MARKET, InstrumentStatus.TRADING), LostRestrictionsTest::halt)))
+        {
+            final LossRecord record = restore.recordAll();
+            restore.send((to) -> to.createAsset(90, 8, "LOSTA"));
+
+            final List<String> open = restore.apply(record);
+
+            assertTrue(open.get(open.size() - 1).contains("HALT_TRADING: FAILED, it waits"), open::toString);
+        }
+    }
+
+    @Test
+    void shouldRestoreKeysBeforeAnyBalance() throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of(
+            (to) -> to.createAccount(7_001, 0), (to) -> to.deposit(7_001, 71, 5, "in"),
+            (to) -> to.putApiKey(new ApiKeyRequest().action(ApiKeyAction.CREATE).digest(1, 1).name("key")
+                .permissions(16).keyVersion(1).sealed(new byte[]{1})))))
+        {
+            final CorrectionLog log = new CorrectionLog(restore.recordAll());
+
+            assertEquals(List.of(CorrectionAction.RESTORE_KEY, CorrectionAction.DEPOSIT), log.openIds().stream()
+                .map((id) -> log.correction(id).action()).filter((it) -> !it.name().startsWith("CREATE")).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DECLINED, ADJUSTMENT, 1", "APPLIED, RULE, 1", "DECLINED, WITHDRAWAL, 1", "APPLIED, KEY, 0",
+        "PERMITTED, WITHDRAWAL, 0"})
+    void shouldDeclineAnApprovalOfTheBackupThatHasEnded(
+        final ApprovalStatus status, final ApprovalKind kind, final int count) throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of()))
+        {
+            restore.send((to) -> to.createAsset(71, 8, "LOSTA"));
+            restore.send((to) -> to.setApprovalRule(71, 0, 0));
+            assertEquals(RejectCode.APPROVAL_REQUIRED, restore.send((to) -> to.setApprovalRule(71, 9, 9)).code());
+            final List<SettlementEvent> events = restore.restoredEvents();
+            final MarketNames names = new MarketNames(ReferenceData.EMPTY);
+            events.forEach((event) -> names.learn(new EventView().wrap(event.buffer(), 0)));
+            final UnsafeBuffer ended = new UnsafeBuffer(events.get(events.size() - 2).bytes().clone());
+            new ApprovalChangedEncoder().wrap(ended, MessageHeaderEncoder.ENCODED_LENGTH)
+                .approval().status(status).kind(kind);
+            final EventView view = new EventView().wrap(ended, 0);
+            final long approvalId = view.approval().approval().approvalId();
+            final CorrectionPlanner planner = new CorrectionPlanner(names, 0, 1);
+
+            planner.onEvent(view);
+
+            final List<Correction> corrections = planner.finish();
+            assertEquals(count, corrections.size());
+            corrections.forEach((it) -> restore.send((to) -> it.action().send(to, it, null)));
+            assertEquals(0 == count ? RejectCode.SAME_PERSON : RejectCode.UNKNOWN_APPROVAL,
+                restore.send((to) -> to.decideApproval(approvalId, true)).code());
+        }
+    }
+}
