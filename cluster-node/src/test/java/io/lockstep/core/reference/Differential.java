@@ -1,5 +1,6 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.StateAudit;
 import io.lockstep.core.property.StateCopy;
@@ -7,6 +8,7 @@ import io.lockstep.core.types.RejectCode;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Applies the same commands to the core and the reference model, and compares every output line. */
 final class Differential
@@ -80,7 +82,7 @@ final class Differential
         }
         if (Command.Kind.RESTART == command.kind())
         {
-            restore();
+            restore(SnapshotCopy::of);
             audit(true);
         }
         if (0 == commands % auditEvery)
@@ -89,18 +91,18 @@ final class Differential
             audit(0 == audits % wholeEvery);
             if (0 == audits % (RESTORE_EVERY * (long)wholeEvery))
             {
-                restore();
+                restore(StateCopy::of);
             }
         }
         return RejectCode.NONE == answer.code();
     }
 
     /** The core is gone; what a snapshot of it would hold goes on in its place. */
-    private void restore()
+    private void restore(final BiFunction<ExchangeStateMachine, ExchangeEvents, ExchangeStateMachine> copier)
     {
         try
         {
-            core = StateCopy.of(core, coreEvents);
+            core = copier.apply(core, coreEvents);
             coreTarget = new CoreTarget(core, reference.limits.featureLevel);
         }
         catch (final RuntimeException thrown)

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 final class CoreBuild extends URLClassLoader
 {
     private static final String CORE = "io.lockstep.core.";
+    /** The snapshot's codecs take the core as an argument, so they must be linked against the patched one. */
+    private static final String SERVICE = "io.lockstep.service.";
     private static final Path MODULE = Path.of(System.getProperty("basedir", ""));
     private static final Path SOURCES = MODULE.resolve("src/main/java/io/lockstep/core");
 
@@ -191,7 +193,7 @@ final class CoreBuild extends URLClassLoader
     @Override
     protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException
     {
-        if (!name.startsWith(CORE))
+        if (!name.startsWith(CORE) && !name.startsWith(SERVICE))
         {
             return super.loadClass(name, resolve);
         }
