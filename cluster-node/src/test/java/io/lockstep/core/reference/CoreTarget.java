@@ -266,6 +266,7 @@ public final class CoreTarget implements ControlTarget<String>
         final String reason = sender.reason();
         Arrays.setAll(requester.reason, i -> PackedText.word(reason, i));
         requester.personId = Requester.personId(requester.name, Sender.Role.API_KEY == sender.role());
+        requester.isGateway = Sender.Role.API_KEY == sender.role();
         requester.isOperator = Sender.Role.OPERATOR == sender.role();
         requester.isCorrection = sender.isCorrection();
     }

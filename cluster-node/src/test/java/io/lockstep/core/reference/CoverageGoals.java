@@ -127,7 +127,8 @@ final class CoverageGoals
         final Set<RejectCode> codes = EnumSet.complementOf(EnumSet.copyOf(NOT_FROM_A_WORKLOAD));
         codes.forEach(code -> goals.add("refusal " + code));
         for (final String kind : List.of("PLACE", "PLACE_LIST", "PLACE_TRAILING", "REPLACE", "MOVE", "WITHDRAW", "HOLD",
-            "TRANSFER", "COMPLETE", "ACCOUNT", "INSTRUMENT_STATUS"))
+            "TRANSFER", "COMPLETE", "ACCOUNT", "INSTRUMENT_STATUS", "DEPOSIT", "ADJUST", "OPEN", "DECIDE", "PUT_KEY",
+            "APPROVAL_RULE"))
         {
             goals.add("refusal of " + kind + " EXCHANGE_CLOSED");
         }

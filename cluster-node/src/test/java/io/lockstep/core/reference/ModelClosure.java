@@ -24,7 +24,7 @@ final class ModelClosure
     {
         Refused.when(null == asked || ClosureReason.NONE == asked, RejectCode.INVALID_ENUM_VALUE);
         Refused.when(idFloor < 0 || idFloor > MAX_ID_FLOOR, RejectCode.INVALID_REFERENCE_DATA);
-        final ClosureReason next = ClosureReason.OPERATOR == asked && isClosed() ? reason : asked;
+        final ClosureReason next = ClosureReason.OPERATOR == asked && isClosed() && !isCorrection() ? reason : asked;
         if (next == reason && idFloor <= Math.min(orders.nextOrderId, orders.nextTradeId))
         {
             return Answer.duplicate();
@@ -61,6 +61,12 @@ final class ModelClosure
     void checkOpen()
     {
         Refused.when(isClosed(), RejectCode.EXCHANGE_CLOSED);
+    }
+
+    /** After a restore, a gateway can only stop things. */
+    boolean isGatewayBarred()
+    {
+        return ClosureReason.RESTORE == reason && Sender.Role.API_KEY == sender.role();
     }
 
     /** After a restore, only a correction passes. */

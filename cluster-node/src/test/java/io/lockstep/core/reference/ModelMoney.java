@@ -112,6 +112,7 @@ final class ModelMoney
         Refused.when(account == payee, RejectCode.INVALID_COMBINATION);
         Refused.when(!catalog.assets.containsKey(command.assetId), RejectCode.UNKNOWN_ASSET);
         Refused.when(isAmountInvalid(command.amount, isAdjustment), RejectCode.INVALID_AMOUNT);
+        Refused.when(catalog.closure.isGatewayBarred(), RejectCode.EXCHANGE_CLOSED);
         final boolean isIn = BalanceReason.DEPOSIT == kind || (isAdjustment && command.amount > 0);
         if (isIn)
         {
@@ -232,6 +233,7 @@ final class ModelMoney
         final Remembered known = find(command.accountId, command.transferId.toString());
         if (null != known && known.isPending)
         {
+            Refused.when(catalog.closure.isGatewayBarred(), RejectCode.EXCHANGE_CLOSED);
             if (!command.isSettle)
             {
                 catalog.closure.checkRestored();

@@ -16,6 +16,7 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
+import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.ClosureReason;
@@ -127,6 +128,22 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         }
     }
 
+    private Answer administer(final Subject subject, final Supplier<Answer> command)
+    {
+        return administer(false, subject, command);
+    }
+
+    /** @param isOpenToGateways whether a gateway may send it after a restore. That is checked before all else. */
+    private Answer administer(final boolean isOpenToGateways, final Subject subject, final Supplier<Answer> command)
+    {
+        final boolean isBarred = !isOpenToGateways && closure.isGatewayBarred();
+        return answer(isBarred ? Subject.nothing() : subject, () ->
+        {
+            Refused.when(isBarred, RejectCode.EXCHANGE_CLOSED);
+            return command.get();
+        });
+    }
+
     @Override
     public Answer genesis(final long id)
     {
@@ -153,13 +170,13 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     @Override
     public Answer createAsset(final Asset asset)
     {
-        return answer(Subject.asset(asset.assetId()), () -> catalog.create(asset));
+        return administer(Subject.asset(asset.assetId()), () -> catalog.create(asset));
     }
 
     @Override
     public Answer createInstrument(final InstrumentDefinition definition)
     {
-        return answer(Subject.instrument(definition.instrumentId()), () -> catalog.create(definition));
+        return administer(Subject.instrument(definition.instrumentId()), () -> catalog.create(definition));
     }
 
     @Override
@@ -277,25 +294,28 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     @Override
     public Answer updateAccount(final AccountUpdate command)
     {
-        return answer(Subject.account(command.accountId), () -> states.update(command));
+        final boolean isStop =
+            !command.hasFeeGroup && (!command.hasStatus || AccountStatus.SUSPENDED == command.status);
+        return administer(isStop, Subject.account(command.accountId), () -> states.update(command));
     }
 
     @Override
     public Answer setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
     {
-        return answer(Subject.instrument(instrumentId), () -> states.set(instrumentId, status));
+        return administer(
+            InstrumentStatus.HALT == status, Subject.instrument(instrumentId), () -> states.set(instrumentId, status));
     }
 
     @Override
     public Answer updateInstrument(final InstrumentUpdate update)
     {
-        return answer(Subject.instrument(update.instrumentId()), () -> instrumentUpdates.update(update));
+        return administer(Subject.instrument(update.instrumentId()), () -> instrumentUpdates.update(update));
     }
 
     @Override
     public Answer resumeTrading()
     {
-        return answer(Subject.nothing(), states::resume);
+        return administer(Subject.nothing(), states::resume);
     }
 
     @Override
@@ -308,20 +328,20 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     public Answer setFees(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {
-        return answer(
+        return administer(
             Subject.instrument(instrumentId), () -> fees.set(feeGroupId, instrumentId, makerFeePpm, takerFeePpm));
     }
 
     @Override
     public Answer setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
     {
-        return answer(Subject.account(accountId), () -> rates.set(accountId, perTenSeconds, perDay));
+        return administer(Subject.account(accountId), () -> rates.set(accountId, perTenSeconds, perDay));
     }
 
     @Override
     public Answer setOrderLimits(final int instrumentId, final OrderLimits limits)
     {
-        return answer(Subject.instrument(instrumentId), () -> counts.set(instrumentId, limits));
+        return administer(Subject.instrument(instrumentId), () -> counts.set(instrumentId, limits));
     }
 
     private Answer move(final MoneyCommand command, final BalanceReason kind)
@@ -397,7 +417,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     @Override
     public Answer openExchange()
     {
-        final Answer answer = answer(Subject.nothing(), closure::open);
+        final Answer answer = administer(Subject.nothing(), closure::open);
         catalog.instruments.values().forEach(incoming::trigger);
         return answer;
     }
@@ -405,13 +425,15 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     @Override
     public Answer setApprovalRule(final int assetId, final ModelApprovals.Rule rule)
     {
-        return answer(Subject.asset(assetId), () -> approvals.setRule(assetId, rule));
+        return administer(Subject.asset(assetId), () -> approvals.setRule(assetId, rule));
     }
 
     @Override
     public Answer decideApproval(final Command.Decision decision)
     {
-        return answer(approvals.subject(decision), () -> approvals.decide(decision, this::adjustApproved));
+        return administer(
+            !decision.isApproved(), approvals.subject(decision),
+            () -> approvals.decide(decision, this::adjustApproved));
     }
 
     private Answer adjustApproved(final ModelApproval.Terms terms)
@@ -431,8 +453,8 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     @Override
     public Answer putApiKey(final ApiKeyAction action, final ModelKey key)
     {
-        return answer(
-            0 == key.accountId ? Subject.nothing() : Subject.account(key.accountId),
+        return administer(
+            ApiKeyAction.IMPORT == action, 0 == key.accountId ? Subject.nothing() : Subject.account(key.accountId),
             () -> keys.put(action, key, approvals, nowNs));
     }
 

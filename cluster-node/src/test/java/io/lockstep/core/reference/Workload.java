@@ -97,9 +97,8 @@ final class Workload
             plays.stopsBehindAClosure(instrument());
         }
         final Sender sender = control.sender();
-        final Command between = control.next(sender);
-        final Command command = null == between ? scriptedOrAny() : between;
-        return Command.Kind.CLOSE == command.kind() ? command : command.from(sender);
+        final Command command = control.next(sender);
+        return (null == command ? scriptedOrAny() : command).from(sender);
     }
 
     /** From now on there are also the commands of a {@link ControlTarget}, and restarts. */
