@@ -207,20 +207,6 @@ public final class ApiKeyFile
     }
 
     /**
-     * Durably creates an HMAC key. Its secret is revealed only once, in the result.
-     *
-     * @param accountId may be {@link ApiKey#NO_ACCOUNT}.
-     * @throws IOException if the file could not be written; the key is then not created.
-     */
-    public NewKey create(final long accountId, final Set<Permission> permissions, final KeyOptions options)
-        throws IOException
-    {
-        final String secret = ApiKey.randomText();
-        return new NewKey(
-            add(new ApiKey(ApiKey.randomText(), HmacSecret.of(secret), accountId, permissions, options)), secret);
-    }
-
-    /**
      * Durably adds a key, and returns its identifier.
      *
      * @throws IOException if the file could not be written; the key is then not added.
@@ -230,16 +216,6 @@ public final class ApiKeyFile
         write(contentWith(Set.of(key.key()), key), ".new");
         put(key);
         return key.key();
-    }
-
-    /**
-     * Updates a key's options. Returns false for an unknown key.
-     *
-     * @throws IOException if the file could not be written; the key is then unchanged.
-     */
-    public boolean configure(final String key, final UnaryOperator<KeyOptions> update) throws IOException
-    {
-        return change(key, (old) -> old.with(update.apply(old.options())));
     }
 
     /**

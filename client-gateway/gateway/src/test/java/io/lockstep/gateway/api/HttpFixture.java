@@ -12,6 +12,7 @@ import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.gateway.security.TestKeys;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.StreamPublisher;
@@ -159,7 +160,7 @@ public final class HttpFixture implements AutoCloseable
     /** Creates a SUPPORT key. */
     public ApiKeyFile.NewKey newSupportKey()
     {
-        return assertDoesNotThrow(() -> keys.create(0, Set.of(Permission.SUPPORT), KeyOptions.DEFAULT));
+        return assertDoesNotThrow(() -> TestKeys.create(keys, 0, Set.of(Permission.SUPPORT), KeyOptions.DEFAULT));
     }
 
     /** Another key that may read an account. */

@@ -81,8 +81,8 @@ class ApiKeyFileFuzzTest
     {
         try
         {
-            keys.configure(
-                keys.all().get(before.length % keys.size()).key(), (old) -> old.with(ClientOrderIdRule.BINANCE));
+            TestKeys.configure(
+                keys, keys.all().get(before.length % keys.size()).key(), (old) -> old.with(ClientOrderIdRule.BINANCE));
             accepted.incrementAndGet();
         }
         catch (final IOException ex)
@@ -106,7 +106,7 @@ class ApiKeyFileFuzzTest
                 {
                     accepted.incrementAndGet();
                     final ApiKeyFile keys = ApiKeyFile.load(Files.write(file, new byte[0]));
-                    keys.create(1, Set.of(Permission.READ), KeyOptions.DEFAULT.with(list));
+                    TestKeys.create(keys, 1, Set.of(Permission.READ), KeyOptions.DEFAULT.with(list));
                     assertEquals(described(keys), described(ApiKeyFile.load(file)));
                 }
             });

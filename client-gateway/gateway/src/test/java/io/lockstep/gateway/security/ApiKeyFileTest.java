@@ -33,8 +33,9 @@ class ApiKeyFileTest
         final Path file = directory.resolve("keys");
         final ApiKeyFile keys = ApiKeyFile.load(file);
         assertEquals(0, keys.size());
-        final ApiKeyFile.NewKey first = keys.create(1001, EnumSet.of(Permission.READ, Permission.TRADE), DEFAULT);
-        final ApiKeyFile.NewKey second = keys.create(0, EnumSet.of(Permission.ADMIN), DEFAULT);
+        final ApiKeyFile.NewKey first =
+            TestKeys.create(keys, 1001, EnumSet.of(Permission.READ, Permission.TRADE), DEFAULT);
+        final ApiKeyFile.NewKey second = TestKeys.create(keys, 0, EnumSet.of(Permission.ADMIN), DEFAULT);
 
         assertNotEquals(first.key(), second.key());
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
@@ -59,8 +60,9 @@ class ApiKeyFileTest
         Files.write(file, text.getBytes(Charset.forName(charset)));
         final Path link = Files.createSymbolicLink(directory.resolve("link"), file);
 
-        final ApiKeyFile.NewKey created = keys.create(7, EnumSet.of(Permission.READ), DEFAULT);
-        final ApiKeyFile.NewKey second = ApiKeyFile.load(link).create(8, EnumSet.of(Permission.READ), DEFAULT);
+        final ApiKeyFile.NewKey created = TestKeys.create(keys, 7, EnumSet.of(Permission.READ), DEFAULT);
+        final ApiKeyFile.NewKey second =
+            TestKeys.create(ApiKeyFile.load(link), 8, EnumSet.of(Permission.READ), DEFAULT);
 
         assertTrue(Files.readString(file, Charset.forName(charset)).startsWith(text));
         assertTrue(Files.isSymbolicLink(link));
@@ -84,7 +86,7 @@ class ApiKeyFileTest
         final ApiKeyFile keys = ApiKeyFile.load(file);
 
         assertTrue(keys.change("a", (old) -> old.with(Credential.ofSecret("new"))));
-        assertTrue(keys.configure("a", (old) -> old.with(AddressAllowList.of(List.of("10.0.0.0/8", "::1")))));
+        assertTrue(TestKeys.configure(keys, "a", (old) -> old.with(AddressAllowList.of(List.of("10.0.0.0/8", "::1")))));
         final ApiKeyFile again = ApiKeyFile.load(file);
         assertEquals("new", again.find("a").credential().text());
         assertEquals(7, again.find("a").accountId());
@@ -103,7 +105,7 @@ class ApiKeyFileTest
     {
         final Path folder = Files.createDirectory(directory.resolve("folder"));
         final ApiKeyFile keys = ApiKeyFile.load(folder.resolve("keys"));
-        final String name = keys.create(1, EnumSet.of(Permission.READ), DEFAULT).key();
+        final String name = TestKeys.create(keys, 1, EnumSet.of(Permission.READ), DEFAULT).key();
         Files.delete(folder.resolve("keys"));
         Files.delete(folder);
         assertThrows(IOException.class, () -> keys.revoke(name));
@@ -116,7 +118,7 @@ class ApiKeyFileTest
         final Path file = write("key.a\\:b.secret=c \\\\ \\# d\nkey.a\\:b.account=5\n");
         final ApiKeyFile keys = ApiKeyFile.load(file);
         Files.delete(file);
-        keys.create(0, EnumSet.of(Permission.ADMIN), DEFAULT);
+        TestKeys.create(keys, 0, EnumSet.of(Permission.ADMIN), DEFAULT);
         final ApiKeyFile again = ApiKeyFile.load(file);
         assertEquals(2, again.size());
         assertEquals("c \\ # d", again.find("a:b").credential().text());
@@ -127,7 +129,7 @@ class ApiKeyFileTest
     void shouldHaveNoKeyThatCouldNotBeWritten() throws IOException
     {
         final ApiKeyFile keys = ApiKeyFile.load(directory.resolve("none").resolve("keys"));
-        assertThrows(IOException.class, () -> keys.create(1, EnumSet.of(Permission.READ), DEFAULT));
+        assertThrows(IOException.class, () -> TestKeys.create(keys, 1, EnumSet.of(Permission.READ), DEFAULT));
         assertEquals(0, keys.size());
         assertNull(keys.find("x"));
     }

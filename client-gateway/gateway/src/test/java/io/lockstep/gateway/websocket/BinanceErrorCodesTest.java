@@ -2,6 +2,7 @@ package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.security.ClientOrderIdRule;
+import io.lockstep.gateway.security.TestKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class BinanceErrorCodesTest
     void start(@TempDir final Path directory) throws IOException
     {
         http = new HttpFixture(directory);
-        http.keys.configure("alice", (options) -> options.with(ClientOrderIdRule.BINANCE));
+        TestKeys.configure(http.keys, "alice", (options) -> options.with(ClientOrderIdRule.BINANCE));
     }
 
     @AfterEach

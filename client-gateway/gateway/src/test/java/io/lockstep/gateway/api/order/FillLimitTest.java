@@ -6,6 +6,7 @@ import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.gateway.security.TestKeys;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.sbe.common.OrderStatus;
 import org.junit.jupiter.api.AfterEach;
@@ -86,7 +87,7 @@ class FillLimitTest
         assertEquals(1, http.cluster.commands.size());
 
         final ApiKeyFile.NewKey bob =
-            http.keys.create(HttpFixture.ALICE + 1, Set.of(Permission.TRADE), KeyOptions.DEFAULT);
+            TestKeys.create(http.keys, HttpFixture.ALICE + 1, Set.of(Permission.TRADE), KeyOptions.DEFAULT);
         assertEquals(200, http.signed("POST", PATH, ORDER, bob).statusCode());
         assertNotEquals(429, signed("DELETE", PATH, "symbol=BTCUSDT&orderId=1").statusCode());
         assertEquals(3, http.cluster.commands.size());
