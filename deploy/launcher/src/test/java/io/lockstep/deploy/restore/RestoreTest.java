@@ -103,6 +103,7 @@ class RestoreTest
         openForBusiness();
         local(0, "backup", backup.toString());
         changeAfterTheBackup();
+        assertNoSecretIsInTheStores();
 
         assertContains(local(1, "restore", dir.toString()), "is not a backup");
         assertEquals("4207", usdt(), "a wrong folder changes nothing");
@@ -177,6 +178,22 @@ class RestoreTest
         assertContains(Files.readString(record.resolve("trades.csv")), "" + BUYER, "" + SELLER);
         assertContains(Files.readString(record.resolve("changes.csv")),
             "" + SUSPECT, "SUSPENDED", "" + NEWCOMER, auditNames.get(newcomer), auditNames.get(leaked));
+    }
+
+    /** A key's name is public. It shows that the search has reached the events of the last key. */
+    private void assertNoSecretIsInTheStores()
+    {
+        final String name = auditNames.get(newcomer);
+        final StoreSearcher searcher = new StoreSearcher(Stream.concat(
+            Stream.of(name, ApiKey.read(instance.apiKeyFile("ADMIN")).secret()),
+            auditNames.keySet().stream().flatMap((key) -> Stream.of(key.name(), key.secret()))).toList());
+        final int kafka = instance.settings().ports().kafka();
+        final int cql = instance.settings().ports().cql();
+
+        assertTrue(Await.until(
+            TIMEOUT_MS, () -> searcher.inKafka(kafka).contains(name) && searcher.inCql(cql).contains(name)));
+        assertEquals(Set.of(name), searcher.inKafka(kafka));
+        assertEquals(Set.of(name), searcher.inCql(cql));
     }
 
     private void assertOldDataIsKept()
