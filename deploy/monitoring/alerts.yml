@@ -236,6 +236,15 @@ groups:
       summary: Gateway {{ $labels.instance }} has missed balance changes.
       description: The balances that it shows may be wrong. Funds are safe, because the cluster checks its own balances. Restart the gateway, which rebuilds its read model. Report the bug with the gateway's log.
       runbook: docs/reference/alerts.md#lockstepreadmodelgap
+  - alert: LockstepApiKeysUnreadable
+    expr: lockstep_gateway_unreadable_api_keys > 0
+    for: 1m
+    labels:
+      severity: critical
+    annotations:
+      summary: Gateway {{ $labels.instance }} cannot open some API keys.
+      description: It lacks their sealing key. It answers them with 503, unless its own key file has them. Give all gateways the same entries in sealing.keys, and restart them.
+      runbook: docs/reference/alerts.md#lockstepapikeysunreadable
   - alert: LockstepErrors
     expr: increase(lockstep_errors_total[5m]) > 0
     for: 0m

@@ -241,6 +241,14 @@ alerts:
   meaning: The balances that it shows may be wrong. Funds are safe, because the cluster checks its own balances.
   action: Restart the gateway, which rebuilds its read model. Report the bug with the gateway's log.
 
+- name: LockstepApiKeysUnreadable
+  severity: critical
+  for: 1m
+  expr: lockstep_gateway_unreadable_api_keys > 0
+  summary: Gateway {{ $labels.instance }} cannot open some API keys.
+  meaning: It lacks their sealing key. It answers them with 503, unless its own key file has them.
+  action: Give all gateways the same entries in sealing.keys, and restart them.
+
 - name: LockstepErrors
   severity: warning
   for: 0m

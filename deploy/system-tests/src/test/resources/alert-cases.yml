@@ -44,6 +44,7 @@ healthy:
   lockstep_gateway_requests_total{instance="g",route="POST /api/v3/order",status="200"}: 0+1000x400
   lockstep_gateway_requests_total{instance="g",route="POST /api/v3/order",status="503"}: 3x400
   lockstep_gateway_model_age_seconds{instance="g"}: '0x400'
+  lockstep_gateway_unreadable_api_keys{instance="g"}: '0x400'
   lockstep_gateway_version_gaps_total{instance="g"}: '0x400'
   lockstep_exchange_closed{instance="n0"}: '0x400'
   lockstep_errors_total{instance="n0"}: 2x400
@@ -127,6 +128,8 @@ cases:
   series: {'lockstep_gateway_model_age_seconds{instance="g"}': 6x400}
 - alert: LockstepReadModelGap
   series: {'lockstep_gateway_version_gaps_total{instance="g"}': 1x400}
+- alert: LockstepApiKeysUnreadable
+  series: {'lockstep_gateway_unreadable_api_keys{instance="g"}': 3x400}
 - alert: LockstepErrors
   series: {'lockstep_errors_total{instance="n0"}': 2x155 3x200}
 - alert: LockstepStandbyBehind

@@ -90,6 +90,9 @@ final class Causes
             cause("the gateway reaches one node's archive only, and that node is killed", this::hideEvents, this::mend,
                 "LockstepReadModelStale"),
             cause("the gateway's software loses changes", this::loseChanges, this::mend, "LockstepReadModelGap"),
+            cause("the gateway has lost the file with its sealing key", () ->
+                exchange.restart(Instance.GATEWAY, Wrong.configuration("api.keys.file=" + folder("no-keys") + "\n")),
+                this::mend, "LockstepApiKeysUnreadable"),
             cause("a client reads no replies", () -> clients().askAndNeverRead(), this::close,
                 "LockstepRepliesDropped"),
             cause("many clients over SBE", () -> clients().open(80), this::close, "LockstepLimitNear"),
