@@ -45,7 +45,7 @@ final class GatewayMetrics
     private static final Metric HEAP_NEEDED = LIST.gauge("lockstep_gateway_heap_needed_bytes",
         "Estimated heap that the gateway needs for its current read model.");
     private static final Metric UNREADABLE_KEYS = LIST.gauge("lockstep_gateway_unreadable_api_keys",
-        "Valid API keys that this gateway refuses, because it lacks their sealing key.");
+        "Valid API keys whose sealing key this gateway lacks.");
     private static final Metric WEBSOCKETS = LIST.gauge("lockstep_gateway_websockets", "Open WebSocket connections.");
     private static final Metric WEBSOCKET_LIMIT = LIST.gauge(
         "lockstep_gateway_websockets_limit", "Limit on open WebSocket connections: websocket.max.connections.");

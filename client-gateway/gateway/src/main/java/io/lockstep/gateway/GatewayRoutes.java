@@ -2,10 +2,12 @@ package io.lockstep.gateway;
 
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.ApiSpecResource;
+import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HealthResource;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.RequestRateLimiter;
 import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.api.SignerVerifier;
 import io.lockstep.gateway.api.WebPageResource;
 import io.lockstep.gateway.api.account.AccountResource;
 import io.lockstep.gateway.api.account.ListenKeyResource;
@@ -22,6 +24,7 @@ import io.lockstep.gateway.api.admin.InterventionResource;
 import io.lockstep.gateway.api.backoffice.AuditResource;
 import io.lockstep.gateway.api.backoffice.CustomerHistoryResource;
 import io.lockstep.gateway.api.backoffice.CustomerResource;
+import io.lockstep.gateway.api.backoffice.KeyPageResource;
 import io.lockstep.gateway.api.backoffice.OrderLifeResource;
 import io.lockstep.gateway.api.backoffice.ReferenceResource;
 import io.lockstep.gateway.api.legacy.LegacyResource;
@@ -111,7 +114,9 @@ public final class GatewayRoutes
         new TransferResource(port).addTo(router);
         new AdminResource(port).addTo(router);
         new AdminCreateResource(port).addTo(router);
-        new ApiKeyResource(port, keys, fileExecutor).addTo(router);
+        final ApiKeyResource apiKeys = new ApiKeyResource(port, keys, fileExecutor);
+        apiKeys.addTo(router);
+        new KeyPageResource(keys, apiKeys).addTo(router);
         new AdminChangeResource(port).addTo(router);
         new ClosureResource(port).addTo(router);
         new ApprovalResource(port, epochMicros).addTo(router);
@@ -121,6 +126,7 @@ public final class GatewayRoutes
         new OrderLifeResource(port, history).addTo(router);
         new ReferenceResource(port).addTo(router);
         new AuditResource(port, history).addTo(router);
-        return new ApiRequestFilter(router, keys, meter, port::isBusy, epochMicros);
+        return new ApiRequestFilter(
+            router, keys, new SignerVerifier(new ClusterFacade(port), keys), meter, port::isBusy, epochMicros);
     }
 }

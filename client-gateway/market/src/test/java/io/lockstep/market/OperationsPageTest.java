@@ -1,5 +1,6 @@
 package io.lockstep.market;
 
+import io.lockstep.testing.Await;
 import io.lockstep.tools.ApiKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -358,6 +359,9 @@ class OperationsPageTest
         open("Overview");
 
         market.cluster().stop(0);
+        browser.click("#keys .connected button");
+        Await.until("the gateway doubts its keys", () -> !market.send(alice, "GET", "v3/rateLimit/order", "").isOk());
+        connect(TestMarket.ADMIN);
 
         browser.awaitText("#problems", (text) -> text.startsWith("No node leads, so nobody can trade."));
     }

@@ -28,6 +28,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -43,11 +44,13 @@ import static io.lockstep.gateway.api.Router.sync;
  */
 public final class ApiRequestFilter implements RequestDispatcher
 {
-    /** The operations page is needed most while the cluster is down, and it shows nothing of an account. */
-    private static final String TAKES_STALE_KEYS = "GET /api/v1/admin/overview";
+    /** The operations page is needed most while the cluster is down, and these show nothing of an account. */
+    private static final Set<String> TAKES_STALE_KEYS =
+        Set.of("GET /api/v1/admin/overview", "GET /api/v1/admin/identity");
 
     private final Router router;
     private final ApiKeyStore keys;
+    private final SignerVerifier verifier;
     private final RequestRateLimiter meter;
     private final LongSupplier epochMicros;
     private final BooleanSupplier isBusy;
@@ -83,12 +86,12 @@ public final class ApiRequestFilter implements RequestDispatcher
     {
     }
 
-    /** Creates a gate without rate limits. */
+    /** Creates a gate without rate limits or a cluster. */
     public ApiRequestFilter(final Router router, final ApiKeyStore keys, final LongSupplier epochMicros)
     {
         this(
-            router, keys, new RequestRateLimiter(RateLimits.UNLIMITED, () -> 0, OrderRateTracker::new), () -> false,
-            epochMicros);
+            router, keys, null, new RequestRateLimiter(RateLimits.UNLIMITED, () -> 0, OrderRateTracker::new),
+            () -> false, epochMicros);
     }
 
     /**
@@ -98,6 +101,7 @@ public final class ApiRequestFilter implements RequestDispatcher
     public ApiRequestFilter(
         final Router router,
         final ApiKeyStore keys,
+        final SignerVerifier verifier,
         final RequestRateLimiter meter,
         final BooleanSupplier isBusy,
         final LongSupplier epochMicros)
@@ -106,6 +110,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         this.meter = meter;
         this.router = router;
         this.keys = keys;
+        this.verifier = verifier;
         this.epochMicros = epochMicros;
     }
 
@@ -137,13 +142,16 @@ public final class ApiRequestFilter implements RequestDispatcher
             }
             call.answerTimes(ResponseTimeUnit.of(request.timeUnit()));
             call.accept(request.accept());
+            // A halt must not wait for the event stream, so the cluster vouches for its key instead.
+            final boolean needsVerifying = Lane.HALT == route.lane() && null != keys.whyStale();
             if (null == route.permission())
             {
                 readParams(call.params(), request);
             }
             else
             {
-                final ApiKey key = find(request.apiKey(), request.address(), !TAKES_STALE_KEYS.equals(route.name()));
+                final ApiKey key = find(
+                    request.apiKey(), request.address(), !needsVerifying && !TAKES_STALE_KEYS.contains(route.name()));
                 if (route.isSigned())
                 {
                     final SignedPayload payload = request.signedPayload();
@@ -153,7 +161,7 @@ public final class ApiRequestFilter implements RequestDispatcher
                 readParams(call.params(), request);
                 admit(call, route, key);
             }
-            handle(call, route, request.apiKey());
+            handle(call, route, request.apiKey(), needsVerifying ? verified(route.handler()) : route.handler());
         });
     }
 
@@ -177,11 +185,17 @@ public final class ApiRequestFilter implements RequestDispatcher
                 admit(call, route, route.isSigned() ?
                     current(request.signer().get()) : find(request.apiKey(), request.address(), true));
             }
-            handle(call, route, request.apiKey());
+            handle(call, route, request.apiKey(), route.handler());
         });
     }
 
-    private void handle(final HttpCall call, final Router.Route route, final String apiKey)
+    private Router.Handler verified(final Router.Handler handler)
+    {
+        return (call) -> verifier.verify(call).thenCompose((ignore) -> handler.handle(call));
+    }
+
+    private void handle(
+        final HttpCall call, final Router.Route route, final String apiKey, final Router.Handler handler)
     {
         meter.weigh(call, call.address());
         final long clientId = null == call.key() ? -AddressRateLimiter.keyOf(call.address()) : call.accountId();
@@ -189,7 +203,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         call.admitted(
             new Requester(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
         call.whenSized((httpStatus, bytes) -> meter.chargeAnswer(call, httpStatus, bytes));
-        call.handle(interceptor.intercept(call, apiKey, route.handler()));
+        call.handle(interceptor.intercept(call, apiKey, handler));
     }
 
     @Override
@@ -298,6 +312,8 @@ public final class ApiRequestFilter implements RequestDispatcher
         final ApiKey key = keys.find(apiKey);
         if (null == key)
         {
+            // The key may have been made since.
+            keys.requireFresh();
             keys.requireReadable(KeyDigest.of(apiKey));
             throw ApiErrors.notPermitted("X-MBX-APIKEY: no such key");
         }

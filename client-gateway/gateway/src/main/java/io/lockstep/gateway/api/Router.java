@@ -59,7 +59,8 @@ public final class Router
                 case "POST /api/v3/order/test" -> Lane.QUERY;
                 case "POST /api/v3/countdownCancelAll", "POST /api/v1/order/cancel" -> Lane.CANCEL;
                 case "POST /api/v1/admin/trading-halt", "POST /api/v1/admin/instrument-status",
-                    "POST /api/v1/admin/account-updates" -> Lane.HALT;
+                    "POST /api/v1/admin/account-updates", "POST /api/v1/admin/closure",
+                    "DELETE /api/v1/admin/api-keys" -> Lane.HALT;
                 default -> Permission.ADMIN == permission ? Lane.ADMIN :
                     Permission.SUPPORT == permission ? Lane.QUERY :
                     name.startsWith("DELETE ") ? Lane.CANCEL : Lane.TRADE;

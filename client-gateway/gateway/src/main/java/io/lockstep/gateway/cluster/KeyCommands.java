@@ -40,6 +40,21 @@ public final class KeyCommands
             "RevokeApiKey", OrderState.NONE, false, (client) -> client.revokeApiKey(digest.high(), digest.low()));
     }
 
+    /**
+     * Renews a listen key that cannot exist, which changes nothing and emits no event. The cluster checks the API key
+     * first, so UNKNOWN_LISTEN_KEY says that it is in force at this version.
+     */
+    public static PlainCommand verify(final ApiKey key, final long version)
+    {
+        final ApiKeyRequest request = new ApiKeyRequest()
+            .digest(key.digest().high(), key.digest().low())
+            .accountId(key.accountId())
+            .keyVersion(version);
+        return new PlainCommand(
+            "VerifyApiKey", OrderState.NONE, false,
+            (client) -> client.changeListenKey(ListenKeyAction.KEEP_ALIVE, request, 0));
+    }
+
     public static PlainCommand changeListenKey(final ListenKeyAction action, final SealedKey key)
     {
         final ApiKeyRequest request = new ApiKeyRequest()

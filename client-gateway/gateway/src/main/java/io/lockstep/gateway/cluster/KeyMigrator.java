@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import static io.lockstep.gateway.model.SealedKey.IMPORTED_VERSION;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
@@ -35,7 +36,6 @@ public final class KeyMigrator
     /** Leaves most of the admin lane to requests. */
     private static final int BATCH = 64;
     private static final int PROGRESS_STEP = 1_000 * BATCH;
-    private static final long IMPORTED_VERSION = 1;
 
     private final AsyncClusterClient port;
     private final ApiKeyStore keys;

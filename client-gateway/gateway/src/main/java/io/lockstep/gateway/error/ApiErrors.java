@@ -236,10 +236,13 @@ public final class ApiErrors
     /** A command was sent but not answered, so it may have been applied. */
     public static ApiException outcomeUnknown()
     {
-        return new ApiException(
-            503, -1007, OUTCOME_UNKNOWN,
-            CHECK_REQUEST + " It was sent, but not confirmed in time: query it, or send it again with the same id.",
-            null);
+        return outcomeUnknown(
+            CHECK_REQUEST + " It was sent, but not confirmed in time: query it, or send it again with the same id.");
+    }
+
+    public static ApiException outcomeUnknown(final String detail)
+    {
+        return new ApiException(503, -1007, OUTCOME_UNKNOWN, detail, null);
     }
 
     public static ApiException badRequest(final int code, final String message, final String detail)

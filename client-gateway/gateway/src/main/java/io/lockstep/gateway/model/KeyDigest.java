@@ -31,6 +31,12 @@ public record KeyDigest(long high, long low)
             HexFormat.fromHexDigitsToLong(text, middle, index + HEX_LENGTH));
     }
 
+    /** The key's position in a paged list. It is never negative. */
+    public long rank()
+    {
+        return low >>> 2;
+    }
+
     public String hex()
     {
         return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);

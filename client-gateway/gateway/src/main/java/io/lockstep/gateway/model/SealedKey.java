@@ -21,6 +21,9 @@ public record SealedKey(
     long listenOpenedTimeNs,
     long listenExpireTimeNs)
 {
+    /** The version of a key that has not changed since its import from a key file. */
+    public static final long IMPORTED_VERSION = 1;
+
     private static final byte[] NOTHING = new byte[0];
 
     static SealedKey revoked(final KeyDigest digest)

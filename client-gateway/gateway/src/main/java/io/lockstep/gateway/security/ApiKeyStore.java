@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 /**
  * The API keys that are in force at this gateway. The cluster's record of a key decides, even if it says that the key
  * is revoked. The key file decides for keys that the cluster does not know, which below feature level 7 is all of them.
+ * It also stands in for an imported key that another gateway has sealed under a key that this one lacks.
  * <p>
  * A key stays the same object until it changes, so a session can tell whether its key is still in force. Thread-safe.
  */
@@ -103,10 +105,34 @@ public final class ApiKeyStore
         }
         if (!sealer.hasSealingKeyOf(sealed))
         {
-            return null;
+            return standIn(sealed);
         }
         final Opened known = opened.get(digest);
         return null != known && known.version() == sealed.version() ? known.key() : refresh(digest, true);
+    }
+
+    private ApiKey open(final SealedKey sealed)
+    {
+        return sealer.hasSealingKeyOf(sealed) ? sealer.open(sealed) : standIn(sealed);
+    }
+
+    /**
+     * The file's key for a record that cannot be opened, or null. After any change the file may have the very secret or
+     * address list that the change was meant to end.
+     */
+    private ApiKey standIn(final SealedKey sealed)
+    {
+        final ApiKey key =
+            sealed.isRevoked() || SealedKey.IMPORTED_VERSION != sealed.version() ? null : file.find(sealed.digest());
+        return null != key && key.accountId() == sealed.accountId() && key.permissionBits() == sealed.permissions() ?
+            key : null;
+    }
+
+    /** Whether the cluster has a key in a form that this gateway can open. */
+    public boolean canOpen(final KeyDigest digest)
+    {
+        final SealedKey sealed = sealed(digest);
+        return null != sealed && sealer.hasSealingKeyOf(sealed);
     }
 
     /** The cluster's record of a key, or null. */
@@ -128,12 +154,51 @@ public final class ApiKeyStore
      */
     public List<ApiKey> all(final long accountId)
     {
-        final Stream<ApiKey> ofCluster = allSealed().stream()
+        return digests(accountId).map(this::peek).filter(Objects::nonNull)
+            .sorted(Comparator.comparing(ApiKey::key)).toList();
+    }
+
+    /** As {@link #all}, but the first {@code count} keys from a {@link KeyDigest#rank} on. It decrypts only those. */
+    public List<ApiKey> page(final long accountId, final long fromRank, final int count)
+    {
+        final TreeSet<KeyDigest> first =
+            new TreeSet<>(Comparator.comparingLong(KeyDigest::rank).thenComparingLong(KeyDigest::high));
+        digests(accountId).filter((digest) -> digest.rank() >= fromRank).forEach((digest) ->
+        {
+            if (first.size() < count || digest.rank() <= first.last().rank())
+            {
+                first.add(digest);
+            }
+            if (first.size() > count)
+            {
+                first.pollLast();
+            }
+        });
+        final List<ApiKey> keys = first.stream().map(this::peek).filter(Objects::nonNull).toList();
+        // A key that was revoked meanwhile must not make this look like the last page.
+        return count == first.size() && keys.size() < count ?
+            Stream.concat(keys.stream(), page(accountId, first.last().rank() + 1, count - keys.size()).stream())
+                .toList() :
+            keys;
+    }
+
+    private Stream<KeyDigest> digests(final long accountId)
+    {
+        final Stream<KeyDigest> ofCluster = allSealed().stream()
             .filter((key) -> accountId < 0 || accountId == key.accountId())
-            .map((key) -> sealer.open(key)).filter(Objects::nonNull);
-        final Stream<ApiKey> ofFile = file.unordered().stream()
-            .filter((key) -> (accountId < 0 || accountId == key.accountId()) && null == sealed(key.digest()));
-        return Stream.concat(ofCluster, ofFile).sorted(Comparator.comparing(ApiKey::key)).toList();
+            .filter((key) -> sealer.hasSealingKeyOf(key) || null != standIn(key))
+            .map(SealedKey::digest);
+        final Stream<KeyDigest> ofFile = file.unordered().stream()
+            .filter((key) -> (accountId < 0 || accountId == key.accountId()) && null == sealed(key.digest()))
+            .map(ApiKey::digest);
+        return Stream.concat(ofCluster, ofFile);
+    }
+
+    /** Opens a key without keeping it. Null if it is not in force. */
+    private ApiKey peek(final KeyDigest digest)
+    {
+        final SealedKey sealed = sealed(digest);
+        return null == sealed ? file.find(digest) : open(sealed);
     }
 
     /** Why the gateway may have missed a revocation, or null if its keys are recent enough. */
@@ -148,11 +213,11 @@ public final class ApiKeyStore
         {
             return "the API keys have not been read from the cluster yet";
         }
-        if (!isReplicated())
+        if (!isReplicated() && file.isIgnored())
         {
-            return file.isIgnored() ?
-                "api.keys.import is false, and the cluster has no API keys: they need feature level 7" : null;
+            return "api.keys.import is false, and the cluster has no API keys: they need feature level 7";
         }
+        // The limit also holds below feature level 7, because the level may have been raised since.
         return ageNs <= maxAgeNs ? null :
             "the cluster last confirmed the API keys " + TimeUnit.NANOSECONDS.toMillis(ageNs) +
             " ms ago; api.keys.max.age.ms is " + TimeUnit.NANOSECONDS.toMillis(maxAgeNs);
@@ -260,7 +325,7 @@ public final class ApiKeyStore
             {
                 return known;
             }
-            final ApiKey key = sealer.open(sealed);
+            final ApiKey key = open(sealed);
             if (null != key && key.isSameAs(old))
             {
                 return new Opened(old, sealed.version());

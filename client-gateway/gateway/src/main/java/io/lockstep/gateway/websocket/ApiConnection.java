@@ -9,6 +9,7 @@ import io.lockstep.gateway.http.RequestBurstLimiter;
 import io.lockstep.gateway.http.ResponseBuffers;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.limits.RateUsage;
+import io.lockstep.gateway.model.KeyDigest;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.stream.StreamHub;
@@ -53,6 +54,7 @@ final class ApiConnection extends WebSocketConnection
     private final InetAddress address;
     private final boolean hasRateLimits;
     private final ApiSession session;
+    private final ConnectionIndex<KeyDigest> byApiKey;
     /** The API key that created each subscription, by subscription id. */
     private final Map<String, ApiKey> readers = new HashMap<>();
     /** Received requests that await dispatch. The socket is not read while there are any. */
@@ -114,6 +116,7 @@ final class ApiConnection extends WebSocketConnection
     ApiConnection(
         final StreamHub hub,
         final ApiRequestFilter gate,
+        final ConnectionIndex<KeyDigest> byApiKey,
         final LongSupplier epochMicros,
         final TimeUnit timeUnit,
         final InetAddress address,
@@ -122,6 +125,7 @@ final class ApiConnection extends WebSocketConnection
         super(hub, timeUnit, (weight) -> gate.charge(address, weight));
         this.hub = hub;
         this.gate = gate;
+        this.byApiKey = byApiKey;
         this.epochMicros = epochMicros;
         this.timeUnit = timeUnit;
         this.address = address;
@@ -130,8 +134,8 @@ final class ApiConnection extends WebSocketConnection
         this.connectedUs = epochMicros.getAsLong();
     }
 
-    @Override
-    void endKey(final ApiKey key)
+    /** Ends the streams of a revoked or changed API key. Callable from any thread. */
+    private void endKey(final ApiKey key)
     {
         context().executor().execute(() -> List.copyOf(readers.keySet()).stream()
             .filter((id) -> key.digest().equals(readers.get(id).digest()) && !gate.isCurrent(readers.get(id)))
@@ -146,7 +150,11 @@ final class ApiConnection extends WebSocketConnection
 
     private void end(final String subscriptionId)
     {
-        readers.remove(subscriptionId);
+        final ApiKey key = readers.remove(subscriptionId);
+        if (null != key && readers.values().stream().noneMatch((other) -> key.digest().equals(other.digest())))
+        {
+            byApiKey.remove(key.digest(), context().channel());
+        }
         if (unsubscribe(subscriptionId))
         {
             send(ResponseEncoder.of((json) ->
@@ -333,6 +341,12 @@ final class ApiConnection extends WebSocketConnection
             json.writeNumberField(SUBSCRIPTION_ID, subscriptionId);
             json.writeEndObject();
         });
+        byApiKey.add(key.digest(), context().channel(), () -> endKey(key));
+        // The key may have been revoked since it was checked.
+        if (!gate.isCurrent(key))
+        {
+            endKey(key);
+        }
         return Integer.toString(subscriptionId);
     }
 

@@ -10,11 +10,11 @@ import io.lockstep.gateway.websocket.ClientMessage.Value;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
@@ -36,8 +36,8 @@ final class StreamConnection extends WebSocketConnection
     private final StreamNameResolver names;
     private final TimeUnit timeUnit;
     private final WebSocketLimits limits;
-    /** The subscribed listen keys. Other threads read this set. */
-    private final Set<String> listenKeys = ConcurrentHashMap.newKeySet();
+    private final ConnectionIndex<String> byListenKey;
+    private final Set<String> listenKeys = new HashSet<>();
     private boolean isCombined;
     private long second;
     private int messagesInSecond;
@@ -65,6 +65,7 @@ final class StreamConnection extends WebSocketConnection
     StreamConnection(
         final StreamHub hub,
         final StreamNameResolver names,
+        final ConnectionIndex<String> byListenKey,
         final TimeUnit timeUnit,
         final WebSocketLimits limits,
         final boolean isCombined,
@@ -72,6 +73,7 @@ final class StreamConnection extends WebSocketConnection
     {
         super(hub, timeUnit, meter);
         this.names = names;
+        this.byListenKey = byListenKey;
         this.timeUnit = timeUnit;
         this.limits = limits;
         this.isCombined = isCombined;
@@ -86,6 +88,7 @@ final class StreamConnection extends WebSocketConnection
             if (StreamNameResolver.isListenKey(name))
             {
                 listenKeys.add(name);
+                byListenKey.add(name, context().channel(), () -> endListenKey(name));
                 // The listen key may have been closed since it was resolved.
                 if (names.hasEnded(name))
                 {
@@ -104,7 +107,7 @@ final class StreamConnection extends WebSocketConnection
     @Override
     void onPingInterval()
     {
-        listenKeys.stream().filter(names::hasEnded).forEach(this::expire);
+        listenKeys.stream().filter(names::hasEnded).toList().forEach(this::expire);
     }
 
     @Override
@@ -113,18 +116,23 @@ final class StreamConnection extends WebSocketConnection
         return !listenKeys.isEmpty();
     }
 
-    @Override
-    void endListenKey(final String name)
+    /** Ends the stream of a closed listen key. Callable from any thread. */
+    private void endListenKey(final String name)
     {
-        if (listenKeys.contains(name))
+        context().executor().execute(() -> expire(name));
+    }
+
+    private void forget(final String name)
+    {
+        if (listenKeys.remove(name))
         {
-            context().executor().execute(() -> expire(name));
+            byListenKey.remove(name, context().channel());
         }
     }
 
     private void expire(final String name)
     {
-        listenKeys.remove(name);
+        forget(name);
         if (unsubscribe(name))
         {
             final ResponseEncoder.Part expiry = event("listenKeyExpired");
@@ -241,7 +249,7 @@ final class StreamConnection extends WebSocketConnection
             {
                 for (final String name : names(message.listed()))
                 {
-                    listenKeys.remove(name);
+                    forget(name);
                     unsubscribe(name);
                 }
                 reply(message, ResponseEncoder.NULL);

@@ -4,6 +4,7 @@ import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.ConnectionUpgrade;
+import io.lockstep.gateway.model.KeyDigest;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.Topic;
@@ -43,6 +44,8 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
     private final LongSupplier epochMicros;
     private final AtomicInteger count = new AtomicInteger();
     private final Set<WebSocketConnection> connections = ConcurrentHashMap.newKeySet();
+    private final ConnectionIndex<KeyDigest> byApiKey = new ConnectionIndex<>();
+    private final ConnectionIndex<String> byListenKey = new ConnectionIndex<>();
     private StreamInterceptor interceptor = StreamInterceptor.NONE;
 
     public WebSocketAcceptor(
@@ -57,8 +60,8 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
         this.hub = hub;
         this.names = names;
         this.limits = limits;
-        gate.whenVoid((key) -> connections.forEach((connection) -> connection.endKey(key)));
-        names.whenEnded((name) -> connections.forEach((connection) -> connection.endListenKey(name)));
+        gate.whenVoid((key) -> byApiKey.end(key.digest()));
+        names.whenEnded(byListenKey::end);
     }
 
     /** Call it before the server starts. */
@@ -120,12 +123,12 @@ public final class WebSocketAcceptor implements ConnectionUpgrade, AutoCloseable
         enter(context);
         if (isApi)
         {
-            add(context, new ApiConnection(hub, gate, epochMicros, timeUnit, address, hasRateLimits(uri)));
+            add(context, new ApiConnection(hub, gate, byApiKey, epochMicros, timeUnit, address, hasRateLimits(uri)));
         }
         else
         {
             final StreamConnection connection = new StreamConnection(
-                hub, names, timeUnit, limits, isCombined, (weight) -> gate.charge(address, weight));
+                hub, names, byListenKey, timeUnit, limits, isCombined, (weight) -> gate.charge(address, weight));
             add(context, connection);
             // Subscribe before the handshake response, so that the client misses no event after it.
             connection.read(streams);

@@ -85,11 +85,6 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
     {
     }
 
-    /** Ends the streams of a revoked or changed API key. Callable from any thread. */
-    void endKey(final ApiKey key)
-    {
-    }
-
     /** Whether an API key or a listen key has opened one of its streams. */
     boolean readsAccounts()
     {
@@ -106,11 +101,6 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
                 close(WebSocketCloseStatus.TRY_AGAIN_LATER, reason);
             }
         });
-    }
-
-    /** Ends the stream of a closed listen key. Callable from any thread. */
-    void endListenKey(final String name)
-    {
     }
 
     /** Charges request weight. Throws HTTP 429 or 418 above the limit. */

@@ -63,7 +63,7 @@ class ConnectionLifeTest
         final EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
         final StreamConnection connection = new StreamConnection(
-            hub, new StreamNameResolver(null, hub, null), TimeUnit.MILLISECONDS,
+            hub, new StreamNameResolver(null, hub, null), new ConnectionIndex<>(), TimeUnit.MILLISECONDS,
             new WebSocketLimits(2, 1, 10, 1_024, 1_024),
             false, (weight) -> {});
         channel.pipeline().addLast(connection);

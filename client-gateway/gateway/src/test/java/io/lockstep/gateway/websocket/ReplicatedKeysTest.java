@@ -61,6 +61,11 @@ class ReplicatedKeysTest
         lines(ADMIN, 0, "ADMIN") + lines(OF_FIRST, 1001, "READ,TRADE") + lines(LEAKED, 1001, "READ");
     private static final String SECOND_FILE =
         lines(ADMIN, 0, "ADMIN") + lines(OF_SECOND, 1001, "READ,TRADE") + lines(LEAKED, 1001, "READ");
+    private static final NewKey TO_ROTATE = new NewKey("sharedAndThenRotated", "secret-to-rotate");
+    private static final NewKey TO_REVOKE = new NewKey("sharedAndThenRevoked", "secret-to-revoke");
+    private static final String SHARED_FILE = lines(TO_ROTATE, 1001, "READ") + lines(TO_REVOKE, 1001, "READ");
+    private static final String HALT = "/api/v1/admin/trading-halt";
+    private static final String CLOSURE = "/api/v1/admin/closure";
     private static final Map<String, String> ADDED = Map.of("api.keys.import", "false");
 
     @TempDir
@@ -107,6 +112,11 @@ class ReplicatedKeysTest
     private NewKey create(final KeyGateway gateway)
     {
         return keyIn(gateway.signed("POST", KEYS, "accountId=1001&permissions=READ,TRADE", ADMIN));
+    }
+
+    private NewKey createAdmin()
+    {
+        return keyIn(first.signed("POST", KEYS, "accountId=0&permissions=ADMIN", ADMIN));
     }
 
     private String listenKey(final KeyGateway gateway, final NewKey key)
@@ -335,9 +345,13 @@ class ReplicatedKeysTest
     {
         final NewKey key = create(first);
         final String listenKey = listenKey(first, key);
+        final NewKey victim = create(first);
+        final NewKey revokedAdmin = createAdmin();
+        final NewKey rotatedAdmin = createAdmin();
         final int follower = (cluster.awaitReady() + 1) % 3;
         final Map<String, String> settings = Map.of(
-            "cluster.archives", cluster.archiveEndpoints().split(",")[follower], "api.keys.max.age.ms", "4000");
+            "cluster.archives", cluster.archiveEndpoints().split(",")[follower], "api.keys.max.age.ms", "4000",
+            "read.timeout.ms", "200");
         try (KeyGateway lagging = launch("lagging", "", settings).awaitReady();
             SocketClient stream = new SocketClient(lagging.port, "/ws/" + listenKey))
         {
@@ -347,15 +361,58 @@ class ReplicatedKeysTest
                 503 != first.signed("DELETE", KEYS, "apiKey=" + key.key(), ADMIN).statusCode());
 
             assertTrue(stream.closing.join().startsWith("1013 "));
+            // On a busy machine the stream may have ended in an earlier lag, which has passed.
+            lagging.awaitStatus(503, ADMIN);
             final HttpResponse<String> order = lagging.signed("POST", "/api/v3/countdownCancelAll", "", key);
             assertEquals(503, order.statusCode());
             assertTrue(order.body().contains("api.keys.max.age.ms is 4000"), order.body());
             assertEquals(503, lagging.send("GET", "/readyz", null).statusCode());
             ok(lagging.signed("GET", "/api/v1/admin/overview", "", ADMIN));
+            ok(lagging.signed("GET", "/api/v1/admin/identity", "", ADMIN));
+
+            ok(first.signed("DELETE", KEYS, "apiKey=" + revokedAdmin.key(), ADMIN));
+            ok(first.signed("POST", KEYS + "/rotation", "apiKey=" + rotatedAdmin.key(), ADMIN));
+            assertGainsNothing(lagging, revokedAdmin, 401, victim);
+            assertGainsNothing(lagging, rotatedAdmin, 503, victim);
+            assertTakesProtectiveCommands(lagging, victim);
 
             cluster.start(follower);
             lagging.awaitStatus(401, key);
         }
+    }
+
+    private void assertGainsNothing(final KeyGateway lagging, final NewKey old, final int status, final NewKey victim)
+    {
+        assertEquals(status, lagging.signed("POST", HALT, "", old).statusCode());
+        assertEquals(status, lagging.signed("POST", CLOSURE, "closed=true", old).statusCode());
+        assertEquals(status, lagging.signed("DELETE", KEYS, "apiKey=" + victim.key(), old).statusCode());
+        // The answer to a change waits for all earlier events.
+        create(first);
+        assertEquals(200, first.statusFor(victim));
+        assertTrue(ok(first.signed("GET", CLOSURE, "", ADMIN)).contains("\"closed\":false"));
+    }
+
+    private void assertTakesProtectiveCommands(final KeyGateway lagging, final NewKey victim)
+    {
+        ok(lagging.signed("POST", HALT, "", ADMIN));
+        ok(lagging.signed("POST", "/api/v1/admin/account-updates", "accountId=1001&cancelOrders=true", ADMIN));
+        assertEquals(503, lagging.signed("POST", "/api/v1/admin/trading-resume", "", ADMIN).statusCode());
+
+        ok(lagging.signed("POST", CLOSURE, "closed=true", ADMIN));
+        assertEquals(503, lagging.signed("POST", CLOSURE, "closed=false", ADMIN).statusCode());
+        Await.until("it is closed", () -> first.signed("GET", CLOSURE, "", ADMIN).body().contains("OPERATOR"));
+        ok(first.signed("POST", CLOSURE, "closed=false", ADMIN));
+
+        assertEquals(
+            "{\"apiKey\":\"" + victim.key() + "\"}",
+            ok(lagging.signed("DELETE", KEYS, "apiKey=" + victim.key(), ADMIN)));
+        first.awaitStatus(401, victim);
+
+        final NewKey unseen = create(first);
+        final String doubt = lagging.signed("DELETE", KEYS, "apiKey=" + unseen.key(), ADMIN).body();
+        assertTrue(doubt.contains("-1007") && doubt.contains("cannot tell whether"), doubt);
+        first.awaitStatus(401, unseen);
+        assertEquals(503, lagging.signed("POST", HALT, "", createAdmin()).statusCode());
     }
 
     @Test
@@ -364,7 +421,7 @@ class ReplicatedKeysTest
     {
         final String line = "sealing.keys=" + Base64.getEncoder().encodeToString(new byte[32]) + '\n';
         first.close();
-        first = launch("first", line + FIRST_FILE, Map.of()).awaitReady();
+        first = launch("first", line + FIRST_FILE + SHARED_FILE, Map.of()).awaitReady();
 
         second.awaitStatus(503, OF_SECOND);
         assertTrue(second.signed("GET", "/api/v3/account", "", OF_SECOND).body().contains("sealing.keys"));
@@ -372,5 +429,26 @@ class ReplicatedKeysTest
             .matcher(second.send("GET", "/metrics", null).body()).find());
         assertEquals(200, first.statusFor(OF_SECOND));
         assertEquals(401, first.statusFor(LEAKED));
+    }
+
+    @Test
+    @Order(10)
+    void shouldUseItsOwnFileForAnUnreadableImportUntilTheKeyChanges()
+    {
+        // The other gateway has no file with these keys, so its 503 shows that they are imported.
+        Stream.of(TO_ROTATE, TO_REVOKE).forEach((key) -> second.awaitStatus(503, key));
+        second.close();
+        second = launch("second", SHARED_FILE, Map.of()).awaitReady();
+        assertEquals(List.of(200, 200), List.of(second.statusFor(TO_ROTATE), second.statusFor(TO_REVOKE)));
+
+        try (SocketClient stream = new SocketClient(second.port, "/ws/" + listenKey(second, TO_REVOKE)))
+        {
+            assertStreams(stream);
+            ok(first.signed("DELETE", KEYS, "apiKey=" + TO_REVOKE.key(), ADMIN));
+            assertTrue(stream.next().contains("listenKeyExpired"));
+        }
+        assertEquals(401, second.statusFor(TO_REVOKE));
+        ok(first.signed("POST", KEYS + "/rotation", "apiKey=" + TO_ROTATE.key(), ADMIN));
+        second.awaitStatus(503, TO_ROTATE);
     }
 }

@@ -5,6 +5,8 @@ import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,12 +15,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 
 import static io.lockstep.gateway.api.HttpFixture.ALICE;
 import static io.lockstep.gateway.api.HttpFixture.BOB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** An account's events are delivered once, and exactly as long as the subscription's logon or key is valid. */
@@ -68,6 +73,25 @@ class StreamEndTest
 
         assertHas("eventStreamTerminated", client.socket().next());
         assertDeposits(client.socket(), ALICE, 0);
+    }
+
+    @Test
+    void shouldNotVisitOtherConnectionsWhenAKeyEnds() throws IOException
+    {
+        final EmbeddedChannel bystander = http.connect();
+        bystander.writeInbound(Unpooled.copiedBuffer(
+            "GET /ws-api/v3 HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n" +
+            "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n",
+            StandardCharsets.US_ASCII));
+        bystander.runPendingTasks();
+        assertNotNull(bystander.pipeline().get(ApiConnection.class));
+        logOnAndSubscribe();
+
+        http.keys.revoke(http.alice.key());
+
+        assertHas("eventStreamTerminated", client.socket().next());
+        assertFalse(bystander.hasPendingTasks());
+        bystander.finishAndReleaseAll();
     }
 
     @Test

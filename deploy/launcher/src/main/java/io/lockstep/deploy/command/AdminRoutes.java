@@ -218,7 +218,7 @@ final class AdminRoutes
             option("addresses", "IP,...", "The addresses that may use it, or ANY."),
             option("clientOrderIdRule", "RULE", "IDEMPOTENT or BINANCE."),
             option("requireRouteSignature", "true|false", "Whether to reject a plain signature.")};
-        add("keys", "GET", KEYS, "List API keys. --json has all their options.").with(OF_ACCOUNT)
+        list("keys", "keys", "List API keys. --json has all their options.").with(OF_ACCOUNT)
             .showing("apiKey accountId permissions signature addresses issuedTime");
         post("create-key", KEYS, "Create an API key. Its secret is shown once.").withSecret()
             .with(positional("ACCOUNT", "accountId", "The account's id; 0 for a key of staff."))

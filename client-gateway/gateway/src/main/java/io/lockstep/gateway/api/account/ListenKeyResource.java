@@ -55,7 +55,8 @@ public final class ListenKeyResource
         call.params().requireAllRead();
         final ApiKey key = call.key();
         return importer.ensure(call.requester(), key)
-            .thenCompose((isInCluster) -> isInCluster ? openInCluster(call) : completedFuture(listenKeys.open(key)))
+            .thenCompose((ignore) ->
+                keys.canOpen(key.digest()) ? openInCluster(call) : completedFuture(listenKeys.open(key)))
             .thenAccept((name) ->
             {
                 // The API key may have been revoked after the request was admitted, but before this listen key existed.

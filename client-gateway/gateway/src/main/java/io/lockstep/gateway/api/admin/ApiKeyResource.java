@@ -71,15 +71,26 @@ public final class ApiKeyResource
     {
         final long accountId = call.params().optionalId("accountId", -1);
         call.params().requireAllRead();
+        offEventLoop(call, () ->
+        {
+            final JsonWriter json = new JsonWriter().beginArray();
+            keys.all(accountId).forEach((key) -> writeListed(call, json.beginObject(), key).endObject());
+            call.reply(json.endArray());
+        });
+    }
+
+    /** Writes the fields of a key in a list. */
+    public JsonWriter writeListed(final HttpCall call, final JsonWriter json, final ApiKey key)
+    {
+        return write(call, json.field("apiKey", call.shownKey(key.key())), key);
+    }
+
+    /** Runs a request's search among all keys. */
+    public void offEventLoop(final HttpCall call, final Runnable search)
+    {
         try
         {
-            fileExecutor.execute(() -> call.run(() ->
-            {
-                final JsonWriter json = new JsonWriter().beginArray();
-                keys.all(accountId).forEach((key) ->
-                    write(call, json.beginObject().field("apiKey", call.shownKey(key.key())), key).endObject());
-                call.reply(json.endArray());
-            }));
+            fileExecutor.execute(() -> call.run(search::run));
         }
         catch (final RejectedExecutionException ex)
         {
@@ -175,7 +186,7 @@ public final class ApiKeyResource
         }
         return changer(call)
             .thenCompose((changer) -> changer.revoke(call, apiKey, digest))
-            .thenAccept((changed) -> answer(call, changed, null));
+            .thenAccept((changed) -> call.reply(begin(changed).endObject()));
     }
 
     private CompletableFuture<KeyChanger> changer(final HttpCall call)
@@ -210,12 +221,8 @@ public final class ApiKeyResource
     private void answer(
         final HttpCall call, final KeyChanger.Changed changed, final String secret, final boolean isRotation)
     {
-        final JsonWriter json = new JsonWriter().beginObject().field("apiKey", changed.apiKey());
-        if (changed.isCopy())
-        {
-            json.field("duplicate", true);
-        }
-        else if (null != secret)
+        final JsonWriter json = begin(changed);
+        if (!changed.isCopy() && null != secret)
         {
             json.field("secret", secret);
         }
@@ -226,6 +233,12 @@ public final class ApiKeyResource
             json.field("warning", FOREIGN_ROTATION);
         }
         call.reply((null == key ? json : write(call, json, key)).endObject());
+    }
+
+    private static JsonWriter begin(final KeyChanger.Changed changed)
+    {
+        final JsonWriter json = new JsonWriter().beginObject().field("apiKey", changed.apiKey());
+        return changed.isCopy() ? json.field("duplicate", true) : json;
     }
 
     /** Replaces the options that the request names, and keeps the others. */

@@ -51,8 +51,11 @@ public final class ClosureResource
         call.params().mandatory("closed");
         final boolean isClosed = call.params().optionalBoolean("closed");
         call.params().requireAllRead();
-        return closure(call)
-            .thenCompose((reason) -> cluster.execute(call, call.attributed(isClosed ? close() : open(reason))))
+        // Closing must not wait for the read model.
+        final CompletableFuture<PlainCommand> command =
+            isClosed ? CompletableFuture.completedFuture(close()) : closure(call).thenApply(ClosureResource::open);
+        return command
+            .thenCompose((change) -> cluster.execute(call, call.attributed(change)))
             .thenAccept((outcome) -> call.reply(AdminParams.applied(outcome).field("closed", isClosed).endObject()));
     }
 

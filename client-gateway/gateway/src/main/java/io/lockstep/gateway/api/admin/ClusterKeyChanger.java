@@ -115,12 +115,39 @@ final class ClusterKeyChanger implements KeyChanger
     @Override
     public CompletableFuture<Changed> revoke(final HttpCall call, final String apiKey, final KeyDigest digest)
     {
+        if (null != keys.whyStale())
+        {
+            return revokeWithoutModel(call, apiKey, digest);
+        }
         final CompletableFuture<Void> known = isValid(digest) ? completedFuture(null) : cluster.catchUp(call);
         final PlainCommand command = KeyCommands.revoke(digest);
         return known
             .thenCompose((ignore) ->
                 cluster.submit(call, isValid(digest) ? call.attributed(command) : unknownKey(call, command)))
             .thenCompose((outcome) -> end(call, apiKey, outcome));
+    }
+
+    /**
+     * A gateway that lags accepts no key, so it need not wait for the event. The cluster also applies the revocation of
+     * a key that never existed, so success is reported only for a known key: a typing error must not look like it.
+     */
+    private CompletableFuture<Changed> revokeWithoutModel(
+        final HttpCall call, final String apiKey, final KeyDigest digest)
+    {
+        final boolean isKnown = null != keys.sealed(digest) || null != keys.file().find(digest);
+        return cluster.submit(call, call.attributed(KeyCommands.revoke(digest))).thenApply((outcome) ->
+        {
+            if (ClusterFacade.isRejected(outcome))
+            {
+                throw errorOf(outcome.reject());
+            }
+            if (!isKnown)
+            {
+                throw ApiErrors.outcomeUnknown(
+                    "apiKey: is invalid from now on, but this gateway lags and cannot tell whether it existed");
+            }
+            return new Changed(apiKey, outcome.isReplay() || outcome.isDuplicate());
+        });
     }
 
     private boolean isValid(final KeyDigest digest)

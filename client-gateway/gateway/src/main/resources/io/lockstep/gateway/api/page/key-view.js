@@ -56,7 +56,7 @@ function keyChanges(key) {
 }
 
 export function keyList(office, query) {
-  return office.list(ROUTE, query, [
+  return office.list('keys', query, [
     ['API key', (key) => key.apiKey, 'words'], ACCOUNT, ['Permissions', (key) => key.permissions.join(', ')],
     ['Addresses', addressesOf, 'words'], ['Signature', (key) => key.signature],
     ['Issued, UTC', (key) => utc(key.issuedTime), 'quiet'], ['Issued by', (key) => key.issuedBy, 'words'],
@@ -64,7 +64,7 @@ export function keyList(office, query) {
   ], 'No keys.');
 }
 
-/** Starts with the staff's keys, because the route has no pages and an exchange may have a million keys. */
+/** Starts with the staff's keys, which would be lost among the customers'. */
 export function keysView(office, { accountId = 0, all }) {
   const search = office.search([{ name: 'accountId', label: 'Account id, or 0 for staff', type: 'number' }],
     all ? {} : { accountId }, (values) => office.go('api-keys', values));

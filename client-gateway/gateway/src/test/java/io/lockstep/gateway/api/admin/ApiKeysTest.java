@@ -16,8 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -28,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ApiKeysTest
 {
     private static final String PATH = "/api/v1/admin/api-keys";
+    private static final String PAGES = "/api/v1/admin/keys";
 
     @TempDir
     private Path directory;
@@ -48,6 +53,39 @@ class ApiKeysTest
     private HttpResponse<String> account(final ApiKeyFile.NewKey key)
     {
         return http.signed("GET", "/api/v3/account", "", key);
+    }
+
+    @Test
+    void shouldListEachKeyOnceInPagesThoughKeysAreRevoked()
+    {
+        final List<String> expected = new ArrayList<>(List.of("alice", "reader"));
+        IntStream.range(0, 5).forEach((i) -> expected.add(http.newKey(HttpFixture.ALICE).key()));
+        final List<String> listed = new ArrayList<>();
+        final List<Integer> sizes = new ArrayList<>();
+        String cursor = "";
+        while (null != cursor)
+        {
+            final String page = http.signed("GET", PAGES, "accountId=1001&limit=3" + cursor, http.admin).body();
+            final List<String> keys = keysIn(page);
+            listed.addAll(keys);
+            sizes.add(keys.size());
+            keys.forEach((key) -> http.signed("DELETE", PATH, "apiKey=" + key, http.admin));
+            final Matcher next = Pattern.compile("\"next\":\"([^\"]+)").matcher(page);
+            cursor = next.find() ? "&cursor=" + next.group(1) : null;
+        }
+
+        assertEquals(List.of(3, 3, 1), sizes);
+        assertEquals(Set.copyOf(expected), Set.copyOf(listed));
+        final String released = http.signed("GET", PATH, "", http.admin).body();
+        assertTrue(released.startsWith("["), released);
+        assertEquals(List.of("admin", "cashier"), keysIn(released));
+        assertError(400, -1130, http.signed("GET", PAGES, "cursor=x", http.admin));
+        assertFalse(http.signed("GET", PAGES, "", http.newSupportKey()).body().contains("\"cashier\""));
+    }
+
+    private static List<String> keysIn(final String json)
+    {
+        return Pattern.compile("\"apiKey\":\"(\\w+)").matcher(json).results().map((key) -> key.group(1)).toList();
     }
 
     @Test
