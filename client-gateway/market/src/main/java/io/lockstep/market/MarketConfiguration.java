@@ -33,6 +33,8 @@ final class MarketConfiguration
         KEYS.addRequired("cluster.archives", Rule.endpoints(), "archive endpoint of each node, in node id order");
     private static final Setting<Path> KEY_FILE = KEYS.addRequired("cluster.key.file", Rule.readableFile(),
         "one line <principalId>:<base64 secret>, of a principal with the roles ADMIN, CASHIER and GATEWAY");
+    private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
+        "folder of the event archive, from which the market reads the events that nodes have deleted");
     private static final Setting<URI> GATEWAY_URL = KEYS.addRequired(
         "gateway.url", Rule.of("http://host:port", MarketConfiguration::parseUrl), "base URL of the gateway");
     private static final Setting<Path> ADMIN_KEY_FILE = KEYS.addRequired("admin.key.file", Rule.readableFile(),
@@ -93,6 +95,12 @@ final class MarketConfiguration
     String archives()
     {
         return values.get(ARCHIVES).stream().map(Endpoint::toString).collect(Collectors.joining(","));
+    }
+
+    /** Returns the folder of the event archive, or null. */
+    Path eventArchive()
+    {
+        return values.get(EVENT_ARCHIVE);
     }
 
     Path keyFile()

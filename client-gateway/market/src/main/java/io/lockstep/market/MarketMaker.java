@@ -190,6 +190,7 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         return ReferenceDataReader.read(
             new EventTail.Context()
                 .archives(configuration.archives())
+                .eventArchive(configuration.eventArchive())
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .keyFile(configuration.keyFile())
                 .errorHandler(MarketMaker::onError),

@@ -7,6 +7,7 @@ import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import org.agrona.DirectBuffer;
 
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -17,12 +18,14 @@ import java.util.Map;
 final class ReferenceDataReader
 {
     private static final int FRAGMENT_LIMIT = 1_000;
+    /** The highest id of an asset, and of an instrument. */
+    private static final int MAX_ID = 4_096;
 
     private final Map<String, KnownAsset> assets = new HashMap<>();
     private final Map<String, Instrument> instruments = new HashMap<>();
     private final EventView view = new EventView();
-    private int lastAssetId;
-    private int lastInstrumentId;
+    private final BitSet assetIds = new BitSet();
+    private final BitSet instrumentIds = new BitSet();
 
     private ReferenceDataReader()
     {
@@ -67,13 +70,13 @@ final class ReferenceDataReader
         if (AssetCreatedDecoder.TEMPLATE_ID == view.templateId())
         {
             final AssetCreatedDecoder asset = view.asset();
-            lastAssetId = Math.max(lastAssetId, asset.assetId());
+            assetIds.set(asset.assetId());
             assets.put(asset.code(), new KnownAsset(asset.assetId(), asset.scale()));
         }
         else if (InstrumentCreatedDecoder.TEMPLATE_ID == view.templateId())
         {
             final InstrumentCreatedDecoder instrument = view.instrument();
-            lastInstrumentId = Math.max(lastInstrumentId, instrument.instrumentId());
+            instrumentIds.set(instrument.instrumentId());
             // The Binance API drops the underscore, and resolves a symbol to the instrument created first.
             instruments.putIfAbsent(instrument.symbol().replace("_", ""), new Instrument(
                 instrument.instrumentId(), instrument.baseAssetId(), instrument.quoteAssetId(), instrument.priceScale(),
@@ -121,11 +124,19 @@ final class ReferenceDataReader
 
     int nextAssetId()
     {
-        return ++lastAssetId;
+        return takeNextId(assetIds);
     }
 
     int nextInstrumentId()
     {
-        return ++lastInstrumentId;
+        return takeNextId(instrumentIds);
+    }
+
+    /** Takes the id after the highest one, or the lowest free id if that would exceed the limit. */
+    private static int takeNextId(final BitSet ids)
+    {
+        final int id = ids.length() <= MAX_ID ? Math.max(1, ids.length()) : ids.nextClearBit(1);
+        ids.set(id);
+        return id;
     }
 }

@@ -370,10 +370,10 @@ public final class ExchangeParts
             admin.key.file=%s
             keys.dir=%s
             seed=%d
-            """.formatted(settings.ports().market(), settings.ports().clusterIngress(),
+            %s""".formatted(settings.ports().market(), settings.ports().clusterIngress(),
             settings.ports().clusterArchives(), instance.clusterKeyFile("gateway"),
             instance.aeronDir(Instance.MARKET), settings.ports().gateway(), instance.apiKeyFile("ADMIN"),
-            instance.traderKeys(), settings.marketSeed().orElseThrow());
+            instance.traderKeys(), settings.marketSeed().orElseThrow(), new EventArchiveLink(instance).setting());
     }
 
     static String renderBridge(final Instance instance, final InstanceSettings settings)
