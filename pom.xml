@@ -75,7 +75,7 @@
     <!-- One line to open what Agrona, the archive's checksums and Chronicle Queue reach into. -->
     <jvm.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-exports java.base/jdk.internal.ref=ALL-UNNAMED</jvm.opens>
     <!-- JUnit tags. The profile system runs the first; docs/internals/testing.md has the command for the second. -->
-    <test.excludedGroups>system,alerts</test.excludedGroups>
+    <test.excludedGroups>system,alerts,long</test.excludedGroups>
     <test.groups></test.groups>
     <test.jvmArgs></test.jvmArgs>
     <!-- Many tests wait for a timeout or a process, so two JVMs share a module's test classes. -->

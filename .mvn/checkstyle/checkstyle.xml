@@ -81,8 +81,8 @@
       <property name="ignoreComments" value="true"/>
     </module>
     <module name="RegexpSinglelineJava">
-      <property name="format" value="@Tag\((?!&quot;(system|alerts)&quot;)"/>
-      <property name="message" value="no build runs this tag: use system"/>
+      <property name="format" value="@Tag\((?!&quot;(system|alerts|long)&quot;)"/>
+      <property name="message" value="unknown tag: use system, or long for a suite that docs/internals/testing.md lists"/>
       <property name="ignoreComments" value="true"/>
     </module>
     <module name="RegexpSinglelineJava">
