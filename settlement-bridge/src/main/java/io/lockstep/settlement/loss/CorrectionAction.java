@@ -62,6 +62,8 @@ enum CorrectionAction
         HexFormat.fromHexDigitsToLong(it.text("digest"), 16, 32))),
     /** Its command is made from the lost event, because the sealed key does not belong in a list. */
     RESTORE_KEY(null),
+    /** The record is known to be incomplete. An operator makes up for that, and waives the correction. */
+    RECONCILE(null),
     /** The source lacks fields of the command. An operator sends it, and waives the correction. */
     CREATE_MARKET_BY_HAND(null);
 

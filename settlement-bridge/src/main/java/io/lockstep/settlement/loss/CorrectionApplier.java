@@ -117,6 +117,11 @@ final class CorrectionApplier
         {
             outcome = CorrectionLog.Outcome.PRUNED;
         }
+        else if (CorrectionAction.RECONCILE == correction.action())
+        {
+            outcome = CorrectionLog.Outcome.FAILED;
+            detail = "changes are missing from the record: find out what it lists as unknown and waive this correction";
+        }
         else if (CorrectionAction.CREATE_MARKET_BY_HAND == correction.action())
         {
             outcome = CorrectionLog.Outcome.FAILED;

@@ -44,6 +44,7 @@ final class CorrectionLog
     private final Map<String, String> failures = new HashMap<>();
     private final Set<String> proposed;
     private boolean isUntouched = true;
+    private boolean hasApplied;
 
     CorrectionLog(final LossRecord record) throws IOException
     {
@@ -71,6 +72,7 @@ final class CorrectionLog
         {
             open.remove(id);
             isUntouched = false;
+            hasApplied |= Outcome.APPLIED == outcome;
         }
     }
 
@@ -78,6 +80,11 @@ final class CorrectionLog
     boolean isUntouched()
     {
         return isUntouched;
+    }
+
+    boolean hasApplied()
+    {
+        return hasApplied;
     }
 
     List<String> openIds()

@@ -38,6 +38,8 @@ final class LossRecorder
     private final RestoredHistory restored;
     private final LossSources sources;
     private final List<String> reaches = new ArrayList<>();
+    /** The record of an undone restore whose applied corrections no source has; null if there is none. */
+    private LossRecord vanished;
 
     LossRecorder(final LossRecords records, final RestoredHistory restored, final LossSources sources)
     {
@@ -58,13 +60,21 @@ final class LossRecorder
             throw new LossException("--shared-seq: must be at most " + restored.lastSeq() +
                 ", the cluster's last event, not " + statedSharedSeq);
         }
-        final List<LossRecord> undone = undoneRecords();
+        final UndoneRestores earlier = new UndoneRestores(records, restored);
+        final List<LossRecord> undone = earlier.untouched();
         final List<EventStore> forked = new ArrayList<>(Stream.concat(sources.stores().stream(), undone.stream())
             .filter(this::hasNews).toList());
         forked.addAll(sources.archiveChains(restored.chainId()).stream()
             .filter((chain) -> hasNews(chain) && isLinked(chain, forked)).toList());
         TableStore tables = sources.tables();
         tables = null != tables && isForked("the CQL store", tables.last()) ? tables : null;
+        vanished = earlier.vanished(Stream.concat(
+            forked.stream().map(EventStore::last), Stream.ofNullable(tables).map(TableStore::last)).toList());
+        if (null == vanished)
+        {
+            forked.removeIf((store) -> !undone.contains(store) && earlier.isCorrected(store.last()));
+            tables = null != tables && earlier.isCorrected(tables.last()) ? null : tables;
+        }
 
         final List<LossRecord> made = new ArrayList<>();
         while (!forked.stream().allMatch(this::isRecorded) || null != tables && !isRecorded(tables.last()))
@@ -95,25 +105,6 @@ final class LossRecorder
     List<String> reaches()
     {
         return reaches;
-    }
-
-    /**
-     * Returns the records of a restore that this one has undone before any of their corrections was applied. The stores
-     * may have been rebuilt since, so these records may be the only source.
-     */
-    private List<LossRecord> undoneRecords() throws IOException
-    {
-        final List<LossRecord> undone = new ArrayList<>();
-        for (final LossRecord record : records.all())
-        {
-            if (!record.belongsTo(restored) && record.last().eventSeq() > 0 && record.isExact() &&
-                new CorrectionLog(record).isUntouched())
-            {
-                record.requireIntact();
-                undone.add(record);
-            }
-        }
-        return undone;
     }
 
     private boolean hasNews(final EventStore store)
@@ -285,6 +276,15 @@ final class LossRecorder
         {
             final LostHistoryReader reader = new LostHistoryReader(restored, branch.sharedSeq(), all, tables, record);
             reader.read();
+            if (null != vanished)
+            {
+                record.onMissing("the corrections of " + vanished.name() + ": they were applied before this " +
+                    "restore, but no source has them");
+            }
+            if (!hasLoss && !sources.failures().isEmpty())
+            {
+                record.onMissing("whether anything was lost: only a source that was not read can tell");
+            }
             reader.readAnswers(sources, branch.sharedSeq());
             sources.failures().forEach(record::onUnknown);
             Stream.concat(stores.stream().map(EventStore::last), Stream.ofNullable(tables).map(TableStore::last))

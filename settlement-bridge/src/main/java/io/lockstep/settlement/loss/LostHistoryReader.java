@@ -143,7 +143,7 @@ final class LostHistoryReader
         if (endSeq > lastSeq)
         {
             record.unrecorded(new EventRange(lastSeq + 1, endSeq))
-                .forEach((gap) -> record.onUnknown("events " + gap + ": no source has them"));
+                .forEach((gap) -> record.onMissing("events " + gap + ": no source has them"));
             skipTo(endSeq);
         }
     }

@@ -44,6 +44,7 @@ final class RecordWriter implements AutoCloseable
     private final List<String> unknowns = new ArrayList<>();
     private SettlementEvent lastExact;
     private long exactCount;
+    private boolean mustReconcile;
 
     /** @param recordedEarlier the events of this lost history that earlier records list, and this one leaves out. */
     RecordWriter(
@@ -138,6 +139,13 @@ final class RecordWriter implements AutoCloseable
         unknowns.add(what);
     }
 
+    /** Notes an unknown that may hide payouts. It keeps the exchange closed until an operator has answered for it. */
+    void onMissing(final String what)
+    {
+        onUnknown(what);
+        mustReconcile = true;
+    }
+
     /** Whether this or an earlier record has read the event. */
     boolean hasRead(final long eventSeq)
     {
@@ -175,6 +183,10 @@ final class RecordWriter implements AutoCloseable
                 Correction.arguments("idFloor", Math.max(IdFloor.at(System.currentTimeMillis()), highestId + 1))));
         }
         corrections.addAll(planner.finish());
+        if (mustReconcile)
+        {
+            corrections.add(new Correction(lastSeq(), CorrectionAction.RECONCILE, 0, LossRecord.SUMMARY, "", "", ""));
+        }
         return corrections;
     }
 

@@ -70,7 +70,7 @@ class ArchiveSourceTest
         // A withdrawal in a later record may have needed a deposit of an earlier gap.
         for (final LossRecord record : restore.records.all())
         {
-            assertEquals(List.of(), restore.apply(record));
+            assertEquals(List.of(), restore.apply(record).stream().filter((it) -> !it.contains("RECONCILE")).toList());
         }
         assertEquals(new HistoryOutcome(restore.lost).totals, new HistoryOutcome(restore.restoredEvents()).totals);
     }
@@ -107,6 +107,7 @@ class ArchiveSourceTest
     {
         archive = Files.createDirectory(directory.resolve("mount-point"));
         assertUnknown(record().get(0), "the event archive was not read");
+        assertTrue(restore.records.hasOpenCorrections());
     }
 
     @Test

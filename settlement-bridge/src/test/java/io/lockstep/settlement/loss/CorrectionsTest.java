@@ -247,6 +247,83 @@ class CorrectionsTest
         }
     }
 
+    /** Restores the backup after 300 commands and corrects it. Returns a store with that exchange's events. */
+    private EventStore correctedExchange() throws IOException
+    {
+        try (RestoreFixture restore = new RestoreFixture(directory, 4, 300, COMMANDS))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+            return RestoreFixture.store(restore.restoredEvents());
+        }
+    }
+
+    @Test
+    void shouldRefuseALaterBackupOfAHistoryThatWasCorrected() throws IOException
+    {
+        final EventStore corrected = correctedExchange();
+        try (RestoreFixture restore = new RestoreFixture(directory, 4, 900, COMMANDS))
+        {
+            assertTrue(assertThrows(LossException.class, () -> restore.record(restore.sharedSeq, null, corrected))
+                .getMessage().contains("twice"));
+        }
+    }
+
+    @Test
+    void shouldNotCountAHistoryBesideItsCorrections() throws IOException
+    {
+        final EventStore corrected = correctedExchange();
+        try (RestoreFixture restore = new RestoreFixture(directory, 4, 300, COMMANDS))
+        {
+            // These two stores were down, and so were never rebuilt.
+            final int lastSeq = restore.lost.size();
+            for (final LossRecord record :
+                restore.record(restore.sharedSeq, restore.tables(lastSeq), corrected, restore.store(1, lastSeq)))
+            {
+                assertEquals(List.of(), restore.apply(record));
+            }
+            assertEquals(new HistoryOutcome(restore.lost).totals, new HistoryOutcome(restore.restoredEvents()).totals);
+        }
+    }
+
+    @Test
+    void shouldStayClosedWhenAppliedCorrectionsReachedNoSource() throws IOException
+    {
+        correctedExchange();
+        try (RestoreFixture restore = new RestoreFixture(directory, 4, 300, COMMANDS))
+        {
+            // The bridge was still filling its new journal.
+            assertMustReconcile(restore, restore.record(restore.sharedSeq, null, restore.store(1, 10)));
+        }
+    }
+
+    @Test
+    void shouldStayClosedWhenLostEventsAreInNoSource() throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            final int lastSeq = restore.lost.size();
+            assertMustReconcile(restore, restore.record(restore.sharedSeq, null, restore.store(lastSeq, lastSeq)));
+        }
+    }
+
+    @Test
+    void shouldStayClosedWhenTheListIsEmptyAndASourceWasNotRead() throws IOException
+    {
+        try (RestoreFixture restore = cut(1); LossSources sources = new LossSources())
+        {
+            sources.onUnknown("Kafka was not read");
+            assertMustReconcile(restore, restore.record(restore.sharedSeq, sources));
+        }
+    }
+
+    private static void assertMustReconcile(final RestoreFixture restore, final List<LossRecord> made)
+        throws IOException
+    {
+        final List<String> open = restore.apply(made.get(0));
+        assertTrue(open.stream().anyMatch((it) -> it.contains(" RECONCILE")), open::toString);
+        assertTrue(restore.records.hasOpenCorrections());
+    }
+
     @Test
     void shouldCarryARecordOverToASecondRestoreOfAnotherBackup() throws IOException
     {

@@ -115,7 +115,12 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
     /** A store that has the lost history's events from one to another. */
     EventStore store(final int firstSeq, final int lastSeq)
     {
-        final List<SettlementEvent> events = lost.subList(firstSeq - 1, lastSeq);
+        return store(lost.subList(firstSeq - 1, lastSeq));
+    }
+
+    static EventStore store(final List<SettlementEvent> events)
+    {
+        final long firstSeq = events.get(0).eventSeq();
         return new EventStore()
         {
             @Override
