@@ -17,6 +17,7 @@ import java.util.List;
 final class BridgeRestore
 {
     private static final String JOURNAL_DIR = "journal.dir";
+    private static final String GENERATION = "generation-";
 
     private BridgeRestore()
     {
@@ -35,6 +36,13 @@ final class BridgeRestore
     {
         final Path journal = bridge.requireOwn(JOURNAL_DIR, bridge.get(JOURNAL_DIR, Rule.path()));
         final SetAsideFolder old = new SetAsideFolder(journal, manifest.id());
+        if (old.isFilled() && hasJournal(journal))
+        {
+            // The record of this restore would pass for complete, although the nodes have lost what followed it.
+            throw new CommandFailure("the bridge has run since restore " + manifest.id() + " was recorded. If the " +
+                "nodes were given the same prepared backup a second time, do not open the exchange: prepare the " +
+                "backup again, and repeat all steps with that. Otherwise this step is done");
+        }
         if (!old.isBegun())
         {
             progress.say("recording the changes after event " + manifest.lastCommonEventSeq());
@@ -46,8 +54,14 @@ final class BridgeRestore
             require(LossCommand.run(bridge.file(), "record", options.toArray(String[]::new)), "recorded");
             require(LossCommand.run(bridge.file(), "realign"), "recorded from every store");
         }
-        old.fill((name) -> name.startsWith("generation-"));
+        old.fill((name) -> name.startsWith(GENERATION));
         progress.say("the earlier journal is in " + old.path());
+    }
+
+    private static boolean hasJournal(final Path journalDir)
+    {
+        final String[] generations = journalDir.toFile().list((dir, name) -> name.startsWith(GENERATION));
+        return null != generations && generations.length > 0;
     }
 
     private static void require(final int exitCode, final String outcome)

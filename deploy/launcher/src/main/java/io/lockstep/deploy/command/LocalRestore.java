@@ -91,14 +91,14 @@ final class LocalRestore
         final Set<String> nodes = processes((name) -> name.startsWith(Instance.NODE));
         final Set<String> stores = processes(instance.settings().stores().processes()::contains);
         final boolean hasStores = stores.stream().map(instance::data).anyMatch(Files::exists);
-        final boolean isResumed = Files.exists(instance.restoreMark());
 
-        DurableFiles.write(instance.restoreMark(), backup.toString());
         exchange.stop(processes((name) -> name.equals(Instance.MARKET) || name.startsWith(Instance.GATEWAY)));
-        if (!isResumed)
+        // The mark comes second, so that a restore that is interrupted here completes the journal again.
+        if (!Files.exists(instance.restoreMark()))
         {
             completeJournal();
         }
+        DurableFiles.write(instance.restoreMark(), backup.toString());
         exchange.stop(processes(Instance.BRIDGE::equals));
         exchange.stopStandby();
         exchange.stop(nodes);
