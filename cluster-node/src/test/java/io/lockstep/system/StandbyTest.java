@@ -17,8 +17,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,6 +113,9 @@ class StandbyTest
             old.kill(0);
             old.wipe(0);
             StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), System.out::println);
+            // The command is repeated after a crash before its last step.
+            Files.delete(replica.resolveSibling("successor"));
+            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), System.out::println);
             old.start(0);
             old.awaitReady();
             standby.stop();
@@ -155,11 +161,19 @@ class StandbyTest
         }
     }
 
-    @Test
-    void shouldKeepItsCopyWhenTheClusterHasLostItsLog()
+    /** With a restart, the new cluster's term is lower than the lost one's. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted)
     {
         try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
         {
+            if (wasRestarted)
+            {
+                cluster.stop(0);
+                cluster.start(0);
+                cluster.awaitReady();
+            }
             new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
             standby.awaitLog();
             cluster.stop(0);

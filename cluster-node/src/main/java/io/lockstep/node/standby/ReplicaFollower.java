@@ -57,6 +57,8 @@ final class ReplicaFollower implements AutoCloseable
     /** The cluster is known to have committed this much. */
     private long committedPosition;
     private long termId;
+    /** When the leader of that term last answered. */
+    private long termSeenNs = openedNs;
     /** The report up to which events are to be copied; null between copies. */
     private NodeReport eventTarget;
     private long nextEventsNs = System.nanoTime();
@@ -99,7 +101,7 @@ final class ReplicaFollower implements AutoCloseable
     }
 
     /** A cluster that has lost committed entries soon writes others at their positions, so the finding is kept. */
-    private void checkHistory(final NodeReport leader) throws IOException
+    private void checkHistory(final NodeReport leader, final List<NodeReport> reports) throws IOException
     {
         if (null == restoreId)
         {
@@ -114,8 +116,22 @@ final class ReplicaFollower implements AutoCloseable
                 setHistory(ENDED_HISTORY);
             }
             termId = leader.termId();
+            termSeenNs = leader.receivedNs();
             committedPosition = leader.commitPosition();
         }
+        // A deposed leader may still answer, but a majority never returns to an earlier term.
+        else if (isSameHistory(leader) && nodes.size() < 2 * reports.stream().filter((node) ->
+            node.isReady() && node.termId() < termId && node.requestedNs() - termSeenNs > 0).count())
+        {
+            LOG.error("the cluster is in term {}, but it had reached term {}", leader.termId(), termId);
+            setHistory(ENDED_HISTORY);
+        }
+    }
+
+    /** Whether this leader tells how far the copy's log has been committed, which a deposed one does not. */
+    boolean isFollowed(final NodeReport leader)
+    {
+        return null != leader && isSameHistory(leader) && leader.termId() >= termId;
     }
 
     private void setHistory(final String id) throws IOException
@@ -134,12 +150,12 @@ final class ReplicaFollower implements AutoCloseable
         final NodeReport leader = NodeReport.leader(reports);
         if (null != leader)
         {
-            checkHistory(leader);
+            checkHistory(leader, reports);
         }
-        final boolean isFollowed = null != leader && isSameHistory(leader);
+        final boolean isFollowed = isFollowed(leader);
         final List<NodeReport> ready =
             reports.stream().filter((node) -> isFollowed && node.isReady() && isSameHistory(node)).toList();
-        if (null != leader && !isFollowed)
+        if (null != leader && !isSameHistory(leader))
         {
             log.close();
         }

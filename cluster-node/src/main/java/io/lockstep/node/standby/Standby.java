@@ -125,7 +125,8 @@ public final class Standby implements AutoCloseable
         final List<NodeReport> reports = site.reports();
         final NodeReport leader = NodeReport.leader(reports);
         follower.poll(reports);
-        final boolean isFollowed = null != leader && follower.isSameHistory(leader);
+        final boolean isFollowed = follower.isFollowed(leader);
+        final boolean isDiverged = null != leader && !follower.isSameHistory(leader);
         sourceId = follower.sourceId();
         if (isFollowed)
         {
@@ -136,7 +137,7 @@ public final class Standby implements AutoCloseable
             lag.onCopied(follower.logPosition());
             snapshotPosition = follower.snapshotPosition();
         }
-        enter(null != leader && !isFollowed ? StandbyState.DIVERGED : isSeeding ? StandbyState.SEEDING :
+        enter(isDiverged ? StandbyState.DIVERGED : isSeeding ? StandbyState.SEEDING :
             isFollowed && Aeron.NULL_VALUE != sourceId ? StandbyState.FOLLOWING : StandbyState.CUT_OFF);
         if (follower.isOutrun())
         {

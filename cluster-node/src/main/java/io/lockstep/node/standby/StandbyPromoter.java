@@ -2,6 +2,7 @@ package io.lockstep.node.standby;
 
 import io.lockstep.node.BackupPreparer;
 import io.lockstep.node.ConfigurationException;
+import io.lockstep.restore.PreparedBackup;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -64,18 +65,26 @@ public final class StandbyPromoter
     /**
      * Promotes the standby, and prepares the data of the new nodes as a restore does.
      *
-     * @param target must not exist.
+     * @param target must not exist, unless an earlier call has prepared it.
      */
     public static void promoteInto(
         final StandbyConfiguration configuration, final Path target, final Consumer<String> progress) throws IOException
     {
+        final StandbyFolder folder = new StandbyFolder(configuration.dataDir());
+        final String replica = folder.replica().toAbsolutePath().normalize().toString();
+        if (null != folder.promotionSummary() && PreparedBackup.isPrepared(target) &&
+            replica.equals(PreparedBackup.open(target).manifest().backup()))
+        {
+            progress.accept(folder.promotionSummary());
+            folder.markSuccessor(PreparedBackup.open(target).manifest().id());
+            return;
+        }
         // A promotion cannot be undone, so a mistaken target must stop it first.
         if (Files.exists(target) || !Files.isWritable(target.toAbsolutePath().getParent()))
         {
             throw new ConfigurationException(target + " must be new, and in a writable directory");
         }
-        final String restoreId = BackupPreparer.prepare(promote(configuration, progress), target, progress).id();
-        new StandbyFolder(configuration.dataDir()).markSuccessor(restoreId);
+        folder.markSuccessor(BackupPreparer.prepare(promote(configuration, progress), target, progress).id());
     }
 
     /**
