@@ -164,7 +164,7 @@ class StandbyTest
     /** With a restart, the new cluster's term is lower than the lost one's. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted)
+    void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted) throws IOException
     {
         try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
         {
@@ -193,6 +193,11 @@ class StandbyTest
 
             standby.await("the standby remembers", (status) -> StandbyState.DIVERGED == status.state());
             assertEquals(position, standby.status().logPosition());
+
+            cluster.stop(0);
+            final List<String> said = new ArrayList<>();
+            StandbyPromoter.promote(standby.configuration(), said::add);
+            assertTrue(said.toString().contains("WARNING: the cluster was restored or replaced"), said::toString);
         }
     }
 

@@ -35,6 +35,8 @@ public final class Standby implements AutoCloseable
     private StandbyStatusServer statusServer;
     private ReplicaFollower follower;
     private boolean isSeeding;
+    /** Whether the last leader that answered had another history than the copy. */
+    private boolean wasDiverged;
     private volatile StandbyState state = StandbyState.CUT_OFF;
     private volatile int sourceId = Aeron.NULL_VALUE;
     private volatile long snapshotPosition = Aeron.NULL_VALUE;
@@ -127,6 +129,7 @@ public final class Standby implements AutoCloseable
         follower.poll(reports);
         final boolean isFollowed = follower.isFollowed(leader);
         final boolean isDiverged = null != leader && !follower.isSameHistory(leader);
+        wasDiverged = null == leader ? wasDiverged : isDiverged;
         sourceId = follower.sourceId();
         if (isFollowed)
         {
@@ -189,7 +192,8 @@ public final class Standby implements AutoCloseable
             lag.onCopied(follower.seal());
             closeFollower();
             IoUtil.delete(folder.seed().toFile(), false);
-            folder.markPromoted(handover + "; the copy ends at log position " + lag.position());
+            folder.markPromoted(handover + "; the copy ends at log position " + lag.position() + (wasDiverged ?
+                ". WARNING: the cluster was restored or replaced, and the copy lacks all that it did since" : ""));
         }
         enter(StandbyState.PROMOTED);
     }

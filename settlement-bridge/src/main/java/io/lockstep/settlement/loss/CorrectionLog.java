@@ -116,6 +116,11 @@ final class CorrectionLog
     {
         final Path copy = record.folder().resolve(LossRecord.CORRECTIONS);
         final List<String> lines = Files.readAllLines(copy);
+        if (!lines.contains(Correction.HEADER))
+        {
+            // A full disk or a failed save leaves an empty file, which must not prune every correction.
+            throw new LossException(copy + ": must keep its header line; copy " + LossRecord.PROPOSED + " over it");
+        }
         final Set<String> ids = new HashSet<>();
         for (int i = 0; i < lines.size(); i++)
         {

@@ -281,12 +281,8 @@ final class LossRecorder
                 record.onMissing("the corrections of " + vanished.name() + ": they were applied before this " +
                     "restore, but no source has them");
             }
-            if (!hasLoss && !sources.failures().isEmpty())
-            {
-                record.onMissing("whether anything was lost: only a source that was not read can tell");
-            }
             reader.readAnswers(sources, branch.sharedSeq());
-            sources.failures().forEach(record::onUnknown);
+            sources.failures().forEach(record::onMissing);
             Stream.concat(stores.stream().map(EventStore::last), Stream.ofNullable(tables).map(TableStore::last))
                 .forEach(record::onSourceEnd);
             return record.finish(branch.hash(), reaches);

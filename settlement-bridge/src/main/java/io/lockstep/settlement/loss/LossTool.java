@@ -205,6 +205,12 @@ public final class LossTool
                 ids.stream().limit(MAX_LINES).forEach((id) -> out.println("  " + log.describe(id)));
                 out.print(ids.size() > MAX_LINES ? "  and " + (ids.size() - MAX_LINES) + " more\n" : "");
             }
+            else if (Files.exists(record.folder().resolve(LossRecord.OPEN)))
+            {
+                // The mark pauses balance.operations, so the exchange must not open before it is gone.
+                out.println("The last command on " + record.folder() + " was interrupted; run lockstep loss apply.");
+                count++;
+            }
             count += ids.size();
         }
         final LossRecord newest = records.all().get(records.all().size() - 1);

@@ -221,6 +221,8 @@ class CorrectionsTest
 
             Files.write(file, List.of(lines.get(0), lines.get(1) + "0"));
             assertTrue(assertThrows(LossException.class, () -> restore.apply(record)).getMessage().contains("line 2"));
+            Files.write(file, new byte[0]);
+            assertTrue(assertThrows(LossException.class, () -> restore.apply(record)).getMessage().contains("header"));
             Files.write(file, List.of(lines.get(0)));
 
             assertEquals(List.of(), restore.apply(record));
@@ -311,6 +313,17 @@ class CorrectionsTest
     {
         try (RestoreFixture restore = cut(1); LossSources sources = new LossSources())
         {
+            sources.onUnknown("Kafka was not read");
+            assertMustReconcile(restore, restore.record(restore.sharedSeq, sources));
+        }
+    }
+
+    @Test
+    void shouldStayClosedWhenOneSourceListsChangesAndAnotherWasNotRead() throws IOException
+    {
+        try (RestoreFixture restore = cut(1); LossSources sources = new LossSources())
+        {
+            sources.add(restore.store(1, restore.lost.size()));
             sources.onUnknown("Kafka was not read");
             assertMustReconcile(restore, restore.record(restore.sharedSeq, sources));
         }

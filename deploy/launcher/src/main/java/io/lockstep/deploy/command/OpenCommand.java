@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
 public final class OpenCommand implements Callable<Integer>
 {
     private static final String OR_FORCE = ". The exchange stays closed; --force opens it anyway";
+    private static final String OUTSTANDING = "corrections are outstanding; run the command loss apply, or loss waive";
 
     @Spec
     private CommandSpec spec;
@@ -51,7 +52,8 @@ public final class OpenCommand implements Callable<Integer>
         final ProcessProperties bridge = cluster.bridge();
         final Map<String, Object> status = ClusterAccess.leaderStatus(bridge);
         final boolean isRestored = ClosureReason.RESTORE.name().equals(status.get("closure"));
-        if (isWithoutTrading && !isRestored && !ClosureReason.OPERATOR.name().equals(status.get("closure")))
+        final boolean isPaused = ClosureReason.OPERATOR.name().equals(status.get("closure"));
+        if (isWithoutTrading && !isRestored && !isPaused)
         {
             throw new CommandFailure("--no-trading: the closure must be RESTORE, not " + status.get("closure"));
         }
@@ -62,6 +64,12 @@ public final class OpenCommand implements Callable<Integer>
         if (!isForced && isRestored)
         {
             requireCorrected(bridge, ClusterAccess.restoreId(status));
+        }
+        else if (!isForced && isPaused && !ClusterAccess.restoreId(status).isEmpty() &&
+            LossCommand.OPEN == LossCommand.run(bridge.file(), "status"))
+        {
+            // --no-trading --force has turned the restore's closure into an operator's.
+            throw new CommandFailure(OUTSTANDING + OR_FORCE);
         }
         try (BlockingClient client = cluster.connect())
         {
@@ -93,9 +101,8 @@ public final class OpenCommand implements Callable<Integer>
         final int exitCode = LossCommand.run(bridge.file(), "status");
         if (0 != exitCode)
         {
-            throw new CommandFailure((LossCommand.OPEN == exitCode ?
-                "corrections are outstanding; run the command loss apply, or loss waive" :
-                "the record of lost changes cannot be read") + OR_FORCE);
+            throw new CommandFailure(
+                (LossCommand.OPEN == exitCode ? OUTSTANDING : "the record of lost changes cannot be read") + OR_FORCE);
         }
     }
 }

@@ -1,10 +1,5 @@
 package io.lockstep.deploy.restore;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.cluster.GatewayJsonClient.Reply;
 import io.lockstep.deploy.cluster.SbeGenesis;
@@ -21,6 +16,16 @@ import io.lockstep.deploy.process.Progress;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.tools.ApiKey;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -31,15 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 /** An operator restores one backup twice with the launcher's commands: as for one machine, then as for several. */
 @Tag("system")
@@ -118,6 +119,8 @@ class RestoreTest
         local(0, "close");
         assertContains(local(2, "close", "--reason", "restore: running"), "must not begin with");
         assertContains(local(1, "open", "--no-trading"), "corrections are outstanding");
+        assertContains(local(1, "open"), "corrections are outstanding");
+        local(0, "open", "--no-trading", "--force");
         assertContains(local(1, "open"), "corrections are outstanding");
         local(0, "loss", "apply");
         local(0, "open", "--no-trading");
