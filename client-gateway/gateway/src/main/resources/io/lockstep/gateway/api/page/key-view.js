@@ -10,7 +10,7 @@ const addressesOf = (key) => key.addresses.join() || 'ANY';
 
 function secretOf({ apiKey, secret, duplicate, signature, warning }) {
   const lost = duplicate && signature?.startsWith('HMAC') ? 'It was in the lost response. Rotate the key.' : '';
-  return [['API key', apiKey], ['Secret, shown only now', secret ?? lost], ...warning ? [['Warning', warning]] : []];
+  return [['API key', apiKey], ...warning ? [['Warning', warning]] : [], ['Secret, shown only now', secret ?? lost]];
 }
 
 /** The fields of a key's options, with their values under "value" for a new key, or under "current". */
