@@ -41,6 +41,7 @@
                 <argument>${project.basedir}/src/main/resources/client-protocol.xml</argument>
                 <argument>${project.basedir}/src/main/resources/event-protocol.xml</argument>
                 <argument>${project.basedir}/src/main/resources/snapshot.xml</argument>
+                <argument>${project.basedir}/src/main/resources/feed-protocol.xml</argument>
               </arguments>
             </configuration>
           </execution>

@@ -30,12 +30,14 @@ class RoundTripTest
 {
     private static final Pattern PACKAGE = Pattern.compile("package=\"(io\\.lockstep\\.sbe\\.\\w+)\"");
     private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"(\\d+)\"");
+    private static final List<String> SCHEMAS =
+        List.of("client-protocol.xml", "event-protocol.xml", "feed-protocol.xml", "snapshot.xml");
     private static final int SEEDS = 200;
 
     static Stream<String> messages() throws IOException
     {
         final List<String> names = new ArrayList<>();
-        for (final String schema : List.of("client-protocol.xml", "event-protocol.xml", "snapshot.xml"))
+        for (final String schema : SCHEMAS)
         {
             final String xml = Files.readString(resource(schema));
             final Matcher packageName = PACKAGE.matcher(xml);
