@@ -9,6 +9,8 @@ import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderTerms;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.projection.feed.FeedTranslator;
+import io.lockstep.projection.feed.PacketSink;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -33,6 +35,9 @@ import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
 import org.agrona.DirectBuffer;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Builds a read model from the records of a node snapshot: accounts, balances, open orders, instruments and fees. A
@@ -61,6 +66,8 @@ public final class SnapshotModelBuilder
     private final SnapshotEndDecoder end = new SnapshotEndDecoder();
     private final ReadModel model = new ReadModel();
     private final ModelState state = model.state();
+    /** In the order of the records, which is queue order. The model does not keep that. */
+    private final List<OrderView> orders = new ArrayList<>();
     private HistoryGap missing;
     private long eventPosition;
     private long chainHash;
@@ -164,6 +171,13 @@ public final class SnapshotModelBuilder
     public ReadModel model()
     {
         return model;
+    }
+
+    /** A feed that begins a session at this snapshot. Call it before the model has applied an event. */
+    public FeedTranslator feedTranslator(final PacketSink increments)
+    {
+        return FeedTranslator.startAfter(
+            missing.eventSeq(), missing.timeNs(), model.referenceData(), orders, increments);
     }
 
     private void onBegin(final SnapshotBeginDecoder record)
@@ -303,6 +317,7 @@ public final class SnapshotModelBuilder
         extras = OrderExtras.NONE;
         trailingDelta = 0;
         isPending = false;
+        orders.add(restored);
         state.orders.restore(restored);
         state.orders.amendments.markMissing(restored);
     }
