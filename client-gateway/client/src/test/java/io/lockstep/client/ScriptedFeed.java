@@ -1,0 +1,98 @@
+package io.lockstep.client;
+
+import io.aeron.Aeron;
+import io.aeron.Publication;
+import io.lockstep.client.feed.FeedScript;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketException;
+import java.util.List;
+
+/** Publishes a {@link FeedScript} on the channels of a real feed. */
+final class ScriptedFeed implements AutoCloseable
+{
+    private final int port;
+    private final Publication increments;
+    private final Publication snapshots;
+
+    ScriptedFeed(final Aeron aeron, final int port)
+    {
+        this.port = port;
+        increments = aeron.addExclusivePublication(channel(port), 201);
+        snapshots = aeron.addExclusivePublication(channel(port + 1), 202);
+    }
+
+    /** Returns the first of two free ports. */
+    static int freePort()
+    {
+        while (true)
+        {
+            try (DatagramSocket first = new DatagramSocket(0, InetAddress.getLoopbackAddress()))
+            {
+                if (isFree(first.getLocalPort() + 1))
+                {
+                    return first.getLocalPort();
+                }
+            }
+            catch (final IOException ex)
+            {
+                throw new UncheckedIOException(ex);
+            }
+        }
+    }
+
+    String address()
+    {
+        return "127.0.0.1:" + port;
+    }
+
+    boolean hasReader()
+    {
+        return increments.isConnected();
+    }
+
+    boolean hasSnapshotReader()
+    {
+        return snapshots.isConnected();
+    }
+
+    void send(final List<UnsafeBuffer> packets)
+    {
+        packets.forEach((packet) -> Await.until(() -> "an offer", () -> increments.offer(packet) > 0));
+    }
+
+    /** Offers a heartbeat and a snapshot to whoever listens. */
+    void serve(final FeedScript script)
+    {
+        script.heartbeat().forEach(increments::offer);
+        script.snapshot().forEach(snapshots::offer);
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(increments, snapshots);
+    }
+
+    private static boolean isFree(final int port)
+    {
+        try (DatagramSocket socket = new DatagramSocket(port, InetAddress.getLoopbackAddress()))
+        {
+            return socket.isBound();
+        }
+        catch (final SocketException | IllegalArgumentException ex)
+        {
+            return false;
+        }
+    }
+
+    private static String channel(final int port)
+    {
+        return "aeron:udp?control=127.0.0.1:" + port + "|control-mode=dynamic|fc=max|term-length=1m|linger=0";
+    }
+}
