@@ -5,7 +5,6 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.KeyMigrator;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
-import io.lockstep.gateway.websocket.WebSocketAcceptor;
 import io.lockstep.settings.KeyLine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,10 +14,11 @@ import java.util.Base64;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Sets up a gateway's API keys, and runs their background work: the migration of the key file, and the end of account
- * streams once the gateway may have missed a revocation.
+ * streams and FIX sessions once the gateway may have missed a revocation.
  */
 final class ApiKeyKeeper implements AutoCloseable
 {
@@ -58,19 +58,20 @@ final class ApiKeyKeeper implements AutoCloseable
         return migrator.unreadableCount();
     }
 
-    void start(final WebSocketAcceptor webSockets)
+    /** {@code onStale} gets the reason that clients are told. */
+    void start(final Consumer<String> onStale)
     {
         executor.scheduleWithFixedDelay(migrator::poll, 0, TICK_MS, TimeUnit.MILLISECONDS);
-        executor.scheduleWithFixedDelay(() -> watch(webSockets), 0, TICK_MS, TimeUnit.MILLISECONDS);
+        executor.scheduleWithFixedDelay(() -> watch(onStale), 0, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void watch(final WebSocketAcceptor webSockets)
+    private void watch(final Consumer<String> onStale)
     {
         final String whyStale = store.whyStale();
         if (null != whyStale && wasFresh)
         {
             LOGGER.warn("refusing API keys and closing account streams: {}", whyStale);
-            webSockets.endAccountStreams("the gateway has lost touch with the cluster");
+            onStale.accept("the gateway has lost touch with the cluster");
         }
         wasFresh = null == whyStale;
     }

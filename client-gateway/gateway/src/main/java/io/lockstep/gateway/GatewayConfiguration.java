@@ -48,6 +48,7 @@ public final class GatewayConfiguration
     private static final Setting<Long> MAX_PENDING_BYTES = KEYS.add("websocket.max.pending.bytes",
         Rule.number(65_536, 1_073_741_824, "bytes"), "4194304",
         "unsent backlog at which a slow reader is disconnected");
+    private static final FixConfiguration.Keys FIX = new FixConfiguration.Keys(KEYS);
     private static final Setting<Long> WEIGHT_PER_MINUTE = KEYS.add("limit.weight.per.minute",
         Rule.number(0, Integer.MAX_VALUE, ""), "100000000", "request weight per IP address; 0 for no limit");
     private static final Setting<Long> CONNECTIONS_PER_ADDRESS = KEYS.add("limit.connections.per.address",
@@ -145,6 +146,7 @@ public final class GatewayConfiguration
 
     private final SettingValues values;
     private final StoreCredentials cqlAccess;
+    private final FixConfiguration fix;
 
     public GatewayConfiguration(final Properties properties)
     {
@@ -159,6 +161,7 @@ public final class GatewayConfiguration
         {
             throw values.error(TLS_KEY_FILE, "must be given with " + TLS_CERTIFICATE_FILE.name());
         }
+        fix = FIX.of(values, httpHost(), tlsCertificateFile(), tlsKeyFile(), maxBodyBytes());
     }
 
     public static GatewayConfiguration load(final Path file)
@@ -251,6 +254,11 @@ public final class GatewayConfiguration
     {
         return new WebSocketLimits(values.getInt(MAX_WEBSOCKETS), values.getInt(MAX_STREAMS),
             values.getInt(MAX_MESSAGES), maxBodyBytes(), values.getInt(MAX_PENDING_BYTES));
+    }
+
+    FixConfiguration fix()
+    {
+        return fix;
     }
 
     AddressAllowList metricsReaders()

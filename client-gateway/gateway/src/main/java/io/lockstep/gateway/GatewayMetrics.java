@@ -4,6 +4,7 @@ import io.lockstep.gateway.api.RequestMetrics;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.cluster.ClusterStatus;
+import io.lockstep.gateway.fix.FixMetrics;
 import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;
@@ -19,6 +20,9 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Renders the gateway's Prometheus metrics. Thread-safe. */
 final class GatewayMetrics
@@ -50,29 +54,33 @@ final class GatewayMetrics
     private static final Metric WEBSOCKET_LIMIT = LIST.gauge(
         "lockstep_gateway_websockets_limit", "Limit on open WebSocket connections: websocket.max.connections.");
     private static final Metric CERTIFICATE = LIST.gauge("lockstep_certificate_expiry_timestamp_seconds",
-        "When the certificate in http.tls.certificate.file expires, in seconds since the epoch.");
+        "When the first of the HTTP and FIX certificates expires, in seconds since the epoch.");
 
     static
     {
-        LIST.addAll(RequestMetrics.all()).addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
+        LIST.addAll(RequestMetrics.all()).addAll(FixMetrics.all());
+        LIST.addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
     }
 
     private final GatewayConfiguration configuration;
     private final ClusterAgent agent;
     private final ClusterConnection connection;
     private final RequestMetrics requests;
+    private final FixMetrics fix;
     private final ProcessMetrics process;
 
     GatewayMetrics(
         final GatewayConfiguration configuration,
         final ClusterAgent agent,
         final ClusterConnection connection,
-        final RequestMetrics requests)
+        final RequestMetrics requests,
+        final FixMetrics fix)
     {
         this.configuration = configuration;
         this.agent = agent;
         this.connection = connection;
         this.requests = requests;
+        this.fix = fix;
         this.process = new ProcessMetrics(Map.of("aeron.dir", Path.of(connection.aeronDirectoryName())));
     }
 
@@ -94,6 +102,7 @@ final class GatewayMetrics
             .add(WEBSOCKET_LIMIT, configuration.webSocketLimits().maxConnections());
         addCertificate(scrape);
         requests.addTo(scrape);
+        fix.addTo(scrape);
         process.addTo(scrape);
         connection.addCounters(scrape);
         return scrape.text();
@@ -104,18 +113,23 @@ final class GatewayMetrics
      */
     private void addCertificate(final Scrape scrape)
     {
-        if (null != configuration.tlsCertificateFile())
+        Stream.of(configuration.tlsCertificateFile(), configuration.fix().certificateFile())
+            .filter(Objects::nonNull).distinct().flatMapToLong(GatewayMetrics::expirySeconds).min()
+            .ifPresent((seconds) -> scrape.add(CERTIFICATE, seconds));
+    }
+
+    private static LongStream expirySeconds(final Path file)
+    {
+        try (InputStream in = Files.newInputStream(file))
         {
-            try (InputStream in = Files.newInputStream(configuration.tlsCertificateFile()))
-            {
-                final X509Certificate own =
-                    (X509Certificate)CertificateFactory.getInstance("X.509").generateCertificate(in);
-                scrape.add(CERTIFICATE, own.getNotAfter().getTime() / 1_000);
-            }
-            catch (final IOException | CertificateException ex)
-            {
-                // The file was readable at start-up but is not now: omit the metric.
-            }
+            final X509Certificate own =
+                (X509Certificate)CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return LongStream.of(own.getNotAfter().getTime() / 1_000);
+        }
+        catch (final IOException | CertificateException ex)
+        {
+            // The file was readable at start-up but is not now: omit the metric.
+            return LongStream.empty();
         }
     }
 }

@@ -7,6 +7,7 @@ import io.lockstep.gateway.api.admin.OperationsResource;
 import io.lockstep.gateway.badday.BadDayResource;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
+import io.lockstep.gateway.fix.FixAcceptor;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
@@ -32,10 +33,12 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -67,6 +70,7 @@ public final class GatewayServer implements AutoCloseable
     private final ApiKeyKeeper apiKeys;
     private final ClusterConnection connection;
     private final WebSocketAcceptor webSockets;
+    private final FixAcceptor fixSessions;
     private final HttpServer server;
 
     /**
@@ -78,15 +82,10 @@ public final class GatewayServer implements AutoCloseable
     {
         final ApiKeyFile keyFile = ApiKeyFile.load(configuration.apiKeysFile());
         final SslContext tls = tlsOf(configuration);
+        final FixConfiguration fix = configuration.fix();
+        final SslContext fixTls = tlsOf(fix.certificateFile(), fix.keyFile());
         warmUp(configuration.rehearsalOrders());
-        final ClusterAgent agent = new ClusterAgent(
-            configuration.maxInFlight(),
-            TimeUnit.MILLISECONDS.toNanos(configuration.maxWaitMs()),
-            SEND_TIMEOUT_NS,
-            TimeUnit.MILLISECONDS.toNanos(configuration.readTimeoutMs()),
-            SystemNanoClock.INSTANCE,
-            new SystemEpochMicroClock()::microTime);
-        configuration.syntheticPastSeed().ifPresent(agent::enableSyntheticPast);
+        final ClusterAgent agent = agentOf(configuration);
         apiKeys = new ApiKeyKeeper(configuration, keyFile, agent);
         final ApiKeyStore keys = apiKeys.store();
         final StreamHub hub = new StreamHub();
@@ -105,20 +104,19 @@ public final class GatewayServer implements AutoCloseable
         ClusterConnection opened = null;
         try
         {
-            opened = new ClusterConnection(
-                new ClusterConnection.Settings(
-                    configuration.ingress(), configuration.archives(), configuration.keyFile(),
-                    configuration.egressHost(), configuration.aeronDirectory(), configuration.replyTimeoutMs(),
-                    configuration.maxInFlight(), configuration.modelFile(), configuration.eventArchive()),
-                agent, (waking) -> idleStrategyOf(configuration, waking));
             final ListenKeyRegistry listenKeys = new ListenKeyRegistry(SystemEpochClock.INSTANCE, keys);
             final ApiRequestFilter gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
                 new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros);
+            fixSessions = new FixAcceptor(
+                gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, epochMicros),
+                fix.limits(), fixTls, epochMicros);
+            opened = connect(configuration, agent);
             webSockets = new WebSocketAcceptor(
                 hub, new StreamNameResolver(agent, hub, listenKeys), gate, configuration.webSocketLimits(),
                 epochMicros);
-            final GatewayMetrics metrics = new GatewayMetrics(configuration, agent, opened, gate.counts());
+            final GatewayMetrics metrics =
+                new GatewayMetrics(configuration, agent, opened, gate.counts(), fixSessions.metrics());
             final Supplier<String> metricsText = () -> metrics.text(webSockets.size(), apiKeys.unreadableCount());
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);
             gate.addRoutes(new OperationsResource(
@@ -127,6 +125,7 @@ public final class GatewayServer implements AutoCloseable
             server = new HttpServer(
                 configuration.httpHost(), configuration.httpPort(), configuration.eventLoops(),
                 configuration.connectionLimits(), gate, tls, webSockets);
+            listenForFix(fix);
         }
         catch (final RuntimeException ex)
         {
@@ -135,13 +134,55 @@ public final class GatewayServer implements AutoCloseable
             throw ex;
         }
         connection = opened;
-        apiKeys.start(webSockets);
+        apiKeys.start(((Consumer<String>)webSockets::endAccountStreams).andThen(fixSessions::endSessions));
         if (null != storedHistory)
         {
             // Connect now, so that the first history query does not wait for the CQL driver to start.
             historyExecutor.execute(storedHistory::isThere);
         }
         LOGGER.info("listening on {}:{} with {} API keys", configuration.httpHost(), server.port(), keys.file().size());
+    }
+
+    private static ClusterAgent agentOf(final GatewayConfiguration configuration)
+    {
+        final ClusterAgent agent = new ClusterAgent(
+            configuration.maxInFlight(),
+            TimeUnit.MILLISECONDS.toNanos(configuration.maxWaitMs()),
+            SEND_TIMEOUT_NS,
+            TimeUnit.MILLISECONDS.toNanos(configuration.readTimeoutMs()),
+            SystemNanoClock.INSTANCE,
+            new SystemEpochMicroClock()::microTime);
+        configuration.syntheticPastSeed().ifPresent(agent::enableSyntheticPast);
+        return agent;
+    }
+
+    /** Starts the agent's thread. */
+    private static ClusterConnection connect(final GatewayConfiguration configuration, final ClusterAgent agent)
+    {
+        return new ClusterConnection(
+            new ClusterConnection.Settings(
+                configuration.ingress(), configuration.archives(), configuration.keyFile(),
+                configuration.egressHost(), configuration.aeronDirectory(), configuration.replyTimeoutMs(),
+                configuration.maxInFlight(), configuration.modelFile(), configuration.eventArchive()),
+            agent, (waking) -> idleStrategyOf(configuration, waking));
+    }
+
+    private void listenForFix(final FixConfiguration fix)
+    {
+        try
+        {
+            fix.ports().forEach((kind, port) ->
+            {
+                server.listen("fix.host", fix.hosts(), kind.portKey(), port,
+                    (channel, connections) -> fixSessions.accept(channel, kind, connections));
+                LOGGER.info("listening for FIX {} on {}:{}", kind.words(), fix.hosts(), port);
+            });
+        }
+        catch (final RuntimeException ex)
+        {
+            server.close();
+            throw ex;
+        }
     }
 
     private void addBadDays(
@@ -193,6 +234,8 @@ public final class GatewayServer implements AutoCloseable
     public void close()
     {
         server.stopListening();
+        // While the cluster can still be reached, because a session may cancel its orders as it ends.
+        fixSessions.close();
         apiKeys.close();
         connection.close();
         webSockets.close();
@@ -287,8 +330,13 @@ public final class GatewayServer implements AutoCloseable
     /** The server's TLS context, or null if no certificate is configured. */
     static SslContext tlsOf(final GatewayConfiguration configuration) throws IOException
     {
-        return null == configuration.tlsCertificateFile() ? null : SslContextBuilder
-            .forServer(configuration.tlsCertificateFile().toFile(), configuration.tlsKeyFile().toFile())
+        return tlsOf(configuration.tlsCertificateFile(), configuration.tlsKeyFile());
+    }
+
+    private static SslContext tlsOf(final Path certificateFile, final Path keyFile) throws IOException
+    {
+        return null == certificateFile ? null : SslContextBuilder
+            .forServer(certificateFile.toFile(), keyFile.toFile())
             .protocols("TLSv1.3", "TLSv1.2")
             .build();
     }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 
 import static io.lockstep.gateway.api.Router.sync;
 
-/** Serves the OpenAPI and AsyncAPI documents. */
+/** Serves the OpenAPI and AsyncAPI documents, and the FIX dictionaries. */
 public final class ApiSpecResource
 {
     public void addTo(final Router router)
@@ -16,6 +16,11 @@ public final class ApiSpecResource
         {
             final String document = read(name);
             router.open("GET", '/' + name, sync((call) -> call.replyJson(document)));
+        }
+        for (final String path : new String[]{"/fix/binance.xml", "/fix/fix44.xml"})
+        {
+            final String dictionary = read(path);
+            router.open("GET", path, sync((call) -> call.reply("application/xml", dictionary)));
         }
     }
 

@@ -44,7 +44,7 @@ public final class RequestWeights
         put(40, api, "rateLimit/order", "myFilters");
         put(5, "GET /0/public/", "PreTrade");
         put(25, "GET /0/public/", "PostTrade");
-        put(20, "GET /", "openapi.json", "asyncapi.json");
+        put(20, "GET /", "openapi.json", "asyncapi.json", "fix/binance.xml", "fix/fix44.xml");
     }
 
     private RequestWeights()

@@ -50,6 +50,11 @@ public final class ConnectionInitializer extends ChannelInitializer<Channel>
         this.upgrade = upgrade;
     }
 
+    ConnectionLimiter connections()
+    {
+        return connections;
+    }
+
     @Override
     protected void initChannel(final Channel channel)
     {

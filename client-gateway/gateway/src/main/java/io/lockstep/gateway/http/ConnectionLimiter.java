@@ -18,7 +18,7 @@ import java.util.Set;
  * been idle longest. A connection is idle while none of its requests is being answered. An address at its own limit
  * evicts only its own connections. Thread-safe.
  */
-final class ConnectionLimiter
+public final class ConnectionLimiter
 {
     private final Set<Channel> idle = new LinkedHashSet<>();
     private final Map<Long, Client> byAddress = new HashMap<>();
@@ -42,12 +42,12 @@ final class ConnectionLimiter
     }
 
     /** Null if the channel is not a socket. */
-    static InetAddress addressOf(final Channel channel)
+    public static InetAddress addressOf(final Channel channel)
     {
         return channel.remoteAddress() instanceof InetSocketAddress client ? client.getAddress() : null;
     }
 
-    void add(final Channel channel)
+    public void add(final Channel channel)
     {
         final long address = AddressRateLimiter.keyOf(addressOf(channel));
         final Channel leaving = addAndChoose(channel, address);
@@ -76,7 +76,7 @@ final class ConnectionLimiter
     }
 
     /** Throws a 429 if the channel's address has all its permitted connections in use. */
-    synchronized void requireRoom(final Channel channel)
+    public synchronized void requireRoom(final Channel channel)
     {
         final Client client = byChannel.get(channel);
         if (null != client && client.busy.size() >= limitPerAddress)
@@ -85,7 +85,7 @@ final class ConnectionLimiter
         }
     }
 
-    synchronized void beginAnswer(final Channel channel)
+    public synchronized void beginAnswer(final Channel channel)
     {
         final Client client = byChannel.get(channel);
         if (null != client)

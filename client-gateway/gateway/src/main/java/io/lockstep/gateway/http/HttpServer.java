@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -24,7 +25,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 /**
  * The HTTP/1.1 server, on Netty. Each connection serves one request at a time, so pipelined requests are answered in
@@ -41,7 +44,8 @@ public final class HttpServer implements AutoCloseable
     private static final int MAX_READ_BYTES = 16 * 1024;
 
     private final EventLoopGroup group;
-    private final List<Channel> servers;
+    private final ConnectionLimiter limiter;
+    private final List<Channel> servers = new CopyOnWriteArrayList<>();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
 
     /** Records each connection that a listening socket accepts, until it closes. */
@@ -89,25 +93,14 @@ public final class HttpServer implements AutoCloseable
         final SslContext tls,
         final ConnectionUpgrade upgrade)
     {
-        final Set<InetAddress> addresses = addressesOf(hosts);
+        final ConnectionInitializer initializer = new ConnectionInitializer(limits, dispatcher, tls, upgrade);
+        limiter = initializer.connections();
         group = new MultiThreadIoEventLoopGroup(
             eventLoops, new DefaultThreadFactory("http", true), NioIoHandler.newFactory());
         try
         {
-            servers = bind(
-                new ServerBootstrap()
-                    .group(group)
-                    .channel(NioServerSocketChannel.class)
-                    .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                    .option(ChannelOption.SO_REUSEADDR, true)
-                    .childOption(ChannelOption.TCP_NODELAY, true)
-                    .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                    .childOption(ChannelOption.RECVBUF_ALLOCATOR,
-                        new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES)
-                            .maxMessagesPerRead(1))
-                    .handler(new ConnectionRecorder())
-                    .childHandler(new ConnectionInitializer(limits, dispatcher, tls, upgrade)),
-                addresses, port);
+            servers.addAll(bind(
+                bootstrapOf(initializer), addressesOf("http.host", hosts), port, "http.host, http.port"));
         }
         catch (final RuntimeException ex)
         {
@@ -117,10 +110,50 @@ public final class HttpServer implements AutoCloseable
     }
 
     /**
+     * Serves another protocol on the same event loops, within the same limits on connections.
+     *
+     * @param hostKey the configuration key of the hosts, for errors.
+     * @param portKey the configuration key of the port, for errors.
+     * @param initializer builds the pipeline of a connection, and adds the connection to the limiter.
+     */
+    public void listen(
+        final String hostKey,
+        final String hosts,
+        final String portKey,
+        final int port,
+        final BiConsumer<Channel, ConnectionLimiter> initializer)
+    {
+        final ServerBootstrap bootstrap = bootstrapOf(new ChannelInitializer<>()
+        {
+            @Override
+            protected void initChannel(final Channel channel)
+            {
+                initializer.accept(channel, limiter);
+            }
+        });
+        servers.addAll(bind(bootstrap, addressesOf(hostKey, hosts), port, hostKey + ", " + portKey));
+    }
+
+    private ServerBootstrap bootstrapOf(final ChannelInitializer<Channel> initializer)
+    {
+        return new ServerBootstrap()
+            .group(group)
+            .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.SO_BACKLOG, BACKLOG)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+            .childOption(ChannelOption.RECVBUF_ALLOCATOR,
+                new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES).maxMessagesPerRead(1))
+            .handler(new ConnectionRecorder())
+            .childHandler(initializer);
+    }
+
+    /**
      * Resolves the hosts. Of a name's addresses, it keeps those that this machine has, because some machines list ::1
      * for localhost but have no IPv6.
      */
-    private static Set<InetAddress> addressesOf(final String hosts)
+    private static Set<InetAddress> addressesOf(final String key, final String hosts)
     {
         final Set<InetAddress> addresses = new LinkedHashSet<>();
         for (final String host : hosts.split(","))
@@ -140,7 +173,7 @@ public final class HttpServer implements AutoCloseable
             }
             catch (final IOException ex)
             {
-                throw new IllegalArgumentException("http.host: no address is known for " + host.trim(), ex);
+                throw new IllegalArgumentException(key + ": no address is known for " + host.trim(), ex);
             }
         }
         return addresses;
@@ -148,7 +181,7 @@ public final class HttpServer implements AutoCloseable
 
     /** An ephemeral port that is free on one address may be taken on the next, so this retries with another. */
     private static List<Channel> bind(
-        final ServerBootstrap bootstrap, final Set<InetAddress> addresses, final int port)
+        final ServerBootstrap bootstrap, final Set<InetAddress> addresses, final int port, final String keys)
     {
         for (int attempt = 1;; attempt++)
         {
@@ -163,7 +196,7 @@ public final class HttpServer implements AutoCloseable
                     if (0 != port || MAX_ATTEMPTS == attempt)
                     {
                         throw new IllegalStateException(
-                            "http.host, http.port: cannot listen on " + address.getHostAddress() + " port " +
+                            keys + ": cannot listen on " + address.getHostAddress() + " port " +
                             nextPort + ": " + binding.cause().getMessage(), binding.cause());
                     }
                     break;

@@ -1,19 +1,19 @@
 package io.lockstep.gateway.limits;
 
 /** A fixed-window counter: it resets to 0 at the start of each window. Not thread-safe. */
-final class FixedWindowCounter
+public final class FixedWindowCounter
 {
     private final long lengthMs;
     private long window;
     private long count;
 
-    FixedWindowCounter(final long lengthMs)
+    public FixedWindowCounter(final long lengthMs)
     {
         this.lengthMs = lengthMs;
     }
 
     /** A negative amount takes the count down to 0 at most. */
-    long add(final long nowMs, final long amount)
+    public long add(final long nowMs, final long amount)
     {
         final long current = nowMs / lengthMs;
         if (current != window)
@@ -25,7 +25,7 @@ final class FixedWindowCounter
         return count;
     }
 
-    long count(final long nowMs)
+    public long count(final long nowMs)
     {
         return add(nowMs, 0);
     }

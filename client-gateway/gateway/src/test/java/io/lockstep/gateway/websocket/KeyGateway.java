@@ -23,16 +23,17 @@ import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A gateway with a key file of its own, and a client for it. */
-final class KeyGateway implements AutoCloseable
+public final class KeyGateway implements AutoCloseable
 {
     private static final AtomicLong LAST_TIME_MS = new AtomicLong();
 
-    final int port;
+    public final int port;
     private final HttpClient http = HttpClient.newHttpClient();
     private final GatewayServer server;
 
     /** Writes the key file, unless its text is null. The gateway is not ready yet on return. */
-    KeyGateway(final TestCluster cluster, final Path keyFile, final String text, final Map<String, String> settings)
+    public KeyGateway(
+        final TestCluster cluster, final Path keyFile, final String text, final Map<String, String> settings)
     {
         port = cluster.freePort();
         final Properties properties = new Properties();
@@ -60,7 +61,7 @@ final class KeyGateway implements AutoCloseable
         }
     }
 
-    static String lines(final NewKey key, final long accountId, final String permissions)
+    public static String lines(final NewKey key, final long accountId, final String permissions)
     {
         final String prefix = "key." + key.key() + '.';
         return prefix + "secret=" + key.secret() + '\n' + prefix + "account=" + accountId + '\n' +
@@ -75,7 +76,7 @@ final class KeyGateway implements AutoCloseable
         return path + '?' + timed + "&signature=" + HttpFixture.sign(timed, key);
     }
 
-    KeyGateway awaitReady()
+    public KeyGateway awaitReady()
     {
         Await.until("the gateway is ready", () -> 200 == send("GET", "/readyz", null).statusCode());
         return this;
@@ -92,12 +93,13 @@ final class KeyGateway implements AutoCloseable
         Await.until(key + " gets " + status, () -> status == statusFor(key));
     }
 
-    HttpResponse<String> signed(final String method, final String path, final String query, final NewKey key)
+    public HttpResponse<String> signed(
+        final String method, final String path, final String query, final NewKey key)
     {
         return send(method, sign(path, query, key), key);
     }
 
-    HttpResponse<String> send(final String method, final String pathAndQuery, final NewKey key)
+    public HttpResponse<String> send(final String method, final String pathAndQuery, final NewKey key)
     {
         final HttpRequest.Builder request = HttpRequest.newBuilder()
             .uri(URI.create("http://127.0.0.1:" + port + pathAndQuery))

@@ -1,0 +1,32 @@
+package io.lockstep.gateway;
+
+import io.lockstep.gateway.api.ApiRequestFilter;
+import io.lockstep.gateway.cluster.ClusterAgent;
+import io.lockstep.gateway.fix.FixApplication;
+import io.lockstep.gateway.fix.SessionKind;
+import io.lockstep.gateway.stream.StreamHub;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** Registers the application of each kind of FIX session. */
+final class FixApplications
+{
+    private FixApplications()
+    {
+    }
+
+    /** Call it before the agent runs, so that an application can observe the read model. */
+    static Map<SessionKind, FixApplication.Factory> create(
+        final ClusterAgent agent, final StreamHub hub, final ApiRequestFilter gate, final LongSupplier epochMicros)
+    {
+        final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
+        applications.put(SessionKind.ORDER_ENTRY, (session) -> (message) -> false);
+        applications.put(SessionKind.DROP_COPY, (session) -> (message) -> false);
+
+        applications.put(SessionKind.MARKET_DATA, (session) -> (message) -> false);
+
+        return applications;
+    }
+}

@@ -1,0 +1,52 @@
+package io.lockstep.gateway.fix;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Serves the application messages of one session. Every call is made on the session's event loop. */
+public interface FixApplication
+{
+    /** Creates the application of a session. */
+    interface Factory
+    {
+        /**
+         * Called before the Logon is answered, so it must not send. An {@code ApiException} or a {@link
+         * FixRejectException} refuses the logon.
+         */
+        FixApplication create(FixSession session);
+    }
+
+    /** Called once the Logon has been answered. */
+    default void onLogon()
+    {
+    }
+
+    /**
+     * Receives a message that is in sequence and valid by the dictionary. An {@code ApiException} or a {@link
+     * FixRejectException} rejects it.
+     *
+     * @return false if this kind of session does not serve the message's type.
+     */
+    boolean onMessage(FixMessage message);
+
+    /** False pauses the session's input until {@link FixSession#resume()}. */
+    default boolean hasRoom()
+    {
+        return true;
+    }
+
+    /** Called when the client has read enough of its backlog. */
+    default void onWritable()
+    {
+    }
+
+    /** Called once after {@link #onLogon()}, however the session ends. No message follows. */
+    default void onClose()
+    {
+    }
+
+    /** The work that {@link #onClose()} has started. A stopping gateway waits briefly for it. */
+    default CompletableFuture<?> closingWork()
+    {
+        return CompletableFuture.completedFuture(null);
+    }
+}

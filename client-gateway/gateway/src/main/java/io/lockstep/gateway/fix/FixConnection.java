@@ -1,0 +1,256 @@
+package io.lockstep.gateway.fix;
+
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.http.ConnectionLimiter;
+import io.lockstep.gateway.http.RequestBurstLimiter;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.util.concurrent.Future;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A FIX connection. It takes the Logon, and then feeds the frames to the session in turns with the event loop's other
+ * connections. It stops reading while the application has no room or the client does not read. Confined to its loop.
+ */
+final class FixConnection extends SimpleChannelInboundHandler<Frame>
+{
+    static final int LOGON_SECONDS = 10;
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(FixConnection.class);
+    private static final int LOGON_WEIGHT = 2;
+    private static final int GARBLED = -1177;
+    private static final int EXPECTED_LOGON = -1180;
+
+    private final Queue<Frame> waiting = new ArrayDeque<>();
+    private final RequestBurstLimiter turn = new RequestBurstLimiter();
+    private final Runnable serveTask = this::serve;
+    private final SessionKind kind;
+    private final SessionServices services;
+    private final ConnectionLimiter connections;
+    private ChannelHandlerContext context;
+    private Future<?> logonTimeout;
+    private LoggedOnSession session;
+    private boolean isRefused;
+    private boolean isInputEnded;
+    private boolean isServing;
+
+    FixConnection(final SessionKind kind, final SessionServices services, final ConnectionLimiter connections)
+    {
+        this.kind = kind;
+        this.services = services;
+        this.connections = connections;
+    }
+
+    @Override
+    public void handlerAdded(final ChannelHandlerContext handlerContext)
+    {
+        context = handlerContext;
+        logonTimeout = context.executor().schedule(() -> context.close(), LOGON_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    protected void channelRead0(final ChannelHandlerContext handlerContext, final Frame frame)
+    {
+        (Frame.GARBLED == frame ? services.metrics().garbled : services.metrics().received).increment();
+        if (null == session && !isRefused)
+        {
+            logOn(frame);
+        }
+        else if (null != session && session.isOpen())
+        {
+            waiting.add(frame);
+            serve();
+        }
+    }
+
+    @Override
+    public void channelReadComplete(final ChannelHandlerContext handlerContext)
+    {
+        turn.onReadComplete();
+    }
+
+    @Override
+    public void channelWritabilityChanged(final ChannelHandlerContext handlerContext)
+    {
+        if (context.channel().isWritable())
+        {
+            // A flush fires this event, and the application may be the one that flushes.
+            context.executor().execute(() ->
+            {
+                if (null != session && session.isOpen())
+                {
+                    session.application().onWritable();
+                    serve();
+                }
+            });
+        }
+    }
+
+    @Override
+    public void channelInactive(final ChannelHandlerContext handlerContext)
+    {
+        logonTimeout.cancel(false);
+        onInputEnd();
+    }
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext handlerContext, final Object event)
+    {
+        if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent)
+        {
+            // The TLS handler reports the close before it passes on the bytes that came with it.
+            context.executor().execute(this::onInputEnd);
+        }
+        else if (event instanceof IdleStateEvent && null == session)
+        {
+            // Evicted by the connection limit.
+            context.close();
+        }
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext handlerContext, final Throwable cause)
+    {
+        if (cause instanceof IOException || cause instanceof DecoderException)
+        {
+            LOGGER.debug("connection {} failed", context.channel(), cause);
+            context.close();
+            return;
+        }
+        LOGGER.error("FIX connection {} failed", context.channel(), cause);
+        if (null == session)
+        {
+            context.close();
+        }
+        else
+        {
+            session.logout("internal error");
+        }
+    }
+
+    private void onInputEnd()
+    {
+        isInputEnded = true;
+        if (null == session)
+        {
+            context.close();
+        }
+        else
+        {
+            serve();
+        }
+    }
+
+    /** Messages that arrived before a disconnect are still served: a client may send cancels and leave. */
+    private void serve()
+    {
+        if (isServing || null == session)
+        {
+            return;
+        }
+        isServing = true;
+        try
+        {
+            while (session.isOpen() && !waiting.isEmpty() && hasRoom() && turn.tryTake(context, serveTask))
+            {
+                session.onFrame(waiting.remove());
+            }
+        }
+        catch (final RuntimeException ex)
+        {
+            exceptionCaught(context, ex);
+        }
+        isServing = false;
+        if (isInputEnded && waiting.isEmpty())
+        {
+            context.flush();
+            session.end(EndReason.DISCONNECT, null);
+        }
+        if (session.isOpen())
+        {
+            context.channel().config().setAutoRead(waiting.isEmpty());
+        }
+    }
+
+    private boolean hasRoom()
+    {
+        return session.application().hasRoom() && (isInputEnded || context.channel().isWritable());
+    }
+
+    private void logOn(final Frame frame)
+    {
+        logonTimeout.cancel(false);
+        final Channel channel = context.channel();
+        final InetAddress address = ConnectionLimiter.addressOf(channel);
+        final FixProfile profile =
+            FixProfile.BINANCE.compId().equals(frame.find(Tags.TARGET_COMP_ID)) ? FixProfile.BINANCE : FixProfile.PLAIN;
+        final String compId = frame.find(Tags.SENDER_COMP_ID);
+        final MessageSender sender =
+            new MessageSender(channel, profile, null == compId || compId.isEmpty() ? "UNKNOWN" : compId, services);
+        try
+        {
+            services.gate().charge(address, LOGON_WEIGHT);
+            connections.requireRoom(channel);
+            final FixMessage logon = parseLogon(frame, profile);
+            final LoggedOnSession admitted = new LoggedOnSession(
+                channel, profile, kind, logon,
+                new LogonAuthenticator(services, profile, kind, address).authenticate(logon), sender, services,
+                serveTask);
+            admitted.admit();
+            session = admitted;
+        }
+        catch (final FixRejectException ex)
+        {
+            refuse(sender, FixProfile.BINANCE == profile ? sender.rejectOf(frame.seqNum(), frame.type(), ex) : null,
+                ex.getMessage());
+            return;
+        }
+        catch (final ApiException ex)
+        {
+            refuse(sender, FixProfile.BINANCE == profile ? sender.rejectOf(frame.seqNum(), frame.type(), ex) : null,
+                MessageSender.textOf(ex));
+            return;
+        }
+        connections.beginAnswer(channel);
+        session.start();
+    }
+
+    private FixMessage parseLogon(final Frame frame, final FixProfile profile)
+    {
+        if (!frame.isMessage())
+        {
+            throw ApiErrors.badRequest(GARBLED, null != frame.fault() ? frame.fault() :
+                "The message is garbled: check BeginString(8), BodyLength(9), MsgType(35) and CheckSum(10).", null);
+        }
+        if (!MsgTypes.LOGON.equals(frame.type()))
+        {
+            throw ApiErrors.badRequest(EXPECTED_LOGON, "The first message must be a Logon.", null);
+        }
+        return MessageParser.parse(frame, services.dictionaries().get(profile));
+    }
+
+    /** The standard refuses a Logon with a Logout alone. Binance sends a Reject, which has the error code. */
+    private void refuse(final MessageSender sender, final FixWriter reject, final String text)
+    {
+        isRefused = true;
+        services.metrics().refusedLogons.increment();
+        if (null != reject)
+        {
+            sender.send(reject);
+        }
+        sender.logOutAndClose(text);
+    }
+}

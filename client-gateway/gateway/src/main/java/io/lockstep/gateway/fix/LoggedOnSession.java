@@ -1,0 +1,356 @@
+package io.lockstep.gateway.fix;
+
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.http.ConnectionLimiter;
+import io.lockstep.gateway.limits.FixedWindowCounter;
+import io.lockstep.gateway.security.ApiKey;
+import io.netty.channel.Channel;
+import io.netty.util.concurrent.Future;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.net.InetAddress;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/** The life of a session from its accepted Logon to its end: heartbeats, the message limit, and its application. */
+final class LoggedOnSession implements FixSession
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(LoggedOnSession.class);
+    private static final int TICKS_PER_INTERVAL = 10;
+    /** A client's Heartbeat may be late by this part of the interval before it gets a TestRequest. */
+    private static final int GRACE_DIVISOR = 5;
+
+    private final String id = UUID.randomUUID().toString();
+    private final FixedWindowCounter messages =
+        new FixedWindowCounter(TimeUnit.SECONDS.toMillis(MESSAGE_WINDOW_SECONDS));
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Channel channel;
+    private final InetAddress address;
+    private final FixProfile profile;
+    private final SessionKind kind;
+    private final FixMessage logon;
+    private final ApiKey key;
+    private final MessageSender sender;
+    private final SessionServices services;
+    private final Runnable resumeInput;
+    private final SessionRules rules;
+    private final long intervalNs;
+    private FixApplication application;
+    private Future<?> timer;
+    private long lastReceivedNs;
+    private long testRequestNs;
+    private boolean isTestRequested;
+    private volatile boolean isOpen;
+
+    LoggedOnSession(
+        final Channel channel,
+        final FixProfile profile,
+        final SessionKind kind,
+        final FixMessage logon,
+        final ApiKey key,
+        final MessageSender sender,
+        final SessionServices services,
+        final Runnable resumeInput)
+    {
+        this.channel = channel;
+        this.address = ConnectionLimiter.addressOf(channel);
+        this.profile = profile;
+        this.kind = kind;
+        this.logon = logon;
+        this.key = key;
+        this.sender = sender;
+        this.services = services;
+        this.resumeInput = resumeInput;
+        this.intervalNs = TimeUnit.SECONDS.toNanos(logon.requiredLong(Tags.HEART_BT_INT));
+        this.rules = new SessionRules(this, sender, services);
+    }
+
+    /** Takes a place among the sessions and creates the application, or throws and leaves no trace. */
+    void admit()
+    {
+        services.registry().add(this);
+        try
+        {
+            // A revocation that came before the registration has missed this session.
+            services.gate().current(key);
+            application = services.applications().get(kind).create(this);
+        }
+        catch (final RuntimeException ex)
+        {
+            services.registry().remove(this);
+            throw ex;
+        }
+    }
+
+    /** Answers the Logon. */
+    void start()
+    {
+        isOpen = true;
+        services.metrics().onLogon(kind);
+        lastReceivedNs = nowNs();
+        final long tickNs = intervalNs / TICKS_PER_INTERVAL;
+        timer = channel.eventLoop().scheduleWithFixedDelay(this::onTick, tickNs, tickNs, TimeUnit.NANOSECONDS);
+        final FixWriter answer = message(MsgTypes.LOGON)
+            .add(Tags.ENCRYPT_METHOD, 0).add(Tags.HEART_BT_INT, logon.requiredLong(Tags.HEART_BT_INT));
+        if (FixProfile.BINANCE == profile)
+        {
+            answer.add(Tags.UUID, id);
+        }
+        else if (logon.isSet(Tags.RESET_SEQ_NUM_FLAG))
+        {
+            answer.add(Tags.RESET_SEQ_NUM_FLAG, true);
+        }
+        sender.send(answer);
+        LOGGER.debug("{} logged on", this);
+        application.onLogon();
+    }
+
+    void onFrame(final Frame frame)
+    {
+        if (messages.add(nowMs(), 1) > maxMessages() && 0 != maxMessages())
+        {
+            end(EndReason.RATE_LIMIT, "Too many messages; current limit is " + maxMessages() + " messages per " +
+                MESSAGE_WINDOW_SECONDS + " seconds.");
+        }
+        else if (null != frame.fault())
+        {
+            end(EndReason.PROTOCOL_ERROR, frame.fault());
+        }
+        else if (!frame.isMessage())
+        {
+            rules.chargeQuietly();
+        }
+        else if (rules.onMessage(frame))
+        {
+            lastReceivedNs = nowNs();
+            isTestRequested = false;
+        }
+    }
+
+    FixApplication application()
+    {
+        return application;
+    }
+
+    private void onTick()
+    {
+        final long nowNs = nowNs();
+        if (channel.isActive() && !application.hasRoom())
+        {
+            // The gateway is not reading, so the silence is not the client's fault.
+            lastReceivedNs = nowNs;
+            isTestRequested = false;
+        }
+        if (isTestRequested && nowNs - testRequestNs >= intervalNs)
+        {
+            end(EndReason.HEARTBEAT_TIMEOUT, "the TestRequest was not answered within HeartBtInt(108)");
+        }
+        else if (!isTestRequested && nowNs - lastReceivedNs >= intervalNs + intervalNs / GRACE_DIVISOR)
+        {
+            isTestRequested = true;
+            testRequestNs = nowNs;
+            send(message(MsgTypes.TEST_REQUEST).add(Tags.TEST_REQ_ID, nowMs()));
+        }
+        else if (nowNs - sender.lastSentNs() >= intervalNs - intervalNs / TICKS_PER_INTERVAL)
+        {
+            send(message(MsgTypes.HEARTBEAT));
+        }
+    }
+
+    /** Ends the session. A null text sends no Logout, and drops what has not been sent. Callable from any thread. */
+    void end(final EndReason reason, final String text)
+    {
+        onEventLoop(() ->
+        {
+            if (!isOpen)
+            {
+                return;
+            }
+            isOpen = false;
+            timer.cancel(false);
+            // Before the Logout, on which the client may log on again at once.
+            services.registry().remove(this);
+            services.metrics().onEnd(kind, reason);
+            if (EndReason.LOGOUT != reason && EndReason.DISCONNECT != reason && EndReason.SHUTDOWN != reason)
+            {
+                LOGGER.info("{} ended: {}", this, reason);
+            }
+            if (null == text)
+            {
+                sender.abort();
+            }
+            else
+            {
+                sender.logOutAndClose(text);
+            }
+            // A task of its own, because the application may be the caller.
+            channel.eventLoop().execute(this::closeApplication);
+        });
+    }
+
+    private void closeApplication()
+    {
+        application.onClose();
+        application.closingWork().whenComplete((result, error) -> ended.complete(null));
+    }
+
+    /** Announces the gateway's stop and ends the session. The result completes with the application's closing work. */
+    CompletableFuture<Void> shutDown()
+    {
+        if (FixProfile.BINANCE == profile)
+        {
+            send(message(MsgTypes.NEWS).add(Tags.HEADLINE, "Your connection is about to be closed. Please reconnect."));
+        }
+        end(EndReason.SHUTDOWN, "the gateway is stopping");
+        return ended;
+    }
+
+    @Override
+    public void send(final FixWriter message)
+    {
+        final byte[] body = message.bytes();
+        onEventLoop(() ->
+        {
+            if (isOpen)
+            {
+                sender.send(message.type(), body);
+                if (sender.isOverrun())
+                {
+                    end(EndReason.SLOW_READER, null);
+                }
+            }
+        });
+    }
+
+    @Override
+    public void reject(final FixMessage message, final ApiException error)
+    {
+        send(sender.rejectOf(message.seqNum(), message.type(), error.variant(FixProfile.BINANCE == profile)));
+    }
+
+    @Override
+    public void reject(final FixMessage message, final FixRejectException error)
+    {
+        send(sender.rejectOf(message.seqNum(), message.type(), error));
+    }
+
+    @Override
+    public void logout(final String text)
+    {
+        end(EndReason.APPLICATION, text);
+    }
+
+    @Override
+    public void resume()
+    {
+        onEventLoop(resumeInput);
+    }
+
+    private void onEventLoop(final Runnable task)
+    {
+        if (channel.eventLoop().inEventLoop())
+        {
+            task.run();
+            return;
+        }
+        try
+        {
+            channel.eventLoop().execute(task);
+        }
+        catch (final RejectedExecutionException ex)
+        {
+            LOGGER.debug("{} has outlived its event loop", this);
+        }
+    }
+
+    private long nowNs()
+    {
+        return channel.eventLoop().ticker().nanoTime();
+    }
+
+    private long nowMs()
+    {
+        return TimeUnit.MICROSECONDS.toMillis(services.epochMicros().getAsLong());
+    }
+
+    @Override
+    public FixProfile profile()
+    {
+        return profile;
+    }
+
+    @Override
+    public SessionKind kind()
+    {
+        return kind;
+    }
+
+    @Override
+    public ApiKey key()
+    {
+        return key;
+    }
+
+    @Override
+    public InetAddress address()
+    {
+        return address;
+    }
+
+    @Override
+    public String senderCompId()
+    {
+        return logon.required(Tags.SENDER_COMP_ID);
+    }
+
+    @Override
+    public String id()
+    {
+        return id;
+    }
+
+    @Override
+    public FixMessage logon()
+    {
+        return logon;
+    }
+
+    @Override
+    public Channel channel()
+    {
+        return channel;
+    }
+
+    @Override
+    public boolean isOpen()
+    {
+        return isOpen;
+    }
+
+    @Override
+    public boolean isWritable()
+    {
+        return channel.isWritable();
+    }
+
+    @Override
+    public long messageCount()
+    {
+        return messages.count(nowMs());
+    }
+
+    @Override
+    public long maxMessages()
+    {
+        return services.limits().maxMessages();
+    }
+
+    @Override
+    public String toString()
+    {
+        return "FIX " + kind.words() + " session " + senderCompId() + " of account " + key.accountId();
+    }
+}

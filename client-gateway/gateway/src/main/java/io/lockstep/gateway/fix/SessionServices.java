@@ -1,0 +1,18 @@
+package io.lockstep.gateway.fix;
+
+import io.lockstep.gateway.api.ApiRequestFilter;
+
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** What all sessions of a gateway share. */
+record SessionServices(
+    ApiRequestFilter gate,
+    Map<SessionKind, FixApplication.Factory> applications,
+    Map<FixProfile, FixDictionary> dictionaries,
+    SessionRegistry registry,
+    FixLimits limits,
+    FixMetrics metrics,
+    LongSupplier epochMicros)
+{
+}
