@@ -390,11 +390,7 @@
     <field number="266" name="AggregatedBook" type="BOOLEAN"/>
     <field number="267" name="NoMDEntryTypes" type="NUMINGROUP"/>
     <field number="268" name="NoMDEntries" type="NUMINGROUP"/>
-    <field number="269" name="MDEntryType" type="CHAR">
-      <value enum="0" description="BID"/>
-      <value enum="1" description="OFFER"/>
-      <value enum="2" description="TRADE"/>
-    </field>
+    <field number="269" name="MDEntryType" type="CHAR"/>
     <field number="270" name="MDEntryPx" type="PRICE"/>
     <field number="271" name="MDEntrySize" type="QTY"/>
     <field number="272" name="MDEntryDate" type="UTCDATEONLY"/>

@@ -4,6 +4,7 @@ import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.fix.FixApplication;
 import io.lockstep.gateway.fix.SessionKind;
+import io.lockstep.gateway.fix.market.MarketDataApplication;
 import io.lockstep.gateway.stream.StreamHub;
 
 import java.util.EnumMap;
@@ -25,7 +26,7 @@ final class FixApplications
         applications.put(SessionKind.ORDER_ENTRY, (session) -> (message) -> false);
         applications.put(SessionKind.DROP_COPY, (session) -> (message) -> false);
 
-        applications.put(SessionKind.MARKET_DATA, (session) -> (message) -> false);
+        applications.put(SessionKind.MARKET_DATA, (session) -> new MarketDataApplication(session, agent, hub));
 
         return applications;
     }

@@ -4,11 +4,13 @@ import io.lockstep.gateway.model.BookView;
 import io.lockstep.sbe.common.Side;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Detects the price levels that one command really changed, by recording their quantities before it. A fully filled
+ * Detects the price levels that really changed, by recording their quantities before the first change. A fully filled
  * taker order briefly occupies its own price level, and that transient change must not be published.
  */
 final class LevelChangeDetector
@@ -34,25 +36,33 @@ final class LevelChangeDetector
     /** At the end of a command, adds the changed levels to {@code changes}. Returns whether there were any. */
     boolean moveTo(final LevelChanges changes)
     {
-        final boolean hasChanged = move(Side.BUY, bids, changes) | move(Side.SELL, asks, changes);
+        final List<LevelChange> taken = take();
+        taken.forEach((change) -> changes.add(change.side(), change.price()));
+        return !taken.isEmpty();
+    }
+
+    /** Returns the levels that differ from what they were at the last call, in no order. */
+    List<LevelChange> take()
+    {
+        final List<LevelChange> changes = new ArrayList<>();
+        collect(Side.BUY, bids, changes);
+        collect(Side.SELL, asks, changes);
         // Allocate new maps. A cleared HashMap keeps its capacity, so after one large command every later command would
         // iterate over a large table.
         bids = new HashMap<>();
         asks = new HashMap<>();
-        return hasChanged;
+        return changes;
     }
 
-    private boolean move(final Side side, final Map<Long, BigInteger> quantities, final LevelChanges changes)
+    private void collect(final Side side, final Map<Long, BigInteger> quantities, final List<LevelChange> changes)
     {
-        boolean hasChanged = false;
-        for (final Map.Entry<Long, BigInteger> level : quantities.entrySet())
+        quantities.forEach((price, before) ->
         {
-            if (!book.quantity(side, level.getKey()).equals(level.getValue()))
+            final BigInteger after = book.quantity(side, price);
+            if (!after.equals(before))
             {
-                changes.add(side, level.getKey());
-                hasChanged = true;
+                changes.add(new LevelChange(side, price, before, after));
             }
-        }
-        return hasChanged;
+        });
     }
 }

@@ -28,6 +28,7 @@ final class MarketStreams
     private final LevelChangeDetector levelsBefore;
     private final LevelChanges fastChanges;
     private final LevelChanges slowChanges;
+    private final MarketWatchPublisher watches;
     private long lastAggregateId;
     /** The aggregate trade that the current command may still extend, or null. */
     private AggregateTrade openAggregate;
@@ -56,12 +57,18 @@ final class MarketStreams
         this.levelsBefore = new LevelChangeDetector(book);
         this.fastChanges = new LevelChanges(book);
         this.slowChanges = new LevelChanges(book);
+        this.watches = new MarketWatchPublisher(book);
         book.trades(1).forEach((trade) -> lastAggregateId = trade.tradeId());
     }
 
     int instrumentId()
     {
         return instrument.instrumentId();
+    }
+
+    MarketWatchPublisher watches()
+    {
+        return watches;
     }
 
     /** Called when a stream gets its first subscription. */
@@ -73,6 +80,7 @@ final class MarketStreams
     void onLevel(final Side side, final long price, final long quantityDelta)
     {
         levelsBefore.add(side, price, quantityDelta);
+        watches.onLevel(side, price, quantityDelta);
     }
 
     void onTrade(final TradeView trade, final long eventTimeNs)
@@ -83,6 +91,7 @@ final class MarketStreams
             publishAggregate(eventTimeNs);
         }
         openAggregate = aggregate;
+        watches.onTrade(trade);
         queue.add(trades, (json, times) ->
         {
             begin(json, "trade", times.of(eventTimeNs));
@@ -124,6 +133,7 @@ final class MarketStreams
         {
             publishBestPrices(Topic.takeNewReader(bestPrices));
         }
+        watches.onCommandEnd();
     }
 
     /** Called every 100 ms. */
@@ -143,6 +153,7 @@ final class MarketStreams
             slowChanges.clear();
         }
         snapshots.onTick(hasFastChanges, hasSlowChanges);
+        watches.onTick(hasFastChanges);
         // A new subscriber gets the best prices at once, even in a quiet market.
         if (Topic.takeNewReader(bestPrices))
         {

@@ -24,6 +24,7 @@ public final class StreamHub
     private final Queue<List<Topic>> newTopics = new ConcurrentLinkedQueue<>();
     private final Map<Long, List<Topic>> accountTopics = new ConcurrentHashMap<>();
     private final Map<EventExecutor, EventLoopSubscribers> loops = new ConcurrentHashMap<>();
+    private final Queue<MarketWatch> newWatches = new ConcurrentLinkedQueue<>();
     private final AtomicInteger pendingBarriers = new AtomicInteger();
 
     /**
@@ -60,6 +61,18 @@ public final class StreamHub
         {
             subscription.topic().leave(subscription);
         }
+    }
+
+    /** Starts a watch of an instrument that the read model has. */
+    public void watch(final MarketWatch watch)
+    {
+        newWatches.add(watch);
+    }
+
+    /** Polls the next watch to start; null if there is none. */
+    MarketWatch takeNewWatch()
+    {
+        return newWatches.poll();
     }
 
     /** Returns a stream's topics, one per time unit, and creates them on first use. */

@@ -75,7 +75,7 @@ public final class StreamPublisher implements ModelObserver
         nextTickNs = nowNs + TICK_NS;
         findMarkets();
         // Events replayed during catch-up were not published, so every existing subscription has a gap.
-        hub.loseAll();
+        loseAll();
     }
 
     private void findMarkets()
@@ -172,8 +172,20 @@ public final class StreamPublisher implements ModelObserver
             accounts.clear();
             queue.clear();
             outbox.clear();
-            hub.loseAll();
+            loseAll();
         }
+    }
+
+    private void loseAll()
+    {
+        hub.loseAll();
+        markets.values().forEach((market) -> market.watches().loseAll());
+        final WatchGroup unstarted = new WatchGroup();
+        for (MarketWatch watch = hub.takeNewWatch(); null != watch; watch = hub.takeNewWatch())
+        {
+            unstarted.add(watch);
+        }
+        unstarted.lose();
     }
 
     @Override
@@ -209,12 +221,16 @@ public final class StreamPublisher implements ModelObserver
             nextTickNs = nowNs + TICK_NS;
             queue.clear();
             outbox.send();
-            hub.loseAll();
+            loseAll();
         }
     }
 
     private void sweep()
     {
+        for (MarketWatch watch = hub.takeNewWatch(); null != watch; watch = hub.takeNewWatch())
+        {
+            markets.get(watch.instrumentId).watches().add(watch);
+        }
         if (tickSweep.tryBegin())
         {
             ticks = (ticks + 1) % TICKS_PER_SECOND;
