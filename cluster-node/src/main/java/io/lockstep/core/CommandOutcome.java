@@ -3,6 +3,7 @@ package io.lockstep.core;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ContingencyType;
+import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 
@@ -14,6 +15,8 @@ import java.util.Arrays;
 public final class CommandOutcome
 {
     private final OrderState[] orderStates = new OrderState[ContingencyType.MAX_ORDERS];
+    private final long[] quoteOrderIds = new long[ExchangeLimits.MAX_QUOTE_LEVELS];
+    private final long[] quoteQuantities = new long[ExchangeLimits.MAX_QUOTE_LEVELS];
     private RejectCode code;
     private boolean isDuplicate;
     private long available;
@@ -60,6 +63,25 @@ public final class CommandOutcome
     {
         orderStates[orderStateCount++].set(order);
         return this;
+    }
+
+    /** @param quote null if no quote is open at the level. */
+    void withQuote(final int level, final Order quote)
+    {
+        quoteOrderIds[level] = null == quote ? Quantities.NULL_VALUE : quote.orderId();
+        quoteQuantities[level] = null == quote ? 0 : quote.instrument().quantity(quote.leavesLots());
+    }
+
+    /** Returns the id of the quote at a level of an applied replacement of quotes, NULL_VALUE for none. */
+    public long quoteOrderId(final int level)
+    {
+        return quoteOrderIds[level];
+    }
+
+    /** Returns the open quantity of that quote as a mantissa, 0 for none. */
+    public long quoteLeavesQuantity(final int level)
+    {
+        return quoteQuantities[level];
     }
 
     CommandOutcome withBalance(final long available, final long held)
@@ -124,7 +146,7 @@ public final class CommandOutcome
 
     /**
      * Returns the number of orders that a bulk cancel closed. For an order rejected by a rate or count limit, returns
-     * that limit.
+     * that limit. For a rejected level of quotes, returns its number, from 1.
      */
     public int affectedOrders()
     {

@@ -12,6 +12,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
@@ -57,6 +58,7 @@ public final class ExchangeStateMachine
     private final OrderCommandHandler orders;
     private final OrderListHandler orderLists;
     private final TrailingStopHandler trailingStops;
+    private final QuoteHandler quotes;
     private final BulkCancelHandler bulkCancels;
     private final InstrumentStatusHandler instruments;
     private final InstrumentUpdateHandler instrumentUpdates;
@@ -75,6 +77,7 @@ public final class ExchangeStateMachine
         orders = new OrderCommandHandler(state, engine, events, outcome);
         orderLists = new OrderListHandler(state, engine, orders, events, outcome);
         trailingStops = new TrailingStopHandler(state, engine, orders, events, outcome);
+        quotes = new QuoteHandler(state, engine, orders, events, outcome);
         bulkCancels = new BulkCancelHandler(state, engine, events, outcome);
         instrumentUpdates = new InstrumentUpdateHandler(state, engine, events, outcome);
         instruments = new InstrumentStatusHandler(state, engine, bulkCancels, events, outcome);
@@ -356,6 +359,18 @@ public final class ExchangeStateMachine
         return begin() ? orders.move(command) : outcome;
     }
 
+    /** Replaces an account's quotes in one instrument, atomically. The outcome has the quote at each level. */
+    public CommandOutcome replaceQuotes(final ReplaceQuotes command)
+    {
+        return begin() ? quotes.replace(command) : outcome;
+    }
+
+    /** Looks up the open quote at each level of a command, and returns them in the outcome. Emits no event. */
+    public CommandOutcome queryQuotes(final ReplaceQuotes command)
+    {
+        return begin() ? quotes.query(command) : outcome;
+    }
+
     /** Cancels an account's open orders. The outcome has their number. */
     public CommandOutcome massCancel(final MassCancel command)
     {
@@ -573,10 +588,10 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * Records that the stored result (verdict) of a rejected order was evicted. A resend of that order can no longer be
-     * recognised, so from now on it is rejected as stale. Ignores an unknown account.
+     * Records that the stored result (verdict) of a rejected order, or of quotes, was evicted. A resend can no longer
+     * be recognised, so from now on it is rejected as stale. Ignores an unknown account.
      */
-    public void forgetRejectedOrder(final long accountId, final long requestTimeNs)
+    public void onVerdictEvicted(final long accountId, final long requestTimeNs)
     {
         final Account account = state.ubs.account(accountId);
         if (null != account)

@@ -188,7 +188,7 @@ final class OrderCommandHandler
     }
 
     /** Checks the order rate limits. A reject reports the exceeded limit in the outcome. */
-    private RejectCode checkRate(final Account account, final int count)
+    RejectCode checkRate(final Account account, final int count)
     {
         final RejectCode code = state.orderRates.check(account, state.nowNs, count);
         if (RejectCode.NONE != code)
@@ -216,7 +216,7 @@ final class OrderCommandHandler
         return code;
     }
 
-    private boolean isAhead(final long requestTimeNs)
+    boolean isAhead(final long requestTimeNs)
     {
         return requestTimeNs > state.nowNs + ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS;
     }

@@ -104,6 +104,17 @@ final class OrderRules
         return spendable < draft.holdAmount ? RejectCode.INSUFFICIENT_BALANCE : RejectCode.NONE;
     }
 
+    /** Checks the price, quantity and notional value of a quote. Sets the draft's prices, quantities and hold. */
+    RejectCode checkQuote(final PlaceOrder command, final OrderDraft draft)
+    {
+        RejectCode code = NULL_VALUE == command.price ? RejectCode.INVALID_PRICE : checkPrices(command, draft);
+        if (RejectCode.NONE == code)
+        {
+            code = NULL_VALUE == command.quantity ? RejectCode.INVALID_QUANTITY : checkQuantities(command, draft);
+        }
+        return RejectCode.NONE == code ? checkAmounts(draft) : code;
+    }
+
     /** Runs the checks of a pending order that do not depend on the market. Sets the draft's prices and quantities. */
     RejectCode checkLater(final PlaceOrder command, final OrderDraft draft)
     {

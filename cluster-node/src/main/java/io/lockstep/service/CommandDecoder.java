@@ -3,6 +3,8 @@ package io.lockstep.service;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.ReplaceQuotesDecoder;
+import io.lockstep.sbe.common.GroupSizeEncodingDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 
@@ -15,6 +17,7 @@ import java.nio.ByteOrder;
 final class CommandDecoder
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
     private CommandKind kind;
     private int templateId;
     private int blockLength;
@@ -52,7 +55,7 @@ final class CommandDecoder
         {
             return RejectCode.UNKNOWN_MESSAGE;
         }
-        if (blockLength < known.blockLength || (bodyLength != blockLength && !isFollowed(known, bodyLength)))
+        if (blockLength < known.blockLength || !isWhole(known, buffer, offset + length, bodyLength))
         {
             return RejectCode.MALFORMED_MESSAGE;
         }
@@ -72,10 +75,27 @@ final class CommandDecoder
         return wrap(buffer, body + blockLength, limit - body - blockLength);
     }
 
-    /** Whether the message is an envelope with bytes left for an inner command. */
-    private boolean isFollowed(final CommandKind known, final int bodyLength)
+    /** Whether the body is the block, and its group if it has one. An envelope has an inner command after it. */
+    private boolean isWhole(final CommandKind known, final DirectBuffer buffer, final int end, final int bodyLength)
     {
-        return known.isEnvelope() && bodyLength > blockLength;
+        final int restLength = bodyLength - blockLength;
+        if (CommandKind.REPLACE_QUOTES != known)
+        {
+            return 0 == restLength || (known.isEnvelope() && restLength > 0);
+        }
+        if (restLength < GroupSizeEncodingDecoder.ENCODED_LENGTH)
+        {
+            return false;
+        }
+        final int entryLength = group.wrap(buffer, end - restLength).blockLength();
+        return entryLength >= ReplaceQuotesDecoder.LevelsDecoder.sbeBlockLength() &&
+            (long)entryLength * group.numInGroup() == restLength - GroupSizeEncodingDecoder.ENCODED_LENGTH;
+    }
+
+    /** The length of the block and of all that follows it. Valid only after {@link #wrap} returned NONE. */
+    int bodyLength()
+    {
+        return limit - body;
     }
 
     /** Valid only after {@link #wrap} returned NONE. */

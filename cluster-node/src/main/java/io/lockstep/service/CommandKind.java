@@ -34,6 +34,7 @@ import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.sbe.client.PutApiKeyDecoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.client.ResumeTradingDecoder;
 import io.lockstep.sbe.client.RevokeApiKeyDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleDecoder;
@@ -70,6 +71,8 @@ enum CommandKind
         Role.TRADER, Role.GATEWAY),
     MOVE_ORDER(MoveOrderDecoder.TEMPLATE_ID, MoveOrderDecoder.BLOCK_LENGTH,
         MoveOrderDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
+    REPLACE_QUOTES(CommandKind.LEVEL_7, ReplaceQuotesDecoder.TEMPLATE_ID, ReplaceQuotesDecoder.BLOCK_LENGTH,
+        ReplaceQuotesDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
     MASS_CANCEL(MassCancelDecoder.TEMPLATE_ID, MassCancelDecoder.BLOCK_LENGTH,
         MassCancelDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
     NEW_ORDER_LIST(CommandKind.LEVEL_1, NewOrderListDecoder.TEMPLATE_ID, NewOrderListDecoder.BLOCK_LENGTH,

@@ -36,6 +36,7 @@ import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.RevokeApiKeyEncoder;
 import io.lockstep.sbe.client.SetApprovalRuleEncoder;
@@ -106,6 +107,7 @@ final class CommandScript
     private final MessageHeaderDecoder written = new MessageHeaderDecoder();
     private int offset;
     private int length;
+    private int groupLength;
     private long sequence;
     private long idCount;
     private long nowNs;
@@ -217,6 +219,8 @@ final class CommandScript
             new Step("trailing stop", () -> stop(new NewTrailingStopEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(MAKER).requestTimeNs(nowNs).instrumentId(INSTRUMENT).trailingDelta(TRAILING_BPS)
                 .selfTradePrevention(SelfTradePrevention.NULL_VAL).order(), Side.SELL, PRICE - 9)),
+            new Step("quotes", () -> quotes(PRICE + 5, 2 * QUANTITY)),
+            new Step("changed quotes", () -> quotes(PRICE + 6, QUANTITY)),
             new Step("dead man's switch", () -> new CancelAllAfterEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(MAKER).countdownNs(HOUR_NS).requestTimeNs(nowNs).instrumentId(INSTRUMENT)),
             new Step("mass cancel", () -> new MassCancelEncoder().wrapAndApplyHeader(buffer, 0, header)
@@ -248,10 +252,11 @@ final class CommandScript
         nowNs = timeNs;
         sequence++;
         offset = 0;
+        groupLength = 0;
         buffer.setMemory(0, length, (byte)0);
         step.encoder().run();
         endMessage();
-        length = offset;
+        length = offset + groupLength;
     }
 
     DirectBuffer buffer()
@@ -269,6 +274,16 @@ final class CommandScript
     {
         buffer.putLong(offset + MessageHeaderEncoder.ENCODED_LENGTH, sequence, ByteOrder.LITTLE_ENDIAN);
         offset += MessageHeaderEncoder.ENCODED_LENGTH + written.wrap(buffer, offset).blockLength();
+    }
+
+    private void quotes(final long price, final long quantity)
+    {
+        final ReplaceQuotesEncoder quotes = new ReplaceQuotesEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .accountId(MAKER).requestTimeNs(nowNs).instrumentId(INSTRUMENT);
+        quotes.levelsCount(2)
+            .next().side(Side.SELL).price(price).quantity(quantity)
+            .next().side(Side.SELL).price(price + 1).quantity(quantity);
+        groupLength = quotes.encodedLength() - ReplaceQuotesEncoder.BLOCK_LENGTH;
     }
 
     private String nextId()

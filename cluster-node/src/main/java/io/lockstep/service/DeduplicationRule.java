@@ -18,6 +18,7 @@ import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.client.TransferDecoder;
 import io.lockstep.sbe.client.WithdrawDecoder;
 
@@ -44,6 +45,8 @@ record DeduplicationRule(Scope scope, int requestTimeOffset, int requestIdOffset
         ORDER,
         /** The same fields as {@link #ORDER}. */
         MOVE,
+        /** The same fields as {@link #ORDER}, and all levels. */
+        QUOTES,
         /** The same fields as {@link #ORDER}. */
         MONEY,
         /**
@@ -93,6 +96,8 @@ record DeduplicationRule(Scope scope, int requestTimeOffset, int requestIdOffset
             case NEW_TRAILING_STOP -> new DeduplicationRule(Scope.ORDER,
                 NewTrailingStopDecoder.requestTimeNsEncodingOffset(),
                 NewTrailingStopDecoder.orderEncodingOffset() + ListedOrderDecoder.clientOrderIdEncodingOffset());
+            case REPLACE_QUOTES -> new DeduplicationRule(Scope.QUOTES,
+                ReplaceQuotesDecoder.requestTimeNsEncodingOffset(), ABSENT);
             case MOVE_ORDER -> new DeduplicationRule(Scope.MOVE,
                 MoveOrderDecoder.requestTimeNsEncodingOffset(), MoveOrderDecoder.origClientOrderIdEncodingOffset());
             case CANCEL_ORDER -> new DeduplicationRule(Scope.CHANGE,

@@ -2,9 +2,9 @@ package io.lockstep.service;
 
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Quantities;
-import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
@@ -48,6 +48,7 @@ final class Deduplicator
     private final ResultPublisher replies;
     private final VerdictStore verdicts;
     private final OptionsEnvelope options;
+    private final QuoteIngress quotes;
     private DeduplicationRule identity;
     private boolean isKeyed;
     private boolean hasOwnKey;
@@ -63,7 +64,8 @@ final class Deduplicator
         final EventPublisher events,
         final ResultPublisher replies,
         final VerdictStore verdicts,
-        final OptionsEnvelope options)
+        final OptionsEnvelope options,
+        final QuoteIngress quotes)
     {
         this.command = command;
         this.core = core;
@@ -71,6 +73,7 @@ final class Deduplicator
         this.replies = replies;
         this.verdicts = verdicts;
         this.options = options;
+        this.quotes = quotes;
     }
 
     /** The current command's idempotency key. */
@@ -145,7 +148,8 @@ final class Deduplicator
         {
             return false;
         }
-        long hash = stirBlock(stir(secret(), decoder.templateId()), buffer, body, decoder.kind().blockLength);
+        final int length = Scope.QUOTES == scope ? decoder.bodyLength() : decoder.kind().blockLength;
+        long hash = stirBlock(stir(secret(), decoder.templateId()), buffer, body, length);
         if (options.isPresent())
         {
             hash = stirBlock(hash, buffer, options.body(), CommandKind.ORDER_OPTIONS.blockLength);
@@ -212,6 +216,11 @@ final class Deduplicator
             replies.reject(RejectCode.STALE_REQUEST, decoder.accountId(), core.nowNs());
             return;
         }
+        if (!first.isRejected() && Scope.QUOTES == identity.scope())
+        {
+            quotes.answerCopy(decoder, buffer);
+            return;
+        }
         if (!first.isRejected() && first.orderCount > 0 && Scope.KEY != identity.scope())
         {
             final CommandOutcome orders = core.queryOrders(decoder.accountId(), first.value, first.orderCount);
@@ -258,6 +267,7 @@ final class Deduplicator
         if (hasOwnKey && !(isKeyed && isRetryable(verdict.code)) && (isMoneyReject || !identity.isMoney()))
         {
             verdict.isNewOrder = Scope.ORDER == identity.scope();
+            verdict.isQuotes = Scope.QUOTES == identity.scope();
             add(isMoneyReject ? verdicts.moneyRejects : verdicts.commands, ownKey, ownDigest, ownRequestTimeNs);
         }
     }
@@ -305,11 +315,12 @@ final class Deduplicator
     private void removeOldest(final VerdictLog log, final long nowNs)
     {
         log.removeOldest(nowNs, scratch);
-        // Once a rejected order's verdict is gone, the core must reject a resend as stale. A request time in the future
-        // is not passed on, because it would make the account's next orders stale too.
-        if (scratch.isNewOrder && scratch.isRejected() && scratch.requestTimeNs <= nowNs)
+        // Once a rejected order's verdict is gone, the core must reject a resend as stale. The same holds for all
+        // quotes, which have no id to be recognised by. A request time in the future is not passed on, because it would
+        // make the account's next orders stale too.
+        if ((scratch.isQuotes || (scratch.isNewOrder && scratch.isRejected())) && scratch.requestTimeNs <= nowNs)
         {
-            core.forgetRejectedOrder(scratch.accountId, scratch.requestTimeNs);
+            core.onVerdictEvicted(scratch.accountId, scratch.requestTimeNs);
         }
     }
 }

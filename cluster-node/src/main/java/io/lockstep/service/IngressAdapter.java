@@ -43,6 +43,7 @@ import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
@@ -83,6 +84,7 @@ final class IngressAdapter
     private final CancelAllAfter countdown = new CancelAllAfter();
     private final CommandDecoder decoder = new CommandDecoder();
     private final OrderCommandDecoder messages = new OrderCommandDecoder();
+    private final QuoteIngress quotes;
     private final AccountIngress accounts;
     private final ApiKeyIngress apiKeys;
     private final ControlIngress controls;
@@ -108,7 +110,8 @@ final class IngressAdapter
         this.events = events;
         this.reports = reports;
         this.replies = replies;
-        this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options());
+        this.quotes = new QuoteIngress(core, events, replies);
+        this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options(), quotes);
         this.accounts = new AccountIngress(core, events, replies, deduplicator);
         this.apiKeys = new ApiKeyIngress(core);
         this.controls = new ControlIngress(core);
@@ -298,6 +301,10 @@ final class IngressAdapter
 
             case MoveOrderDecoder.TEMPLATE_ID:
                 onMoveOrder(buffer, body);
+                break;
+
+            case ReplaceQuotesDecoder.TEMPLATE_ID:
+                quotes.apply(decoder, buffer);
                 break;
 
             case MassCancelDecoder.TEMPLATE_ID:

@@ -2,6 +2,7 @@ package io.lockstep.service;
 
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ExchangeLimits;
@@ -14,6 +15,7 @@ import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
 import io.lockstep.sbe.client.CopyReportEncoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.QuoteReportEncoder;
 import io.lockstep.sbe.client.StateHashReportEncoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.Bool;
@@ -29,8 +31,8 @@ import io.lockstep.service.verdict.Verdict;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Sends the replies that are not derived from events: results, order status, balances and state hashes. Followers send
- * nothing.
+ * Sends the replies that are not derived from events: results, order status, quotes, balances and state hashes.
+ * Followers send nothing.
  */
 final class ResultPublisher
 {
@@ -44,6 +46,7 @@ final class ResultPublisher
     private final CommandResultEncoder commandResult = new CommandResultEncoder();
     private final CopyReportEncoder copyReport = new CopyReportEncoder();
     private final ExecutionReportEncoder report = new ExecutionReportEncoder();
+    private final QuoteReportEncoder quoteReport = new QuoteReportEncoder();
     private final BalanceReportEncoder balanceReport = new BalanceReportEncoder();
     private final StateHashReportEncoder stateHashReport = new StateHashReportEncoder();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(2048);
@@ -240,6 +243,35 @@ final class ResultPublisher
             MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.clientOrderIdEncodingOffset(),
             order.clientOrderId());
         egress.send(command.session, buffer, STATUS_REPORT_LENGTH);
+    }
+
+    /** Reports the open quote at each level of a command. */
+    void quotes(
+        final ReplaceQuotes quotes, final CommandOutcome outcome, final boolean isDuplicate, final long clusterTimeNs)
+    {
+        if (!egress.isSending())
+        {
+            return;
+        }
+        final QuoteReportEncoder.LevelsEncoder levels = quoteReport.wrapAndApplyHeader(buffer, 0, messageHeader)
+            .correlationId(command.correlationId)
+            .eventSeq(eventPublisher.eventSeq())
+            .accountId(quotes.accountId)
+            .clusterTimeNs(clusterTimeNs)
+            .instrumentId(quotes.instrumentId)
+            .duplicate(isDuplicate ? Bool.TRUE : Bool.FALSE)
+            .levelsCount(quotes.storedCount());
+        for (int i = 0; i < quotes.storedCount(); i++)
+        {
+            // A copy by idempotency key is not validated, so its side may be unknown.
+            final ReplaceQuotes.Level level = quotes.levels[i];
+            levels.next()
+                .orderId(outcome.quoteOrderId(i))
+                .price(level.price)
+                .leavesQuantity(outcome.quoteLeavesQuantity(i))
+                .side(null == level.side ? Side.NULL_VAL : Side.get((short)level.side.code()));
+        }
+        egress.send(command.session, buffer, MessageHeaderEncoder.ENCODED_LENGTH + quoteReport.encodedLength());
     }
 
     void balances(final Account account, final UBSCore ubs)

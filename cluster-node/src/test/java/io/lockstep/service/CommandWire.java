@@ -12,6 +12,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
@@ -54,6 +55,7 @@ import io.lockstep.sbe.client.OptionsOfOrderEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
@@ -396,6 +398,23 @@ final class CommandWire implements CommandTarget<Integer>
         AsciiFields.put(
             buffer, BODY + MoveOrderEncoder.origClientOrderIdEncodingOffset(), command.target.clientOrderId);
         return BODY + MoveOrderEncoder.BLOCK_LENGTH;
+    }
+
+    @Override
+    public Integer replaceQuotes(final ReplaceQuotes command)
+    {
+        final ReplaceQuotesEncoder quotes = new ReplaceQuotesEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(++correlationId).accountId(command.accountId)
+            .requestTimeNs(shifted(command.requestTimeNs)).instrumentId(command.instrumentId);
+        final ReplaceQuotesEncoder.LevelsEncoder levels = quotes.levelsCount(command.levelCount);
+        for (int i = 0; i < command.levelCount; i++)
+        {
+            final ReplaceQuotes.Level level = command.levels[i % command.levels.length];
+            final int entry = quotes.encodedLength();
+            levels.next().price(level.price).quantity(level.quantity);
+            code(entry + ReplaceQuotesEncoder.LevelsEncoder.sideEncodingOffset(), code(level.side));
+        }
+        return BODY + quotes.encodedLength();
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.lockstep.sbe.client.GenesisEncoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
+import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.RevokeApiKeyEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
@@ -64,7 +65,7 @@ class MalformedMessageTest
     private static final int ENOUGH_FOR_SOME_STATE = 150;
     private static final Set<Integer> REPLIES = Set.of(
         ExecutionReportDecoder.TEMPLATE_ID, CommandResultDecoder.TEMPLATE_ID, BalanceReportDecoder.TEMPLATE_ID,
-        StateHashReportDecoder.TEMPLATE_ID, CopyReportDecoder.TEMPLATE_ID);
+        StateHashReportDecoder.TEMPLATE_ID, CopyReportDecoder.TEMPLATE_ID, QuoteReportDecoder.TEMPLATE_ID);
     private static final Set<RejectCode> OF_THE_FRAME =
         EnumSet.of(RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE);
 
@@ -142,6 +143,7 @@ class MalformedMessageTest
         put(messages, control.service.buffer, control.open());
         put(messages, control.service.buffer, control.rule(5, 5));
         put(messages, control.service.buffer, control.decide(1, true));
+        put(messages, control.service.buffer, control.service.asks(100, ServiceFixture.NOW_NS, 1, 500, 501));
         final byte[] query = new byte[HEADER + BalanceQueryEncoder.BLOCK_LENGTH];
         new BalanceQueryEncoder().wrapAndApplyHeader(new UnsafeBuffer(query), 0, new MessageHeaderEncoder())
             .correlationId(1).accountId(100);

@@ -24,9 +24,11 @@ class ScratchExchangeTest
         Stream.concat(script.setUp().stream(), script.round().stream()).forEach((step) ->
         {
             script.encode(step, 1);
-            for (int at = 0; at < script.length(); at += header.encodedLength() + header.blockLength())
+            CommandKind kind = null;
+            for (int at = 0; null == kind || kind.isEnvelope(); at += header.encodedLength() + header.blockLength())
             {
-                kinds.add(CommandKind.of(header.wrap(script.buffer(), at).templateId()));
+                kind = CommandKind.of(header.wrap(script.buffer(), at).templateId());
+                kinds.add(kind);
             }
         });
         assertEquals(EnumSet.allOf(CommandKind.class), kinds);

@@ -4,11 +4,13 @@ import com.sun.management.ThreadMXBean;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.sbe.client.NewOrderEncoder;
+import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -108,8 +110,8 @@ class ServiceAllocationTest
         ingress.onMessage(fixture.session, sequence * 256, timeNs, buy, 0, buy.capacity());
     }
 
-    @Test
-    void shouldAllocateNothingForAnOrderAndItsTrade()
+    @BeforeEach
+    void setUp()
     {
         events.start(new Discarded(), RecordedTail.emptyAt(0));
         events.onNewLeadershipTerm(0);
@@ -121,6 +123,11 @@ class ServiceAllocationTest
         send(fixture.createAccount(1002));
         send(fixture.deposit(1001, 1, 1_000_000_000_000L, "d1"));
         send(fixture.deposit(1002, 2, 100_000_000_000_000_000L, "d2"));
+    }
+
+    @Test
+    void shouldAllocateNothingForAnOrderAndItsTrade()
+    {
         final UnsafeBuffer sell = copy(fixture.limit(1001, Side.SELL, 5_000_000, 10, "sssssssss"));
         final UnsafeBuffer buy = copy(fixture.limit(1002, Side.BUY, 5_000_000, 10, "sssssssss"));
         for (int i = 0; i < WARM_UP; i++)
@@ -141,6 +148,41 @@ class ServiceAllocationTest
         assertEquals(3 * MEASURED, events.eventSeq() - eventsBefore, "every order was new and traded");
         assertEquals(3 * MEASURED, egress.count - repliesBefore, "two NEW and one fill asked for");
         assertTrue(allocated < MEASURED, "allocated " + allocated + " bytes for " + 2 * MEASURED + " orders");
+    }
+
+    @Test
+    void shouldAllocateNothingForQuotes()
+    {
+        final UnsafeBuffer[] quotes = {
+            copy(fixture.asks(1001, 0, 20, 500, 501, 502)),
+            copy(fixture.asks(1001, 0, 10, 500, 503, 504)),
+            copy(fixture.asks(1001, 0, 10, 500, 505, 506))};
+        for (int i = 0; i < ExchangeLimits.MAX_CLOSED_ORDERS / 7 + 1_000; i++)
+        {
+            quote(quotes);
+        }
+        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
+        final long eventsBefore = events.eventSeq();
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < MEASURED; i++)
+        {
+            quote(quotes);
+        }
+        final long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertEquals(15 * MEASURED, events.eventSeq() - eventsBefore, "7 orders placed, 1 reduced and 7 cancelled");
+        assertTrue(allocated < MEASURED, "allocated " + allocated + " bytes for " + 3 * MEASURED + " commands");
+    }
+
+    /** A command every 10 ms, so that verdicts expire and their number is steady. */
+    private void quote(final UnsafeBuffer[] commands)
+    {
+        for (final UnsafeBuffer quotes : commands)
+        {
+            final long timeNs = ServiceFixture.NOW_NS + ++sequence * 10_000_000;
+            quotes.putLong(MessageHeaderEncoder.ENCODED_LENGTH + ReplaceQuotesEncoder.requestTimeNsEncodingOffset(),
+                timeNs, ByteOrder.LITTLE_ENDIAN);
+            ingress.onMessage(fixture.session, sequence * 256, timeNs, quotes, 0, quotes.capacity());
+        }
     }
 
     private UnsafeBuffer copy(final int length)

@@ -14,6 +14,7 @@ import io.lockstep.sbe.client.GenesisAtLevelEncoder;
 import io.lockstep.sbe.client.GenesisEncoder;
 import io.lockstep.sbe.client.MassCancelEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
+import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -311,6 +312,19 @@ final class ServiceFixture
             .selfTradePrevention(SelfTradePrevention.NULL_VAL)
             .clientOrderId(id);
         return MessageHeaderEncoder.ENCODED_LENGTH + NewOrderEncoder.BLOCK_LENGTH;
+    }
+
+    /** Quotes that sell the same quantity at each price. */
+    int asks(final long accountId, final long requestTimeNs, final long quantity, final long... prices)
+    {
+        final ReplaceQuotesEncoder quotes = new ReplaceQuotesEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(1).accountId(accountId).requestTimeNs(requestTimeNs).instrumentId(1);
+        final ReplaceQuotesEncoder.LevelsEncoder levels = quotes.levelsCount(prices.length);
+        for (final long price : prices)
+        {
+            levels.next().price(price).quantity(quantity).side(Side.SELL);
+        }
+        return MessageHeaderEncoder.ENCODED_LENGTH + quotes.encodedLength();
     }
 
     int massCancel(final long accountId)

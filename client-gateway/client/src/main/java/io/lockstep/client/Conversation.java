@@ -12,7 +12,9 @@ import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
+import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -43,6 +45,7 @@ final class Conversation implements ClusterTransport.Receiver
     private final ExecutionReportDecoder executionReport = new ExecutionReportDecoder();
     private final CommandResultDecoder commandResult = new CommandResultDecoder();
     private final CopyReportDecoder copyReport = new CopyReportDecoder();
+    private final QuoteReportDecoder quoteReport = new QuoteReportDecoder();
     private final BalanceReportDecoder balanceReport = new BalanceReportDecoder();
     private final StateHashReportDecoder stateHashReport = new StateHashReportDecoder();
     private final LongHashSet answered = new LongHashSet(2 * REMEMBERED_ANSWERS);
@@ -273,6 +276,14 @@ final class Conversation implements ClusterTransport.Receiver
                     }
                     break;
 
+                case QuoteReportDecoder.TEMPLATE_ID:
+                    quoteReport.wrap(buffer, body, header.blockLength(), header.version());
+                    if (onAnswer(quoteReport.correlationId(), true))
+                    {
+                        listener.onQuoteReport(quoteReport);
+                    }
+                    break;
+
                 case BalanceReportDecoder.TEMPLATE_ID:
                     balanceReport.wrap(buffer, body, header.blockLength(), header.version());
                     if (onAnswer(balanceReport.correlationId(), Bool.TRUE == balanceReport.lastOfCommand()))
@@ -368,7 +379,7 @@ final class Conversation implements ClusterTransport.Receiver
     }
 
     /**
-     * Whether an order or move was rejected as too old. After a resend, an earlier copy may still have been applied.
+     * Whether an order, move or quote was rejected as too old. After a resend, an earlier copy may have been applied.
      */
     private boolean isStaleOrder()
     {
@@ -376,7 +387,7 @@ final class Conversation implements ClusterTransport.Receiver
         return RejectCode.STALE_REQUEST == commandResult.code() &&
             (NewOrderDecoder.TEMPLATE_ID == templateId || NewOrderAgainDecoder.TEMPLATE_ID == templateId ||
             NewOrderListDecoder.TEMPLATE_ID == templateId || NewLinkedOrdersDecoder.TEMPLATE_ID == templateId ||
-            NewTrailingStopDecoder.TEMPLATE_ID == templateId ||
+            NewTrailingStopDecoder.TEMPLATE_ID == templateId || ReplaceQuotesDecoder.TEMPLATE_ID == templateId ||
             ReplaceOrderDecoder.TEMPLATE_ID == templateId || MoveOrderDecoder.TEMPLATE_ID == templateId);
     }
 

@@ -25,6 +25,7 @@ import io.lockstep.sbe.client.NewTrailingStopEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
@@ -292,6 +293,21 @@ public abstract class ExchangeCommands extends ControlCommands
     {
         return tracker.sendOrder(
             ReplaceOrderEncoder.TEMPLATE_ID, orders.replaceOrder(tracker.nextOrderTimeNs(), request),
+            request.accountId);
+    }
+
+    /**
+     * Atomically replaces an account's quotes in one instrument. A level that is unchanged or only shrinks keeps its
+     * time priority, and one that would take liquidity is left out. The response is one {@link
+     * ExchangeListener#onQuoteReport}, or a result that rejects the command and leaves the old quotes in the book.
+     * Needs feature level 7.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long replaceQuotes(final QuoteRequest request)
+    {
+        return tracker.sendOrder(
+            ReplaceQuotesEncoder.TEMPLATE_ID, orders.replaceQuotes(tracker.nextOrderTimeNs(), request),
             request.accountId);
     }
 

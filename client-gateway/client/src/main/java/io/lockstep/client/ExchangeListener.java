@@ -4,6 +4,7 @@ import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 
 /**
@@ -30,6 +31,14 @@ public interface ExchangeListener
 
     /** Reports an account's balances. The response may have several parts; the last has {@code lastOfCommand} TRUE. */
     void onBalanceReport(BalanceReportDecoder report);
+
+    /**
+     * Responds to {@link ExchangeClient#replaceQuotes} with the order at each level. The execution reports of the
+     * orders that changed come first, without a correlation id.
+     */
+    default void onQuoteReport(final QuoteReportDecoder report)
+    {
+    }
 
     /** Reports the hash of the exchange's state at one log position. */
     default void onStateHashReport(final StateHashReportDecoder report)

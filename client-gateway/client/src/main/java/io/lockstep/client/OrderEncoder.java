@@ -15,6 +15,7 @@ import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
@@ -40,6 +41,7 @@ final class OrderEncoder
     private final AmendOrderQuantityEncoder amendOrder = new AmendOrderQuantityEncoder();
     private final AmendAndRenameOrderEncoder renameOrder = new AmendAndRenameOrderEncoder();
     private final MoveOrderEncoder moveOrder = new MoveOrderEncoder();
+    private final ReplaceQuotesEncoder replaceQuotes = new ReplaceQuotesEncoder();
     private final MassCancelEncoder massCancel = new MassCancelEncoder();
     private final CancelAllAfterEncoder cancelAllAfter = new CancelAllAfterEncoder();
     private final OrderQueryEncoder orderQuery = new OrderQueryEncoder();
@@ -324,6 +326,25 @@ final class OrderEncoder
             .instrumentId(instrumentId)
             .origClientOrderId(orEmpty(origClientOrderId));
         return MessageHeaderEncoder.ENCODED_LENGTH + moveOrder.encodedLength();
+    }
+
+    int replaceQuotes(final long requestTimeNs, final QuoteRequest request)
+    {
+        Arguments.id("accountId", request.accountId);
+        Arguments.id("instrumentId", request.instrumentId);
+
+        final ReplaceQuotesEncoder.LevelsEncoder levels =
+            replaceQuotes.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+                .correlationId(target.correlationId())
+                .accountId(request.accountId)
+                .requestTimeNs(requestTimeNs)
+                .instrumentId(request.instrumentId)
+                .levelsCount(request.levelCount);
+        for (int i = 0; i < request.levelCount; i++)
+        {
+            levels.next().price(request.prices[i]).quantity(request.quantities[i]).side(request.sides[i]);
+        }
+        return MessageHeaderEncoder.ENCODED_LENGTH + replaceQuotes.encodedLength();
     }
 
     int massCancel(final long requestTimeNs, final long accountId, final int instrumentId, final Side side)

@@ -23,6 +23,8 @@ class AllocationTest
 
     private final com.sun.management.ThreadMXBean threads =
         (com.sun.management.ThreadMXBean)ManagementFactory.getThreadMXBean();
+    private final QuoteRequest quotes = new QuoteRequest().accountId(1001).instrumentId(1);
+    private final UnsafeBuffer quoteReport = new UnsafeBuffer(Answers.quotes(1, 1));
     private long nowNs;
     private FakeTransport transport;
 
@@ -66,6 +68,8 @@ class AllocationTest
     {
         for (int i = 0; i < count; i++)
         {
+            quoteReport.putLong(8, client.replaceQuotes(quotes.clearLevels().bid(4, 1).ask(6, 1)));
+            transport.deliverNow(quoteReport, 0, quoteReport.capacity());
             clientOrderId.setLength(0);
             clientOrderId.append("order-").append(i);
             final long correlationId = client.newOrder(request.clientOrderId(clientOrderId));

@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.QuoteReportEncoder;
 import io.lockstep.sbe.client.StateHashReportEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
@@ -53,6 +54,15 @@ final class Answers
             .correlationId(correlationId).lastOfCommand(isLast);
         encoder.balancesCount(1).next().available(5).held(0).version(1).assetId(1);
         return bytes(buffer, encoder.encodedLength());
+    }
+
+    static byte[] quotes(final long correlationId, final long orderId)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final QuoteReportEncoder report =
+            new QuoteReportEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        report.correlationId(correlationId).levelsCount(1).next().orderId(orderId);
+        return bytes(buffer, report.encodedLength());
     }
 
     static byte[] stateHash(final long correlationId, final long stateHash)

@@ -4,10 +4,11 @@ import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.DepositDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
-import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.MoveOrderEncoder;
+import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
+import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -74,6 +75,26 @@ class ExchangeClientTest
         assertEquals(0, client.inFlight());
         advanceSeconds(60);
         assertEquals(1, transport.sent.size());
+    }
+
+    @Test
+    void shouldResendQuotesUnchangedAndDeliverTheirReportOnce()
+    {
+        final QuoteRequest quotes = new QuoteRequest().accountId(1001).instrumentId(1);
+        final long first = client.replaceQuotes(quotes.bid(9, 1));
+        final long second = client.replaceQuotes(quotes.clearLevels().ask(11, 1));
+        transport.connect(1);
+        client.poll();
+        assertArrayEquals(transport.sent.get(0), transport.sent.get(2));
+        listener.lines.clear();
+
+        transport.deliver(Answers.quotes(first, 77));
+        transport.deliver(Answers.quotes(first, 77));
+        transport.deliver(Answers.refusal(second, ReplaceQuotesEncoder.TEMPLATE_ID, RejectCode.STALE_REQUEST));
+        client.poll();
+
+        assertEquals(List.of("quotes " + first + " #77", "unknown " + second + " template 104"), listener.lines);
+        assertEquals(0, client.inFlight());
     }
 
     @Test

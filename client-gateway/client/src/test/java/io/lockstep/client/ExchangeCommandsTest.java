@@ -17,6 +17,7 @@ import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.OrderOptionsDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
@@ -112,6 +113,32 @@ class ExchangeCommandsTest
     private static OrderRequest order(final long accountId, final String clientOrderId)
     {
         return new OrderRequest().accountId(accountId).instrumentId(1).side(Side.BUY).clientOrderId(clientOrderId);
+    }
+
+    @Test
+    void shouldEncodeUpToFortyLevelsOfQuotes()
+    {
+        final QuoteRequest quotes = new QuoteRequest().accountId(ALICE).instrumentId(3).ask(1, 1).clearLevels();
+        for (int i = 0; i < QuoteRequest.MAX_LEVELS / 2; i++)
+        {
+            quotes.bid(99 - i, 1 + i).ask(101 + i, 2 + i);
+        }
+        assertEquals("the number of levels must be 0 to 40: 41",
+            assertThrows(IllegalArgumentException.class, () -> quotes.bid(1, 1)).getMessage());
+
+        final long correlationId = client.replaceQuotes(quotes);
+        final ReplaceQuotesDecoder message = new ReplaceQuotesDecoder().wrapAndApplyHeader(sent(), 0, header);
+        assertEquals(List.of(correlationId, ALICE, REQUEST_TIME_NS, 3),
+            List.of(message.correlationId(), message.accountId(), message.requestTimeNs(), message.instrumentId()));
+        final ReplaceQuotesDecoder.LevelsDecoder levels = message.levels();
+        for (long i = 0; i < QuoteRequest.MAX_LEVELS / 2; i++)
+        {
+            assertEquals(
+                List.of(Side.BUY, 99 - i, 1 + i), List.of(levels.next().side(), levels.price(), levels.quantity()));
+            assertEquals(
+                List.of(Side.SELL, 101 + i, 2 + i), List.of(levels.next().side(), levels.price(), levels.quantity()));
+        }
+        assertEquals(sent().capacity(), message.limit());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 
 import java.util.ArrayList;
@@ -32,6 +33,12 @@ final class RecordingListener implements ExchangeListener
     public void onBalanceReport(final BalanceReportDecoder report)
     {
         lines.add("balances " + report.correlationId() + ' ' + report.lastOfCommand());
+    }
+
+    /** {@inheritDoc} */
+    public void onQuoteReport(final QuoteReportDecoder report)
+    {
+        lines.add("quotes " + report.correlationId() + " #" + report.levels().next().orderId());
     }
 
     /** {@inheritDoc} */

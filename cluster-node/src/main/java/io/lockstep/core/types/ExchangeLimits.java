@@ -71,6 +71,8 @@ public final class ExchangeLimits
 
     /** A pegged order's price is at most this many price levels behind the best. */
     public static final int MAX_PEG_OFFSET = 100;
+    /** Maximum number of levels in one replacement of quotes, bids and asks together. Its reply fits one datagram. */
+    public static final int MAX_QUOTE_LEVELS = 40;
     /** The account that fees are paid into. It always exists and cannot trade. */
     public static final long REVENUE_ACCOUNT_ID = 1;
 

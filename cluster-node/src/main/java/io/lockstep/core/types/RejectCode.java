@@ -60,9 +60,12 @@ public enum RejectCode
     EXCHANGE_CLOSED(90),
     APPROVAL_REQUIRED(91),
     UNKNOWN_APPROVAL(92),
-    SAME_PERSON(93);
+    SAME_PERSON(93),
+    TOO_MANY_QUOTE_LEVELS(104),
+    DUPLICATE_QUOTE_LEVEL(105),
+    CROSSED_QUOTES(106);
 
-    private static final RejectCode[] BY_CODE = new RejectCode[96];
+    private static final RejectCode[] BY_CODE = new RejectCode[128];
 
     static
     {

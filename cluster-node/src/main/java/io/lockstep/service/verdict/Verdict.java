@@ -10,6 +10,7 @@ public final class Verdict
     private static final int NO_STATUS = 0xFF;
     private static final long DUPLICATE_BIT = 1L << 24;
     private static final long NEW_ORDER_BIT = 1L << 25;
+    private static final long QUOTES_BIT = 1L << 26;
 
     /** The lookup key. A later verdict with the same key shadows an earlier one. */
     public long key;
@@ -35,6 +36,8 @@ public final class Verdict
      * by an idempotency key.
      */
     public boolean isNewOrder;
+    /** Whether the command replaces quotes and is deduplicated by its own fields. */
+    public boolean isQuotes;
 
     /** Resets the result to success, which holds unless the reply sets a reject code. */
     public void clearResult()
@@ -46,6 +49,7 @@ public final class Verdict
         affectedOrders = 0;
         isDuplicate = false;
         isNewOrder = false;
+        isQuotes = false;
     }
 
     public boolean isRejected()
@@ -57,7 +61,8 @@ public final class Verdict
     public long packResult()
     {
         return code.code() | (null == orderStatus ? NO_STATUS : orderStatus.code()) << 8 | orderCount << 16 |
-            (isDuplicate ? DUPLICATE_BIT : 0) | (isNewOrder ? NEW_ORDER_BIT : 0) | (long)affectedOrders << 32;
+            (isDuplicate ? DUPLICATE_BIT : 0) | (isNewOrder ? NEW_ORDER_BIT : 0) | (isQuotes ? QUOTES_BIT : 0) |
+            (long)affectedOrders << 32;
     }
 
     public void unpackResult(final long result)
@@ -67,6 +72,7 @@ public final class Verdict
         orderCount = (int)(result >>> 16) & 0xFF;
         isDuplicate = 0 != (result & DUPLICATE_BIT);
         isNewOrder = 0 != (result & NEW_ORDER_BIT);
+        isQuotes = 0 != (result & QUOTES_BIT);
         affectedOrders = (int)(result >>> 32);
     }
 }

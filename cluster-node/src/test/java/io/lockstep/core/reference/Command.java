@@ -12,6 +12,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
@@ -34,7 +35,7 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
         GENESIS, ASSET, INSTRUMENT, ACCOUNT, PLACE, CANCEL, REPLACE, AMEND, MOVE, MASS_CANCEL, QUERY,
         UPDATE_ACCOUNT, INSTRUMENT_STATUS, HALT, FEES, ORDER_RATES, DEPOSIT, WITHDRAW, TRANSFER, HOLD, ADJUST,
         COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING, UPDATE_INSTRUMENT, RESUME,
-        ORDER_LIMITS, RESTART, CLOSE, OPEN, APPROVAL_RULE, DECIDE, PUT_KEY, REVOKE_KEY, LISTEN_KEY
+        ORDER_LIMITS, RESTART, CLOSE, OPEN, APPROVAL_RULE, DECIDE, PUT_KEY, REVOKE_KEY, LISTEN_KEY, QUOTES
     }
 
     public Command(final long timestampNs, final Kind kind, final Object content)
@@ -235,6 +236,9 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
 
             case MOVE:
                 return target.moveOrder((MoveOrder)content);
+
+            case QUOTES:
+                return target.replaceQuotes((ReplaceQuotes)content);
 
             default:
                 return target.massCancel((MassCancel)content);

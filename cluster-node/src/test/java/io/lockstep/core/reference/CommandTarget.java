@@ -12,6 +12,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
@@ -49,6 +50,8 @@ public interface CommandTarget<R>
     R amendOrder(AmendOrder command);
 
     R moveOrder(MoveOrder command);
+
+    R replaceQuotes(ReplaceQuotes command);
 
     R massCancel(MassCancel command);
 

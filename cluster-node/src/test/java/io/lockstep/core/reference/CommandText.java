@@ -12,6 +12,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
@@ -173,6 +174,19 @@ final class CommandText implements ControlTarget<String>
     {
         return "move " + target(command.target) + " " + command.price + " instrument:" + command.target.instrumentId +
             " time:" + command.requestTimeNs;
+    }
+
+    @Override
+    public String replaceQuotes(final ReplaceQuotes command)
+    {
+        final StringBuilder text = new StringBuilder("quotes " + command.accountId);
+        for (int i = 0; i < command.storedCount(); i++)
+        {
+            final ReplaceQuotes.Level level = command.levels[i];
+            text.append(' ').append(level.side).append(' ').append(level.quantity).append('@').append(level.price);
+        }
+        return text + " levels:" + command.levelCount + " instrument:" + command.instrumentId + " requested:" +
+            command.requestTimeNs;
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
@@ -26,6 +27,7 @@ import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
+import io.lockstep.core.types.RejectCode;
 
 import java.util.Arrays;
 import java.util.StringJoiner;
@@ -140,6 +142,18 @@ public final class CoreTarget implements ControlTarget<String>
     public String moveOrder(final MoveOrder command)
     {
         return text(machine.moveOrder(command));
+    }
+
+    @Override
+    public String replaceQuotes(final ReplaceQuotes command)
+    {
+        final CommandOutcome outcome = machine.replaceQuotes(command);
+        final StringJoiner levels = new StringJoiner(" ");
+        for (int i = 0; i < command.storedCount(); i++)
+        {
+            levels.add(ModelQuotes.levelText(outcome.quoteOrderId(i), outcome.quoteLeavesQuantity(i)));
+        }
+        return RejectCode.NONE == outcome.code() ? ModelQuotes.answer(levels.toString()).text() : text(outcome);
     }
 
     @Override

@@ -65,6 +65,11 @@ final class Coverage
             countBounds("asset id", money.assetId, 1, limits.maxAssets);
             countBounds("amount", money.amount, 1, Long.MAX_VALUE);
         }
+        if (isDone && Command.Kind.QUOTES == command.kind())
+        {
+            events.forEach(line -> count("quote " + line.split(" ", 2)[0]));
+            count(answer.orderState().contains("none") ? "quote left out" : "quotes complete");
+        }
         events.forEach(this::countEvent);
         countSequence(command, events);
     }

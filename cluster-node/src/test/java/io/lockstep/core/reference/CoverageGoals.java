@@ -65,6 +65,9 @@ final class CoverageGoals
         PLACE_TRAILING INVALID_REQUEST_ID INVALID_ENUM_VALUE UNKNOWN_ACCOUNT INVALID_COMBINATION STOP_WOULD_TRIGGER
         PLACE_TRAILING INSUFFICIENT_BALANCE
         CANCEL_AFTER UNKNOWN_ACCOUNT UNKNOWN_INSTRUMENT INVALID_EXPIRY
+        QUOTES TOO_MANY_QUOTE_LEVELS UNKNOWN_ACCOUNT UNKNOWN_INSTRUMENT STALE_REQUEST INSTRUMENT_NOT_TRADING
+        QUOTES INVALID_ENUM_VALUE INVALID_PRICE PRICE_OUTSIDE_BAND INVALID_QUANTITY DUPLICATE_QUOTE_LEVEL CROSSED_QUOTES
+        QUOTES TOO_MANY_OPEN_ORDERS INSUFFICIENT_BALANCE DUPLICATE_CLIENT_ORDER_ID
         MASS_CANCEL INVALID_ENUM_VALUE UNKNOWN_ACCOUNT UNKNOWN_INSTRUMENT
         DEPOSIT INVALID_REQUEST_ID UNKNOWN_ACCOUNT DUPLICATE_TRANSFER_ID STALE_REQUEST UNKNOWN_ASSET INVALID_AMOUNT
         DEPOSIT AMOUNT_OVERFLOW
@@ -182,6 +185,7 @@ final class CoverageGoals
             "order by quote BUY", "order by quote SELL", "order with a cap BUY", "order with a cap SELL",
             "order with a display quantity", "iceberg came again", "cascade", "auction trade", "auction without trades",
             "ended by time before a command", "self trade", "triggered by the opening"));
+        goals.addAll(List.of("quote ORDER_ACCEPTED", "quote ORDER_REDUCED", "quote ORDER_CLOSED", "quote left out"));
         for (final SelfTradePrevention mode : SelfTradePrevention.values())
         {
             goals.add("mode " + mode);

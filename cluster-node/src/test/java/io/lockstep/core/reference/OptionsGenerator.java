@@ -146,6 +146,16 @@ final class OptionsGenerator
         final boolean isWide = 0 == instrumentId != chance.oneIn(12);
         final OrderLimits limits = chance.oneIn(2) ? OrderLimits.NONE : new OrderLimits(
             isWide ? chance.of(0, 12, 40) : 0, limit(), limit(), limit(), isWide ? 0 : chance.of(0, 1, 1, 2));
+        // Chance alone seldom gives one account several lists. The streams of released levels must not change.
+        final ModelInstrument instrument = workload.exchange.catalog.instruments.get(instrumentId);
+        if (workload.exchange.limits.featureLevel >= 7 && null != instrument && 1 == limits.maxOrderLists())
+        {
+            final long accountId = workload.account();
+            for (int i = 0; i < 6; i++)
+            {
+                workload.then(() -> workload.lists().place(instrument, accountId));
+            }
+        }
         return workload.command(Command.Kind.ORDER_LIMITS, new Command.NewLimits(instrumentId, limits));
     }
 

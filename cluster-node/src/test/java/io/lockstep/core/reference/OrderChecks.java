@@ -212,7 +212,7 @@ final class OrderChecks
             CloseReason.INSUFFICIENT_BALANCE : CloseReason.NONE;
     }
 
-    private static boolean wouldTake(final ModelOrder order, final long atTicks)
+    static boolean wouldTake(final ModelOrder order, final long atTicks)
     {
         return order.instrument.opposite(order.side).stream()
             .anyMatch(maker -> order.accepts(maker.priceTicks, atTicks));

@@ -12,6 +12,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
+import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
@@ -54,6 +55,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     private final ModelInstrumentUpdates instrumentUpdates;
     private final ModelTrailingStops trailingStops;
     private final ModelListHandler lists;
+    private final ModelQuotes quotes;
     long chainId;
     private long nowNs;
 
@@ -79,6 +81,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         trailingStops = new ModelTrailingStops(catalog, desk);
         lists = new ModelListHandler(catalog, orders, desk, rates, settlement, incoming, events);
         countdowns = new ModelCountdowns(catalog, desk);
+        quotes = new ModelQuotes(this, settlement);
     }
 
     /**
@@ -251,6 +254,15 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     public Answer moveOrder(final MoveOrder command)
     {
         return answer(subject(command.target), () -> desk.move(command, nowNs));
+    }
+
+    @Override
+    public Answer replaceQuotes(final ReplaceQuotes command)
+    {
+        return answer(
+            Subject.order(
+                command.accountId, Quantities.NULL_VALUE, command.instrumentId, Subject.nothing().requestId()),
+            () -> quotes.replace(command, nowNs));
     }
 
     @Override

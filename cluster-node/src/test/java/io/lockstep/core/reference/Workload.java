@@ -46,6 +46,7 @@ final class Workload
     private final OrderListGenerator lists;
     private final OptionsGenerator options;
     private final MarketChangeGenerator marketChanges;
+    private final QuoteGenerator quotes;
     private final Deque<Supplier<Command>> script = new ArrayDeque<>();
     private final List<Command> recent = new ArrayList<>();
     private long timestampNs = WorkloadSetUp.START_NS;
@@ -67,6 +68,7 @@ final class Workload
         this.lists = new OrderListGenerator(this);
         this.options = new OptionsGenerator(this);
         this.marketChanges = new MarketChangeGenerator(this);
+        this.quotes = new QuoteGenerator(this);
     }
 
     Command next()
@@ -156,6 +158,10 @@ final class Workload
         if (exchange.limits.featureLevel >= 7 && chance.oneIn(90))
         {
             return marketChanges.next();
+        }
+        if (exchange.limits.featureLevel >= 7 && chance.oneIn(60))
+        {
+            return quotes.next();
         }
         return exchange.limits.isLevel6() && chance.oneIn(6) ? options.next() : chooseOfLevel5();
     }

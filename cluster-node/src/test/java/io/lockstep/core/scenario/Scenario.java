@@ -21,6 +21,7 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.AccountStatus;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
@@ -93,6 +94,7 @@ public final class Scenario
     private final CancelAllAfter countdown = new CancelAllAfter();
     private final ListReference cancelList = new ListReference();
     private final MassCancel massCancel = new MassCancel();
+    private final QuoteText quotes = new QuoteText();
     private long nowNs = START_NS;
     private long requestTimeNs;
     private int moveCount;
@@ -233,6 +235,20 @@ public final class Scenario
         return this;
     }
 
+    Scenario close(final ClosureReason reason, final long idFloor)
+    {
+        assertEquals(RejectCode.NONE, machine.closeExchange(reason, idFloor).code());
+        events.take();
+        return this;
+    }
+
+    Scenario open()
+    {
+        assertEquals(RejectCode.NONE, machine.openExchange().code());
+        events.take();
+        return this;
+    }
+
     /**
      * @return the machine that the tables ran on.
      */
@@ -283,11 +299,19 @@ public final class Scenario
             if (RejectCode.NONE != outcome.code())
             {
                 assertEquals(List.of("REJECTED " + outcome.code()), ofCommand, command);
+                if ("quotes".equals(words[0]))
+                {
+                    actual.set(actual.size() - 1, quotes.reply(outcome));
+                }
                 if (outcome.hasOrderState())
                 {
                     actual.set(actual.size() - 1, ofCommand.get(0) + " " + outcome.orderState().status());
                 }
                 assertEquals(hashBefore, machine.stateHash(), "refused: nothing changed by " + command);
+            }
+            else if ("quotes".equals(words[0]))
+            {
+                actual.add(quotes.reply(outcome));
             }
             else if (outcome.hasOrderState())
             {
@@ -364,9 +388,7 @@ public final class Scenario
             case "adjust":
                 return machine.adjustBalance(money(words));
 
-            case "settle":
-            case "release":
-            case "complete?":
+            case "settle", "release", "complete?":
                 return machine.completeWithdrawal(completion(words));
 
             case "account":
@@ -380,8 +402,7 @@ public final class Scenario
             case "order-rates", "order-limits":
                 return setLimits(words);
 
-            case "place":
-            case "place-again":
+            case "place", "place-again":
                 place(place, words).requestTimeNs = requestTimeNs;
                 place.mayReuseId = "place-again".equals(words[0]);
                 return machine.placeOrder(place);
@@ -406,6 +427,9 @@ public final class Scenario
 
             case "move":
                 return machine.moveOrder(move(words));
+
+            case "quotes":
+                return machine.replaceQuotes(quotes.parse(words, requestTimeNs));
 
             case "mass-cancel":
                 return machine.massCancel(massCancel(words));

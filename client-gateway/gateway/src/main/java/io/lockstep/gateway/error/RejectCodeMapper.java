@@ -73,6 +73,9 @@ public final class RejectCodeMapper
         row(RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS, 429, -1015, "Too many new orders.");
         row(RejectCode.TOO_MANY_ORDERS_IN_A_DAY, 429, -1015, "Too many new orders.");
         row(RejectCode.INVALID_COMBINATION, 400, -1014, "Unsupported order combination.");
+        row(RejectCode.TOO_MANY_QUOTE_LEVELS, 400, -1014, "Unsupported order combination.");
+        row(RejectCode.DUPLICATE_QUOTE_LEVEL, 400, -1014, "Unsupported order combination.");
+        row(RejectCode.CROSSED_QUOTES, 400, -1014, "Unsupported order combination.");
         row(RejectCode.INVALID_AMOUNT, 400, -1130, "Data sent for parameter 'amount' is not valid.");
         row(RejectCode.INVALID_EXPIRY, 400, -1130, "Data sent for parameter 'goodTillDate' is not valid.");
 
