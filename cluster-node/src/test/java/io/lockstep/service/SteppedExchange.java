@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.sbe.FeatureLevel;
@@ -28,21 +29,35 @@ public final class SteppedExchange
     /** Applies the commands that set the exchange up, but none of the {@code count} random ones. */
     public SteppedExchange(final long seed, final int count)
     {
-        wire.featureLevel = FeatureLevel.LATEST;
-        commands = OracleRun.commands(seed, count, FeatureLevel.LATEST);
+        this(OracleRun.commands(seed, count, FeatureLevel.LATEST), FeatureLevel.LATEST);
         advance(commands.size() - count);
+    }
+
+    /** An exchange before its genesis, which has applied none of the commands. */
+    public SteppedExchange(final List<Command> commands, final int featureLevel)
+    {
+        wire.featureLevel = featureLevel;
+        this.commands = commands;
     }
 
     /** Applies the next random commands. */
     public SteppedExchange advance(final int count)
     {
-        for (final Command command : commands.subList(applied, applied + count))
-        {
-            nowNs = Math.max(nowNs, command.timestampNs());
-            apply(0, wire.buffer, 0, command.sendTo(wire), command.timestampNs());
-        }
+        commands.subList(applied, applied + count).forEach(this::apply);
         applied += count;
         return this;
+    }
+
+    /** Applies a command that is not one of the list. */
+    public void apply(final Command command)
+    {
+        nowNs = Math.max(nowNs, command.timestampNs());
+        apply(0, wire.buffer, 0, command.sendTo(wire), command.timestampNs());
+    }
+
+    public ExchangeStateMachine core()
+    {
+        return replica.service().core;
     }
 
     /** Begins a new leadership term at a later time, as a cluster does that starts from a backup. */
@@ -84,6 +99,11 @@ public final class SteppedExchange
     /** All events as they are recorded. */
     public List<byte[]> events()
     {
-        return IntStream.range(0, replica.eventCount()).mapToObj(replica::event).toList();
+        return eventsAfter(0);
+    }
+
+    public List<byte[]> eventsAfter(final long eventSeq)
+    {
+        return IntStream.range((int)eventSeq, replica.eventCount()).mapToObj(replica::event).toList();
     }
 }
