@@ -56,6 +56,8 @@ class FeedOracleTest
     private static final long SEEDS = Long.getLong("lockstep.seeds", 4);
     private static final int COMMANDS = Integer.getInteger("lockstep.commands", 6_000);
     private static final int OLD_LEVEL = 5;
+    /** Only the last ones: the stream was made for an open exchange, and its later commands would miss their orders. */
+    private static final int CLOSED_COMMANDS = 20;
     private static final int LOSS_PERCENT = 5;
     private static final List<String> GOALS = List.of(
         "add", "execute", "reduce", "delete", "cross", "front", "triggered", "moved", "replaced", "pegged", "pending",
@@ -130,10 +132,11 @@ class FeedOracleTest
                 {
                     assertNotEquals(feed.translator.sessionId(), latecomer.translator.sessionId());
                     ScriptedMarket.close(exchange, ClosureReason.RESTORE);
-                }
-                else if (restoreStep == step - 1)
-                {
                     ScriptedMarket.open(exchange);
+                }
+                else if (hasRestore && commands.size() - CLOSED_COMMANDS == step)
+                {
+                    ScriptedMarket.close(exchange, ClosureReason.OPERATOR);
                 }
                 else if (latecomerStep == step)
                 {
