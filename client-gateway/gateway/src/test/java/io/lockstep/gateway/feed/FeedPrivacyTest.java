@@ -1,8 +1,12 @@
 package io.lockstep.gateway.feed;
 
+import io.lockstep.client.event.EventView;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
+import io.lockstep.sbe.event.OrderReducedDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
@@ -26,20 +30,22 @@ class FeedPrivacyTest
     private static final int STEPS = 1_500;
     private static final long[] ACCOUNTS = {100, 101, 102};
     private static final long[] OTHER_ACCOUNTS = {9_000_000_007L, 55, 4_711};
-    /** No run trades so much of one iceberg. */
-    private static final long RESERVE = 1_000_000;
+    private static final long PART = 20;
+    /** The quantities of icebergs. No run trades so much of one. */
+    private static final long SMALL = 70 * PART + 1;
+    private static final long LARGE = 100 * PART;
 
     @Test
     void shouldRevealNeitherAccountIdsNorUntouchedReserves()
     {
-        assertSameBytes(run(ACCOUNTS, RESERVE, false), run(OTHER_ACCOUNTS, 3 * RESERVE + 1, false));
+        assertSameBytes(run(ACCOUNTS, SMALL, false), run(OTHER_ACCOUNTS, LARGE, false));
     }
 
     /** The private commands also shift the core's order ids and event sequence. */
     @Test
     void shouldRevealNoCommandThatLeavesTheBookAlone()
     {
-        assertSameBytes(run(ACCOUNTS, RESERVE, false), run(ACCOUNTS, RESERVE, true));
+        assertSameBytes(run(ACCOUNTS, LARGE, false), run(ACCOUNTS, LARGE, true));
     }
 
     private static void assertSameBytes(final List<ByteBuffer> expected, final List<ByteBuffer> actual)
@@ -72,7 +78,24 @@ class FeedPrivacyTest
             packets.addAll(feed.poll());
             packets.addAll(0 == step % 50 ? feed.snapshot() : feed.heartbeat());
         }
+        assertIcebergsWereAtWork(market, hasPrivateCommands);
         return packets;
+    }
+
+    /** Equal bytes would show nothing if the core had rejected the icebergs. */
+    private static void assertIcebergsWereAtWork(final ScriptedMarket market, final boolean hasPrivateCommands)
+    {
+        boolean isReplenished = false;
+        boolean isReserveAmended = false;
+        for (final byte[] bytes : market.exchange.events())
+        {
+            final EventView event = new EventView().wrap(new UnsafeBuffer(bytes), 0);
+            isReplenished |= TradeDecoder.TEMPLATE_ID == event.templateId() && event.trade().buyerCumQuantity() > PART;
+            isReserveAmended |= OrderReducedDecoder.TEMPLATE_ID == event.templateId() &&
+                LARGE - SMALL == event.reduced().reducedQuantity();
+        }
+        assertTrue(isReplenished, "seed " + SEED + ": no iceberg traded a second part");
+        assertEquals(hasPrivateCommands, isReserveAmended, "seed " + SEED + ": whether a reserve was amended");
     }
 
     /** An auction trades reserves, so its iceberg is beyond its price. */
@@ -81,7 +104,7 @@ class FeedPrivacyTest
         market.status(InstrumentStatus.PRE_OPEN);
         market.place(accounts[0], "bid", Side.BUY, 9, 100, PLAIN);
         market.place(accounts[1], "ask", Side.SELL, 5, 100, PLAIN);
-        market.place(accounts[2], "ice", Side.SELL, reserve, 101, iceberg(3));
+        market.place(accounts[2], "ice", Side.SELL, reserve, 101, iceberg(PART));
         market.status(InstrumentStatus.TRADING);
     }
 
@@ -97,12 +120,12 @@ class FeedPrivacyTest
         final Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
         final long behind = Side.BUY == side ? -1 : 1;
         final long price = random.nextLong(95, 106);
-        final long quantity = random.nextLong(1, 20);
+        final long quantity = random.nextLong(1, PART);
         switch (random.nextInt(12))
         {
             // Bids and asks of icebergs never cross: one that takes liquidity would trade its reserve.
             case 0, 1 -> market.place(
-                account, "i" + step, side, reserve, 100 + behind * random.nextLong(1, 4), iceberg(quantity));
+                account, "i" + step, side, reserve, 100 + behind * random.nextLong(1, 4), iceberg(PART));
             case 2 -> market.place(account, name, side, quantity, price, IOC);
             case 3 -> market.place(account, name, side, quantity, price, stop(100 - behind));
             case 4 -> market.place(account, name, side, quantity, price, preventing(SelfTradePrevention.DECREMENT));
@@ -122,7 +145,7 @@ class FeedPrivacyTest
             case 1 -> market.place(account, "p" + step, Side.BUY, 5, 1, IOC);
             case 2 -> market.place(account, "p" + step, Side.BUY, 5, 9_000, stop(9_000));
             case 3 -> market.place(account, "p" + step, Side.BUY, -1, 100, PLAIN);
-            default -> market.amend(account, "i" + step, RESERVE / 2);
+            default -> market.amend(account, "i" + step, SMALL);
         }
     }
 }
