@@ -13,6 +13,8 @@ public enum Role
     ADMIN,
     /** Replays events and acknowledges those that are stored. */
     BRIDGE,
+    /** Replays events, and may send no command. */
+    EVENT_READER,
     /** A node of the cluster. It uses its own archive and those of its peers. */
     NODE,
     /** An option of a TRADER, not a right: its open orders are cancelled when its last session ends. */

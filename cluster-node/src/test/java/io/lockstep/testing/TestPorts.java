@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * Blocks of free ports, below those that the system hands out itself.
  */
-final class TestPorts
+public final class TestPorts
 {
     private static final int FIRST = 20_000;
     private static final int LAST = 32_000;
@@ -27,7 +27,7 @@ final class TestPorts
     }
 
     /** First of ten that are free. */
-    static int findBase()
+    public static int findBase()
     {
         while (true)
         {

@@ -23,6 +23,8 @@ public final class TestPrincipals
     public static final String ADMIN = "admin";
     /** BRIDGE alone. */
     public static final String BRIDGE = "bridge";
+    /** EVENT_READER alone. */
+    public static final String FEED = "feed";
     /** TRADER for 1001 and 1005 to 1010. */
     public static final String TRADER_1001 = "trader1001";
     /** TRADER for 1002. */
@@ -40,6 +42,7 @@ public final class TestPrincipals
         ROLES.put(CASHIER, "CASHIER");
         ROLES.put(ADMIN, "ADMIN");
         ROLES.put(BRIDGE, "BRIDGE");
+        ROLES.put(FEED, "EVENT_READER");
         ROLES.put(TRADER_1001, "TRADER");
         ROLES.put(TRADER_1002, "TRADER");
         ROLES.put(LEAVING_1002, "TRADER,CANCEL_ON_DISCONNECT");

@@ -100,6 +100,12 @@ final class ArchiveReplayer implements AutoCloseable
         return isAhead;
     }
 
+    /** Whether the replay has delivered all that the node had recorded when it was last asked. */
+    boolean isCaughtUp()
+    {
+        return isFollowing() && !isAhead && image.position() >= latestPosition;
+    }
+
     /** The position at which the replay starts. */
     long startPosition()
     {

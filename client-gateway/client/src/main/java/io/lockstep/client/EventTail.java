@@ -181,6 +181,15 @@ public final class EventTail implements AutoCloseable
     }
 
     /**
+     * Returns whether the tail follows a node, and has delivered all events that the node had when the tail connected.
+     * The node itself may be behind the cluster.
+     */
+    public boolean isCaughtUp()
+    {
+        return null != node && node.isCaughtUp();
+    }
+
+    /**
      * Returns why a node that answers cannot supply the next event, such as a damaged file of the event archive; null
      * if no node has refused since the last event. The tail does not halt for this while another node is unreachable.
      */

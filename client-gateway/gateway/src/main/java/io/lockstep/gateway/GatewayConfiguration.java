@@ -1,8 +1,12 @@
 package io.lockstep.gateway;
 
+import io.lockstep.client.PrincipalKey;
+import io.lockstep.gateway.api.order.FeedStatusClient;
+import io.lockstep.gateway.api.order.PublicIdLookup;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.AddressAllowList;
+import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
@@ -84,6 +88,10 @@ public final class GatewayConfiguration
         "addresses that may read /metrics; a TLS-terminating proxy on this machine must block the path itself");
     private static final Setting<List<Endpoint>> WATCHED_PROCESSES = KEYS.addOptional("operations.processes",
         Rule.endpoints(), "none", "status endpoints of the nodes and the bridge, for the page /operations");
+    private static final Setting<List<Endpoint>> FEED_STATUS = KEYS.addOptional("feed.status", Rule.endpoints(),
+        "none", "status endpoints of the feeds, which know the public ids of orders");
+    private static final Setting<Path> FEED_KEY_FILE = KEYS.addOptional("feed.key.file", Rule.readableFile(),
+        "none", "a copy of the feeds' cluster.key.file, with which the gateway signs its lookups");
     private static final Setting<Long> REHEARSAL_ORDERS = KEYS.add("http.rehearsal.orders",
         Rule.number(0, 1_000_000, "orders"), "10000",
         "orders for the JIT warm-up before the gateway listens; it takes 10 s at most");
@@ -162,6 +170,10 @@ public final class GatewayConfiguration
             throw values.error(TLS_KEY_FILE, "must be given with " + TLS_CERTIFICATE_FILE.name());
         }
         fix = FIX.of(values, httpHost(), tlsCertificateFile(), tlsKeyFile(), maxBodyBytes());
+        if (null != values.get(FEED_STATUS) && null == values.get(FEED_KEY_FILE))
+        {
+            throw values.error(FEED_KEY_FILE, "must be given with " + FEED_STATUS.name());
+        }
     }
 
     public static GatewayConfiguration load(final Path file)
@@ -270,6 +282,12 @@ public final class GatewayConfiguration
     List<Endpoint> watchedProcesses()
     {
         return null == values.get(WATCHED_PROCESSES) ? List.of() : values.get(WATCHED_PROCESSES);
+    }
+
+    PublicIdLookup publicIdLookup()
+    {
+        return null == values.get(FEED_STATUS) ? PublicIdLookup.NONE : new FeedStatusClient(
+            values.get(FEED_STATUS), new FeedLookupSigner(PrincipalKey.read(values.get(FEED_KEY_FILE))));
     }
 
     boolean isTesting()

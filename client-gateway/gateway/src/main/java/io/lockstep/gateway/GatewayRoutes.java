@@ -48,6 +48,8 @@ import io.lockstep.gateway.api.order.OrderListResource;
 import io.lockstep.gateway.api.order.OrderParams;
 import io.lockstep.gateway.api.order.OrderResource;
 import io.lockstep.gateway.api.order.PreventedMatchResource;
+import io.lockstep.gateway.api.order.PublicIdLookup;
+import io.lockstep.gateway.api.order.PublicIdResource;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.ApiKeyStore;
@@ -61,6 +63,20 @@ public final class GatewayRoutes
 {
     private GatewayRoutes()
     {
+    }
+
+    /** Creates the gate of a gateway that knows no feed. */
+    public static ApiRequestFilter create(
+        final AsyncClusterClient port,
+        final ApiKeyStore keys,
+        final Executor fileExecutor,
+        final ListenKeyRegistry listenKeys,
+        final RateLimits limits,
+        final HistoryPager history,
+        final String venue,
+        final LongSupplier epochMicros)
+    {
+        return create(port, keys, fileExecutor, listenKeys, limits, history, venue, epochMicros, PublicIdLookup.NONE);
     }
 
     /**
@@ -78,7 +94,8 @@ public final class GatewayRoutes
         final RateLimits limits,
         final HistoryPager history,
         final String venue,
-        final LongSupplier epochMicros)
+        final LongSupplier epochMicros,
+        final PublicIdLookup feeds)
     {
         final Router router = new Router();
         final RequestRateLimiter meter = new RequestRateLimiter(
@@ -107,6 +124,7 @@ public final class GatewayRoutes
         new OpenOrdersResource(port).addTo(router);
         new OrderHistoryResource(port, history).addTo(router);
         new AmendmentResource(port).addTo(router);
+        new PublicIdResource(port, feeds).addTo(router);
         new PreventedMatchResource(port).addTo(router);
         new AccountResource(port, history).addTo(router);
         new ListenKeyResource(port, listenKeys, keys).addTo(router);

@@ -107,7 +107,8 @@ public final class GatewayServer implements AutoCloseable
             final ListenKeyRegistry listenKeys = new ListenKeyRegistry(SystemEpochClock.INSTANCE, keys);
             final ApiRequestFilter gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
-                new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros);
+                new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros,
+                configuration.publicIdLookup());
             fixSessions = new FixAcceptor(
                 gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, epochMicros),
                 fix.limits(), fixTls, epochMicros);

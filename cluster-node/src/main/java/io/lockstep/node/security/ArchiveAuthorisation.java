@@ -18,7 +18,7 @@ import io.aeron.security.AuthorisationService;
 import io.lockstep.service.Principal;
 import io.lockstep.service.Role;
 
-/** Authorises archive requests. Nodes have full access. Bridges and gateways may only list and replay recordings. */
+/** Authorises archive requests. Nodes have full access. Readers of events may only list and replay recordings. */
 public enum ArchiveAuthorisation implements AuthorisationService
 {
     INSTANCE;
@@ -29,7 +29,7 @@ public enum ArchiveAuthorisation implements AuthorisationService
     {
         final Principal principal = Principal.decode(encodedPrincipal);
         return principal.has(Role.NODE) ||
-            (principal.hasAny(Role.BRIDGE.bit | Role.GATEWAY.bit) && isReading(actionId));
+            (principal.hasAny(Role.BRIDGE.bit | Role.GATEWAY.bit | Role.EVENT_READER.bit) && isReading(actionId));
     }
 
     private static boolean isReading(final int actionId)

@@ -35,7 +35,7 @@ public final class RequestWeights
         WEIGHTS.put("POST /api/v3/order/test", (params) ->
             Boolean.parseBoolean(params.peek("computeCommissionRates")) ? 20 : 1);
         put(2, api, "klines", "uiKlines", "avgPrice", "referencePrice", "referencePrice/calculation");
-        put(4, api, "aggTrades", "order", "order/amendments", "orderList");
+        put(4, api, "aggTrades", "order", "order/amendments", "order/publicId", "orderList");
         put(6, api, "openOrderList");
         put(4, "PUT /api/v3/", "order/amend/keepPriority");
         put(20, api, "exchangeInfo", "allOrders", "allOrderList", "account", "account/commission");

@@ -35,6 +35,7 @@ record ApiMethod(String httpMethod, String path)
         get("account.rateLimits.orders", "rateLimit/order");
         get("order.status", "order");
         get("order.amendments", "order/amendments");
+        get("order.publicId", "order/publicId");
         get("openOrders.status", "openOrders");
         get("allOrders", "allOrders");
         get("myTrades", "myTrades");

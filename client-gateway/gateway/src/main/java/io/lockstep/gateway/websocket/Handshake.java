@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Validates and performs the WebSocket opening handshake of RFC 6455, section 4.2. Stateless. */
-final class Handshake
+public final class Handshake
 {
     private static final String VERSION = "13";
     /** Base64 of 16 bytes. */
@@ -63,7 +63,7 @@ final class Handshake
     }
 
     /** Returns the decoded URI of a valid handshake request; throws for any other request. */
-    static QueryStringDecoder check(final FullHttpRequest request)
+    public static QueryStringDecoder check(final FullHttpRequest request)
     {
         final HttpHeaders headers = request.headers();
         if (!headers.containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true))
@@ -95,7 +95,8 @@ final class Handshake
         }
     }
 
-    static void accept(final ChannelHandlerContext context, final FullHttpRequest request, final int maxFrameBytes)
+    public static void accept(
+        final ChannelHandlerContext context, final FullHttpRequest request, final int maxFrameBytes)
     {
         final WebSocketDecoderConfig decoder = WebSocketDecoderConfig.newBuilder()
             .maxFramePayloadLength(maxFrameBytes)
@@ -104,7 +105,7 @@ final class Handshake
         new Handshaker(decoder).upgrade(context, request);
     }
 
-    static void reject(final ChannelHandlerContext context, final ApiException error, final long usedWeight)
+    public static void reject(final ChannelHandlerContext context, final ApiException error, final long usedWeight)
     {
         final byte[] body = ResponseEncoder.write((json) -> ResponseEncoder.error(json, error));
         final FullHttpResponse response = new DefaultFullHttpResponse(

@@ -34,6 +34,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
@@ -120,7 +121,9 @@ public final class HttpFixture implements AutoCloseable
             new ListenKeyRegistry(() -> System.currentTimeMillis() + listenKeyAgeMs, keyStore);
         gate = GatewayRoutes.create(
             cluster, keyStore, Runnable::run, listenKeys, rateLimits,
-            new HistoryPager(hasStore ? older : null, Runnable::run), "XTST", epochMicros);
+            new HistoryPager(hasStore ? older : null, Runnable::run), "XTST", epochMicros,
+            (query) -> CompletableFuture.completedFuture(
+                "{\"orderId\":" + query.orderId() + ",\"publicOrderId\":7,\"sessionId\":\"1\",\"sequence\":9}"));
         webSockets =
             new WebSocketAcceptor(hub, new StreamNameResolver(cluster, hub, listenKeys), gate, limits, epochMicros);
         server = new HttpServer(

@@ -66,6 +66,7 @@ class ApiMethodTest
         {"account.rateLimits.orders", "GET rateLimit/order", "SIGNATURE", ""},
         {"order.status", "GET order", "SIGNATURE", FIRST},
         {"order.amendments", "GET order/amendments", "SIGNATURE", FIRST + "&limit=7"},
+        {"order.publicId", "GET order/publicId", "SIGNATURE", "orderId=1"},
         {"openOrders.status", "GET openOrders", "SIGNATURE", MARKET},
         {"allOrders", "GET allOrders", "SIGNATURE", MARKET + "&limit=7"},
         {"myTrades", "GET myTrades", "SIGNATURE", MARKET + "&limit=7"},

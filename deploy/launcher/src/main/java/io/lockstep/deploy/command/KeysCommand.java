@@ -6,16 +6,17 @@ import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Progress;
-import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * The {@code keys} command: lists or creates the key files. It never prints secrets, which would stay in the terminal.
@@ -51,6 +52,7 @@ public final class KeysCommand implements Runnable
             InstanceLock.whileHeld(instance, () ->
             {
                 exchange.setUp(null);
+                exchange.addFeedPrincipal();
                 return 0;
             });
         }
@@ -62,7 +64,7 @@ public final class KeysCommand implements Runnable
             line(out, permission.toLowerCase(Locale.ROOT), instance.apiKeyFile(permission));
         }
         out.println("SBE, one line principal:base64 secret");
-        for (final String principal : List.of("gateway", "bridge", "admin", "trader-1001", "trader-1002"))
+        for (final String principal : List.of("gateway", "bridge", "feed", "admin", "trader-1001", "trader-1002"))
         {
             line(out, principal, instance.clusterKeyFile(principal));
         }

@@ -21,6 +21,7 @@ import io.lockstep.deploy.restore.SetAsideFolder;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -93,6 +94,7 @@ final class LocalRestore
         final boolean hasStores = stores.stream().map(instance::data).anyMatch(Files::exists);
 
         exchange.stop(processes((name) -> name.equals(Instance.MARKET) || name.startsWith(Instance.GATEWAY)));
+        exchange.stop(processes(Instance.FEEDS::contains));
         // The mark comes second, so that a restore that is interrupted here completes the journal again.
         if (!Files.exists(instance.restoreMark()))
         {
@@ -124,6 +126,8 @@ final class LocalRestore
         DirectoryTree.delete(instance.restoreMark());
         discardPrepared();
         exchange.up(clients);
+        // A feed finds out by itself which of its checkpoints are of the lost history. It may then replay for long.
+        processes(Instance.FEEDS::contains).forEach(exchange::start);
         if (instance.hasStandby())
         {
             // The exchange need not wait for a whole new copy.

@@ -3,6 +3,14 @@ package io.lockstep.deploy.command;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.LogTail;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
@@ -13,13 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The {@code logs} command: prints the last lines of process logs, and optionally follows them. */
 @Command(
@@ -38,7 +39,8 @@ public final class LogsCommand implements Callable<Integer>
     private InstanceOption instanceOption;
 
     @Parameters(arity = "0..1", paramLabel = "PROCESS",
-        description = "cassandra, kafka, node0, node1, node2, bridge, gateway, market or standby. Default: all")
+        description = "cassandra, kafka, node0, node1, node2, bridge, gateway, market, feed-a, feed-b or standby. " +
+            "Default: all")
     private String process;
 
     @Option(names = {"-n", "--lines"}, paramLabel = "N", defaultValue = "20",

@@ -13,12 +13,6 @@ import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.settings.Rule;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,6 +20,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The {@code restore} command: all steps for a local instance, or one step for an exchange on several machines. */
 @Command(
@@ -42,7 +43,7 @@ import picocli.CommandLine.Spec;
         "  restore PREPARED --bridge FILE    for one bridge; then start it",
         "  restore PREPARED --gateway FILE   for each gateway; then start it",
         "",
-        "Afterwards: loss apply, and open.",
+        "Afterwards: start the feeds, loss apply, and open.",
         "",
         "Exit codes: 0 done, 1 failure, 2 usage error."})
 public final class RestoreCommand implements Callable<Integer>

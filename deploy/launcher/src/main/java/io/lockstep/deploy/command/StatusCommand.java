@@ -5,16 +5,18 @@ import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
-import java.io.PrintWriter;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /** The {@code status} command: shows the state of every process and the lag of each store. */
 @Command(
@@ -55,6 +57,7 @@ public final class StatusCommand implements Callable<Integer>
         {
             printProcesses(status, out);
             printHops(status, out);
+            printFeeds(status, out);
             printStandby(status, out);
             if (status.entries().stream().allMatch((entry) -> 0 == entry.pid()))
             {
@@ -113,6 +116,21 @@ public final class StatusCommand implements Callable<Integer>
             table.add(List.of(hop.name(), text(hop.eventSeq()), text(hop.lag()), age(hop.ageMs()), hop.note()));
         }
         table.print(out);
+    }
+
+    private static void printFeeds(final SystemStatus status, final PrintWriter out)
+    {
+        final List<SystemStatus.Entry> feeds = status.entries().stream()
+            .filter((entry) -> Instance.FEEDS.contains(entry.name()) && !entry.page().isEmpty()).toList();
+        if (!feeds.isEmpty())
+        {
+            final List<String> fields = List.of("sessionId", "sequence", "orders", "sourceNode", "webSockets");
+            final TextTable table = new TextTable(Stream.concat(Stream.of("feed"), fields.stream()).toList());
+            feeds.forEach((feed) -> table.add(Stream.concat(
+                Stream.of(feed.name()), fields.stream().map((field) -> cell(feed.page(), field))).toList()));
+            out.println();
+            table.print(out);
+        }
     }
 
     private static void printStandby(final SystemStatus status, final PrintWriter out)

@@ -89,6 +89,11 @@ public final class UpCommand implements Callable<Integer>
             "across restarts.")
     private Boolean hasStandby;
 
+    @Option(names = "--feed", arity = "0..1", paramLabel = "true|false",
+        description = "Also run feed-a and feed-b, which send the order-by-order feed over Aeron UDP and WebSocket. " +
+            "The setting persists across restarts.")
+    private Boolean hasFeed;
+
     @Option(names = "--no-stores",
         description = "Do not start Cassandra, Kafka and the bridge. A later up starts them, and they catch up from " +
             "the first event.")
@@ -104,7 +109,7 @@ public final class UpCommand implements Callable<Integer>
 
     @Option(names = "--only", paramLabel = "NAME", split = ",",
         description = "Start these processes only: cassandra, kafka, node0, node1, node2, bridge, gateway, market, " +
-            "standby.")
+            "feed-a, feed-b, standby.")
     private List<String> only = List.of();
 
     UpCommand()
@@ -143,6 +148,10 @@ public final class UpCommand implements Callable<Integer>
             if (null != gateways)
             {
                 exchange.setGatewayCount(gateways);
+            }
+            if (null != hasFeed)
+            {
+                exchange.setFeed(hasFeed);
             }
             if (null != hasStandby)
             {
@@ -248,6 +257,8 @@ public final class UpCommand implements Callable<Integer>
                 out.printf("%-8s http://127.0.0.1:%s%n", name, at.gateway(Instance.gatewayNumber(name))));
             out.println("keys     " + instance.apiKeysFile().getParent());
         }
+        Instance.FEEDS.stream().filter(exchange.runningNames()::contains).forEach((name) -> out.printf(
+            "%-8s 127.0.0.1:%s (Aeron UDP), ws://127.0.0.1:%<s/feed%n", name, at.feed(Instance.FEEDS.indexOf(name))));
         if (exchange.runningNames().contains(Instance.MARKET))
         {
             out.println("traders  " + instance.traderKeys() + "  (API keys of funded accounts)");

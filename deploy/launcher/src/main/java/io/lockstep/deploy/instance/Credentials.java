@@ -1,9 +1,12 @@
 package io.lockstep.deploy.instance;
 
+import io.lockstep.restore.DurableFiles;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
@@ -20,10 +23,12 @@ public final class Credentials
     {
     }
 
+    private static final Principal FEED = new Principal(Instance.FEED, "EVENT_READER", "");
     private static final List<Principal> PRINCIPALS = List.of(
         new Principal("node", "NODE", ""),
         new Principal("gateway", "GATEWAY,CASHIER,ADMIN,BRIDGE", ""),
         new Principal("bridge", "BRIDGE", ""),
+        FEED,
         new Principal("admin", "ADMIN,CASHIER", ""),
         new Principal("trader-1001", "TRADER", "1001"),
         new Principal("trader-1002", "TRADER", "1002"));
@@ -57,21 +62,48 @@ public final class Credentials
         {
             return;
         }
-        final List<String> lines = new ArrayList<>();
-        for (final Principal principal : PRINCIPALS)
-        {
-            final String secret = Base64.getEncoder().encodeToString(bytes(SECRET_LENGTH));
-            final String prefix = "principal." + principal.id();
-            lines.add(prefix + ".roles=" + principal.roles());
-            if (!principal.accounts().isEmpty())
-            {
-                lines.add(prefix + ".accounts=" + principal.accounts());
-            }
-            lines.add(prefix + ".secret=" + secret);
-            replace(instance.clusterKeyFile(principal.id()), principal.id() + ":" + secret + "\n");
-        }
+        final StringBuilder lines = new StringBuilder();
+        PRINCIPALS.forEach((principal) -> lines.append(createKey(instance, principal)));
         // Written last: its presence marks the set of keys as complete.
-        SecretFile.create(instance.principalsFile(), String.join("\n", lines) + "\n");
+        SecretFile.create(instance.principalsFile(), lines.toString());
+    }
+
+    /** Writes a principal's key file, and returns its lines for the principals file. */
+    private String createKey(final Instance instance, final Principal principal)
+    {
+        final String secret = Base64.getEncoder().encodeToString(bytes(SECRET_LENGTH));
+        final String prefix = "principal." + principal.id();
+        replace(instance.clusterKeyFile(principal.id()), principal.id() + ":" + secret + "\n");
+        return prefix + ".roles=" + principal.roles() + "\n" +
+            (principal.accounts().isEmpty() ? "" : prefix + ".accounts=" + principal.accounts() + "\n") +
+            prefix + ".secret=" + secret + "\n";
+    }
+
+    /** Whether the principals file comes from a release without feeds. */
+    public static boolean lacksFeed(final Instance instance)
+    {
+        return !principals(instance).contains("principal." + FEED.id() + ".");
+    }
+
+    /** Adds the feeds' principal to the principals file. The nodes learn of it at their next start. */
+    public void addFeed(final Instance instance)
+    {
+        final Path unfinished = DurableFiles.unfinished(instance.principalsFile());
+        replace(unfinished, principals(instance).stripTrailing() + "\n" + createKey(instance, FEED));
+        DurableFiles.syncTree(unfinished.getParent());
+        DurableFiles.move(unfinished, instance.principalsFile());
+    }
+
+    private static String principals(final Instance instance)
+    {
+        try
+        {
+            return Files.readString(instance.principalsFile());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     private void createApiKeys(final Instance instance)

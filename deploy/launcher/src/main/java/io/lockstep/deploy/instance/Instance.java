@@ -35,6 +35,11 @@ public final class Instance
     /** Process name of the standby, and the name of the file that marks an instance as having one. */
     public static final String STANDBY = "standby";
 
+    /** The feeds' principal and kind of settings, and the name of the file that marks an instance as having them. */
+    public static final String FEED = "feed";
+    /** Process names of the feeds. */
+    public static final List<String> FEEDS = List.of("feed-a", "feed-b");
+
     /** Prefix of a node's process name; the node id follows. */
     public static final String NODE = "node";
 
@@ -44,7 +49,8 @@ public final class Instance
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
-        "settings", "shm", EventArchiveLink.FILE, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp", "unfinished");
+        "settings", "shm", EventArchiveLink.FILE, FEED, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
+        "unfinished");
 
     private final Path dir;
     private final String dirOption;
@@ -126,6 +132,10 @@ public final class Instance
         }
         names.add(BRIDGE);
         names.addAll(gatewayNames());
+        if (hasFeed())
+        {
+            names.addAll(FEEDS);
+        }
         if (settings().marketSeed().isPresent())
         {
             names.add(MARKET);
@@ -232,6 +242,17 @@ public final class Instance
     public void setStandby(final boolean isOn)
     {
         setMarker(STANDBY, isOn);
+    }
+
+    /** Whether the two {@link #FEEDS} run. */
+    public boolean hasFeed()
+    {
+        return Files.exists(dir.resolve(FEED));
+    }
+
+    public void setFeed(final boolean isOn)
+    {
+        setMarker(FEED, isOn);
     }
 
     private void setMarker(final String name, final boolean isOn)

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.instance;
 
 import io.lockstep.deploy.process.CommandFailure;
+
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HashMap;
@@ -87,7 +88,8 @@ public record InstanceSettings(
         final Map<Integer, String> owners = new HashMap<>();
         ports.byProcess().forEach((name, own) ->
         {
-            if (!Instance.STANDBY.equals(name) && (!Instance.MARKET.equals(name) || marketSeed.isPresent()))
+            if (!Instance.STANDBY.equals(name) && !Instance.FEEDS.contains(name) &&
+                (!Instance.MARKET.equals(name) || marketSeed.isPresent()))
             {
                 own.forEach((port) -> requireUsable(port, name, owners.put(port, name)));
             }

@@ -123,6 +123,17 @@ public record PortLayout(
         return standby() + 2;
     }
 
+    /** The base port of feed 0 or 1, which uses the two ports after those of the node with that id. */
+    public int feed(final int index)
+    {
+        return nodeHttp(index) + 1;
+    }
+
+    public int feedHttp(final int index)
+    {
+        return feed(index) + 1;
+    }
+
     public int nodeHttp(final int node)
     {
         return nodes.get(node) + HTTP_OFFSET;
@@ -176,6 +187,10 @@ public record PortLayout(
         ports.put(Instance.GATEWAY, List.of(gateway));
         ports.put(Instance.MARKET, List.of(market()));
         ports.put(Instance.STANDBY, List.of(standby() + 1, standbyHttp(), standby() + 3));
+        for (int i = 0; i < Instance.FEEDS.size(); i++)
+        {
+            ports.put(Instance.FEEDS.get(i), List.of(feed(i), feedHttp(i)));
+        }
         return ports;
     }
 

@@ -73,6 +73,35 @@ public final class ExchangeParts
         return NodeTuning.of(instance.settings().isLowLatency(), hasStores, Runtime.getRuntime().availableProcessors());
     }
 
+    /** @param index into {@link Instance#FEEDS}. */
+    public ProcessSpec feed(final int index)
+    {
+        final String name = Instance.FEEDS.get(index);
+        final PortLayout ports = instance.settings().ports();
+        final Path config = instance.config(name + ".properties");
+        final List<String> command = java(name)
+            .options("-Xms64m", "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_FEED_HEAP", "512m"))
+            .quickCompiler()
+            .main(classpath("client-gateway/gateway"), "io.lockstep.gateway.feed.FeedServer", config.toString());
+        return spec(name, command, LOOPBACK, ports.feedHttp(index), () -> TextFile.writeProperties(config, """
+            feed.port=%d
+            cluster.ingress=%s
+            cluster.archives=%s
+            cluster.egress.host=%s
+            cluster.key.file=%s
+            data.dir=%s
+            aeron.dir=%s
+            %s""".formatted(ports.feed(index), ports.clusterIngress(), ports.clusterArchives(), ports.clientHost(),
+            instance.clusterKeyFile(Instance.FEED), instance.data(name), instance.aeronDir(name),
+            new EventArchiveLink(instance).setting()), instance.ownSettings(Instance.FEED)));
+    }
+
+    private static String renderFeedLookup(final Instance instance, final PortLayout ports)
+    {
+        return !instance.hasFeed() ? "" : "feed.status=127.0.0.1:%d,127.0.0.1:%d\nfeed.key.file=%s\n".formatted(
+            ports.feedHttp(0), ports.feedHttp(1), instance.clusterKeyFile(Instance.FEED));
+    }
+
     public ProcessSpec standby()
     {
         final List<String> command = java(Instance.STANDBY).options("-Xms64m", "-Xmx256m").quickCompiler()
@@ -254,7 +283,8 @@ public final class ExchangeParts
         return spec(name, command, LOOPBACK, settings.ports().gateway(number), () ->
             TextFile.writeProperties(
                 config,
-                renderGateway(instance, settings, number) + (instance.isForTesting() ? "testing=true\n" : ""),
+                renderGateway(instance, settings, number) + (instance.isForTesting() ? "testing=true\n" : "") +
+                renderFeedLookup(instance, settings.ports()),
                 instance.ownSettings(Instance.GATEWAY)));
     }
 

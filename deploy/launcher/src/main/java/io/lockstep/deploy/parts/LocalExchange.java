@@ -120,7 +120,7 @@ public final class LocalExchange
         new Credentials().createMissing(instance);
     }
 
-    /** A running gateway learns the seed of the market's past only at its start. */
+    /** A running gateway learns the seed of the market's past, and the feeds, only at its start. */
     private void restartGateway()
     {
         for (final String name : instance.gatewayNames())
@@ -139,6 +139,36 @@ public final class LocalExchange
     {
         instance.gatewayNames().stream().skip(count).forEach((name) -> supervisor.stop(name, STOP_TIMEOUT_MS));
         instance.setGatewayCount(count);
+    }
+
+    /** Sets whether {@link #up} starts the feeds, and stops them if not. */
+    public void setFeed(final boolean isOn)
+    {
+        if (isOn == instance.hasFeed())
+        {
+            return;
+        }
+        if (isOn)
+        {
+            addFeedPrincipal();
+        }
+        stop(Set.copyOf(Instance.FEEDS));
+        instance.setFeed(isOn);
+        restartGateway();
+    }
+
+    /** Adds the principal to an instance that was set up by a release without feeds. */
+    public void addFeedPrincipal()
+    {
+        if (Credentials.lacksFeed(instance))
+        {
+            if (!runningNames().isEmpty())
+            {
+                throw new CommandFailure("the running nodes do not know the feeds' principal; first stop them with: " +
+                    instance.command("down"));
+            }
+            new Credentials().addFeed(instance);
+        }
     }
 
     private void save(final InstanceSettings settings)
@@ -207,12 +237,14 @@ public final class LocalExchange
         final List<ProcessSpec> stores = specs(missing, instance.settings().stores().processes()::contains);
         final List<ProcessSpec> bridge = specs(missing, Instance.BRIDGE::equals);
         final List<ProcessSpec> standby = specs(missing, Instance.STANDBY::equals);
+        final List<ProcessSpec> feeds = specs(missing, Instance.FEEDS::contains);
         requireFreePorts(missing);
         ScrapeConfigRenderer.write(instance, sources.monitoring());
         try
         {
             supervisor.expect(missing);
             startTrading(nodes, gateway);
+            feeds.forEach(this::start);
             market.forEach(this::start);
             standby.forEach(this::start);
             // The bridge may start before the stores: it keeps trying to connect, and journals the nodes' events
@@ -226,6 +258,7 @@ public final class LocalExchange
                 warmUpCassandra();
             }
             supervisor.awaitReady(bridge, Await.TIMEOUT_MS);
+            supervisor.awaitReady(feeds, Await.TIMEOUT_MS);
             supervisor.awaitReady(standby, Await.TIMEOUT_MS);
         }
         catch (final RuntimeException ex)
@@ -274,6 +307,10 @@ public final class LocalExchange
         if (Instance.gatewayNumber(name) > 0)
         {
             return parts.gateway(Instance.gatewayNumber(name), hasStores, gatewayOptions);
+        }
+        if (Instance.FEEDS.contains(name))
+        {
+            return parts.feed(Instance.FEEDS.indexOf(name));
         }
         return switch (StoreLayout.storeOf(name))
         {
@@ -379,6 +416,7 @@ public final class LocalExchange
     {
         final List<String> names = new ArrayList<>(List.of(Instance.MARKET));
         names.addAll(instance.gatewayNames());
+        names.addAll(Instance.FEEDS);
         names.add(Instance.BRIDGE);
         names.add(Instance.STANDBY);
         final int leader = new NodeStatus(instance).leader();

@@ -20,8 +20,10 @@ final class ScrapeConfigRenderer
         final PortLayout ports = instance.settings().ports();
         final String standby = !instance.hasStandby() ? "" :
             "- {job_name: lockstep-standby, static_configs: [{targets: [" + target(ports.standbyHttp()) + "]}]}\n";
+        final String feeds = !instance.hasFeed() ? "" : "- {job_name: lockstep-feed, static_configs: [{targets: [" +
+            target(ports.feedHttp(0)) + ", " + target(ports.feedHttp(1)) + "]}]}\n";
         TextFile.write(instance.config("prometheus.yml"),
-            render(ports, instance.gatewayNames().size(), monitoring.resolve("alerts.yml")) + standby);
+            render(ports, instance.gatewayNames().size(), monitoring.resolve("alerts.yml")) + feeds + standby);
     }
 
     static String render(final PortLayout ports, final int gatewayCount, final Path rules)

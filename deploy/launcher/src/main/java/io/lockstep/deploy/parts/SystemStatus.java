@@ -79,6 +79,10 @@ public final class SystemStatus
 
     private static int port(final String name, final PortLayout ports)
     {
+        if (Instance.FEEDS.contains(name))
+        {
+            return ports.feedHttp(Instance.FEEDS.indexOf(name));
+        }
         return switch (StoreLayout.storeOf(name))
         {
             case Instance.CASSANDRA -> ports.cql();

@@ -15,6 +15,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class CredentialsTest
@@ -53,6 +54,7 @@ class CredentialsTest
         roles.put("node", "NODE");
         roles.put("gateway", "GATEWAY,CASHIER,ADMIN,BRIDGE");
         roles.put("bridge", "BRIDGE");
+        roles.put("feed", "EVENT_READER");
         roles.put("admin", "ADMIN,CASHIER");
         roles.put("trader-1001", "TRADER");
         roles.put("trader-1002", "TRADER");
@@ -66,6 +68,22 @@ class CredentialsTest
         }
         assertEquals("1001", principals.getProperty("principal.trader-1001.accounts"));
         assertEquals("1002", principals.getProperty("principal.trader-1002.accounts"));
+    }
+
+    @Test
+    void shouldAddTheFeedToThePrincipalsOfAnEarlierRelease() throws IOException
+    {
+        final Instance instance = new Instance(dir);
+        SecretFile.create(instance.principalsFile(), "principal.node.roles=NODE");
+        assertTrue(Credentials.lacksFeed(instance));
+
+        new Credentials().addFeed(instance);
+
+        final Properties principals = load(instance.principalsFile());
+        assertEquals("NODE", principals.getProperty("principal.node.roles"));
+        assertEquals("feed:" + principals.getProperty("principal.feed.secret") + "\n",
+            Files.readString(instance.clusterKeyFile("feed")));
+        assertFalse(Credentials.lacksFeed(instance));
     }
 
     @Test

@@ -1,0 +1,239 @@
+package io.lockstep.gateway.feed;
+
+import ch.qos.logback.classic.LoggerContext;
+import io.aeron.Aeron;
+import io.aeron.CommonContext;
+import io.aeron.driver.MediaDriver;
+import io.lockstep.client.EventTail;
+import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.PrincipalKey;
+import io.lockstep.clock.SlewedClock;
+import io.lockstep.gateway.http.ConnectionLimits;
+import io.lockstep.gateway.http.HttpServer;
+import io.lockstep.gateway.security.FeedLookupSigner;
+import io.lockstep.idle.AgentIdleStrategy;
+import io.lockstep.idle.WakeupGroup;
+import io.lockstep.projection.feed.PacketSink;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.ShutdownSignalBarrier;
+import org.agrona.concurrent.SystemEpochClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+
+/** The feed process. Exit codes: 0 after a signal, 1 on failure, 2 for a bad configuration. */
+public final class FeedServer implements AutoCloseable
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(FeedServer.class);
+    private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int MAX_STATUS_CONNECTIONS = 512;
+    private static final int MAX_BODY_BYTES = 1_024;
+    private static final String USAGE = """
+        Usage: FeedServer [--print-config] CONFIG.properties
+               FeedServer --metrics
+               FeedServer --help
+
+        Sends the order-by-order feed of a Lockstep cluster. Configuration keys and their defaults:
+
+        """;
+
+    /** What is open, newest first. */
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final ErrorHandler errorHandler = (error) -> LOGGER.warn("cluster connection: {}", error.toString());
+    private final WakeupGroup wakeups = new WakeupGroup();
+    private final FeedAgent agent;
+    private final HttpServer statusServer;
+
+    /** Starts a feed. It is listening on return, and sends once {@code /readyz} reports so. */
+    public FeedServer(final FeedConfiguration configuration) throws IOException
+    {
+        final PrincipalKey key = PrincipalKey.read(configuration.keyFile());
+        try
+        {
+            final CheckpointStore checkpoints =
+                own(new CheckpointStore(configuration.dataDir(), SystemEpochClock.INSTANCE));
+            final WebSocketFeedPublisher webSockets = new WebSocketFeedPublisher(configuration.maxPendingBytes());
+            // This comes before the driver, so that a second start fails before it touches the first one's directory.
+            own(serveWebSockets(configuration, webSockets));
+            final MediaDriver driver = own(launchDriver(configuration));
+            final String aeronDir = driver.aeronDirectoryName();
+            final AeronFeedPublisher udp = own(new AeronFeedPublisher(
+                () -> wakeups.connect(new Aeron.Context().aeronDirectoryName(aeronDir).errorHandler(errorHandler)),
+                wakeups, configuration.feedHost(), configuration.feedPort()));
+            agent = new FeedAgent(
+                (increments) -> newSource(configuration, key, aeronDir, checkpoints, increments), udp, webSockets,
+                checkpoints, TimeUnit.MILLISECONDS.toNanos(configuration.checkpointIntervalMs()));
+            final AgentIdleStrategy idleStrategy = wakeups.newAgent((streamId) -> true);
+            AgentRunner.startOnThread(own(
+                new AgentRunner(idleStrategy, (error) -> LOGGER.error("the feed failed", error), null, agent)));
+            final FeedMetrics metrics = own(
+                new FeedMetrics(agent, udp, webSockets, checkpoints, configuration.dataDir(), driver.context()));
+            statusServer = own(new HttpServer(
+                configuration.httpHost(), configuration.httpPort(), 1, MAX_STATUS_CONNECTIONS, MAX_BODY_BYTES,
+                new FeedStatusResource(agent, metrics, idleStrategy::wake, new FeedLookupSigner(key)).dispatcher(),
+                null));
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            close();
+            throw ex;
+        }
+        LOGGER.info("sending from {}:{}, status port {}", configuration.feedHost(), configuration.feedPort(),
+            statusServer.port());
+    }
+
+    private <T extends AutoCloseable> T own(final T resource)
+    {
+        resources.push(resource);
+        return resource;
+    }
+
+    private static HttpServer serveWebSockets(
+        final FeedConfiguration configuration, final WebSocketFeedPublisher webSockets) throws IOException
+    {
+        final SslContext tls = null == configuration.tlsCertificateFile() ? null : SslContextBuilder
+            .forServer(configuration.tlsCertificateFile().toFile(), configuration.tlsKeyFile().toFile())
+            .protocols("TLSv1.3", "TLSv1.2")
+            .build();
+        try
+        {
+            return new HttpServer(
+                configuration.webSocketHost(), configuration.feedPort(), 1,
+                new ConnectionLimits(
+                    configuration.maxWebSockets(), configuration.connectionsPerAddress(), MAX_BODY_BYTES),
+                new FeedDispatcher(Map.of(), "WebSocket at " + WebSocketFeedPublisher.PATH), tls, webSockets);
+        }
+        catch (final IllegalArgumentException | IllegalStateException ex)
+        {
+            // The server names the keys of the status port.
+            throw new IllegalStateException(
+                ex.getMessage().replace("http.host", "websocket.host").replace("http.port", "feed.port"), ex);
+        }
+    }
+
+    private MediaDriver launchDriver(final FeedConfiguration configuration)
+    {
+        return MediaDriver.launch(wakeups.configure(new MediaDriver.Context())
+            .aeronDirectoryName(null == configuration.aeronDir() ?
+                CommonContext.generateRandomDirName() : configuration.aeronDir().toString())
+            .dirDeleteOnStart(true)
+            .dirDeleteOnShutdown(true)
+            .epochClock(SlewedClock.INSTANCE)
+            .errorHandler(errorHandler));
+    }
+
+    private FeedSource newSource(
+        final FeedConfiguration configuration,
+        final PrincipalKey key,
+        final String aeronDir,
+        final CheckpointStore checkpoints,
+        final PacketSink increments)
+    {
+        final LeaderTracker leader = new LeaderTracker(new ExchangeClient.Context()
+            .ingressEndpoints(configuration.ingress())
+            .egressChannel("aeron:udp?endpoint=" + configuration.egressHost() + ":0|term-length=64k")
+            .aeronDirectoryName(aeronDir)
+            .key(key)
+            .errorHandler(errorHandler));
+        return new FeedSource(leader, configuration.archives(), () -> new EventTail.Context()
+            .eventArchive(configuration.eventArchive())
+            .responseHost(configuration.egressHost())
+            .aeronDirectoryName(aeronDir)
+            .key(key)
+            .errorHandler(errorHandler), checkpoints, increments);
+    }
+
+    public int statusPort()
+    {
+        return statusServer.port();
+    }
+
+    /** Whether the feed has stopped for good. The log has the reason. */
+    public boolean hasFailed()
+    {
+        return FeedState.FAILED == agent.status().state();
+    }
+
+    /** Writes a last checkpoint, and stops. */
+    @Override
+    public void close()
+    {
+        while (!resources.isEmpty())
+        {
+            CloseHelper.close(errorHandler, resources.pop());
+        }
+    }
+
+    public static void main(final String[] args)
+    {
+        // The barrier holds a signalled JVM, and only halt() can then choose the exit code.
+        final AtomicBoolean isStopping = new AtomicBoolean();
+        new ShutdownSignalBarrier(() -> isStopping.set(true));
+        final int exitCode = run(args, isStopping);
+        ((LoggerContext)LoggerFactory.getILoggerFactory()).stop();
+        System.out.flush();
+        Runtime.getRuntime().halt(exitCode);
+    }
+
+    private static int run(final String[] args, final AtomicBoolean isStopping)
+    {
+        if (1 == args.length && List.of("--help", "--metrics").contains(args[0]))
+        {
+            System.out.print("--help".equals(args[0]) ? USAGE + FeedConfiguration.KEYS.help() : FeedMetrics.LIST.help());
+            return 0;
+        }
+        final boolean isPrint = 2 == args.length && "--print-config".equals(args[0]);
+        if (!isPrint && 1 != args.length)
+        {
+            System.err.print(USAGE + FeedConfiguration.KEYS.help());
+            return 2;
+        }
+        try
+        {
+            final FeedConfiguration configuration = FeedConfiguration.load(Path.of(args[args.length - 1]));
+            if (isPrint)
+            {
+                System.out.print(configuration.describe());
+                return 0;
+            }
+            configuration.warnings().forEach(LOGGER::warn);
+            return serve(configuration, isStopping);
+        }
+        catch (final IllegalArgumentException | IOException | UncheckedIOException ex)
+        {
+            System.err.println("configuration: " + (ex instanceof IOException ? ex : ex.getMessage()));
+            return 2;
+        }
+        catch (final RuntimeException ex)
+        {
+            LOGGER.error("the feed failed to start", ex);
+            return 1;
+        }
+    }
+
+    private static int serve(final FeedConfiguration configuration, final AtomicBoolean isStopping) throws IOException
+    {
+        try (FeedServer feed = new FeedServer(configuration))
+        {
+            while (!isStopping.get() && !feed.hasFailed())
+            {
+                LockSupport.parkNanos(WATCH_INTERVAL_NS);
+            }
+            return feed.hasFailed() ? 1 : 0;
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package io.lockstep.gateway.feed;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+import io.lockstep.client.EventTail;
+import io.lockstep.client.TailHaltedException;
+import io.lockstep.client.event.EventView;
+import io.lockstep.projection.feed.FeedTranslator;
+import io.lockstep.projection.feed.PacketSink;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Drives a translator with the events of the leader, which has them a network hop before the followers. It begins with
+ * the newest checkpoint that belongs to the cluster's history, or else with the first event. Not thread-safe.
+ */
+final class FeedSource implements EventHandler, AutoCloseable
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(FeedSource.class);
+    private static final int EVENT_LIMIT = 64;
+    /** How long the leader may lack a checkpoint's event. A wrong verdict only costs a longer replay. */
+    private static final long PROOF_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private final LeaderTracker leader;
+    private final List<String> archives;
+    private final Supplier<EventTail.Context> tailContexts;
+    private final CheckpointStore checkpoints;
+    private final PacketSink increments;
+    private final EventView event = new EventView();
+    private FeedTranslator translator;
+    private EventTail tail;
+    private int tailLeaderId = LeaderTracker.NONE;
+    /** The checkpoint whose last event has not been read again yet, or null. */
+    private FeedCheckpoint unproven;
+    private boolean isOtherHistory;
+    private boolean hasCaughtUp;
+    private long eventSeq;
+    private long position;
+    private long chainHash;
+    private long previousPosition;
+    private long previousHash;
+
+    /** @param increments gets no packet of the catch-up after the start, which readers would take for current. */
+    FeedSource(
+        final LeaderTracker leader,
+        final List<String> archives,
+        final Supplier<EventTail.Context> tailContexts,
+        final CheckpointStore checkpoints,
+        final PacketSink increments)
+    {
+        this.leader = leader;
+        this.archives = archives;
+        this.tailContexts = tailContexts;
+        this.checkpoints = checkpoints;
+        this.increments = (buffer, offset, length) ->
+        {
+            if (hasCaughtUp)
+            {
+                increments.onPacket(buffer, offset, length);
+            }
+        };
+        beginWithNextCheckpoint();
+    }
+
+    private void beginWithNextCheckpoint()
+    {
+        // Frees the heap for the next state.
+        translator = null;
+        unproven = null;
+        unproven = checkpoints.loadNext(increments);
+        translator = null == unproven ? new FeedTranslator(increments) : unproven.translator();
+        final Checkpoint start = null == unproven ? Checkpoint.START : unproven.before();
+        eventSeq = start.eventSeq();
+        position = start.position();
+        chainHash = start.chainHash();
+        isOtherHistory = false;
+        tailLeaderId = LeaderTracker.NONE;
+    }
+
+    /** @throws RuntimeException if the feed cannot continue. */
+    int poll()
+    {
+        final int sessionWork = leader.poll();
+        if (leader.leaderId() != tailLeaderId)
+        {
+            followLeader();
+        }
+        if (null == tail)
+        {
+            return sessionWork;
+        }
+        if (null != unproven)
+        {
+            return sessionWork + pollProof();
+        }
+        final int eventWork = tail.poll(EVENT_LIMIT);
+        if (!hasCaughtUp && 0 == eventWork && tail.isCaughtUp() && translator.isBetweenCommands())
+        {
+            hasCaughtUp = true;
+            LOGGER.info("caught up at event {}, sequence {}", eventSeq, translator.sequence());
+        }
+        return sessionWork + eventWork;
+    }
+
+    private int pollProof()
+    {
+        try
+        {
+            final int workCount = tail.poll(1);
+            if (!isOtherHistory)
+            {
+                return workCount;
+            }
+            checkpoints.rejectLoaded("its chain hash differs from the cluster's at event " + (eventSeq + 1));
+        }
+        catch (final TailHaltedException ex)
+        {
+            checkpoints.rejectLoaded(ex.getMessage());
+        }
+        beginWithNextCheckpoint();
+        return 1;
+    }
+
+    private void followLeader()
+    {
+        CloseHelper.quietClose(tail);
+        tailLeaderId = leader.leaderId();
+        final EventTail.Context context = tailContexts.get()
+            .checkpoint(new Checkpoint(eventSeq, position, chainHash))
+            .leaderPresent(leader::isConnected)
+            .handler(this);
+        if (null == unproven)
+        {
+            context.archives(String.join(",", archives)).nodeOrder(
+                IntStream.range(0, archives.size()).map((i) -> (tailLeaderId + i) % archives.size()).toArray());
+        }
+        else
+        {
+            // The leader decides alone. A tail of all nodes would wait for ever while one of them is down.
+            context.archives(archives.get(tailLeaderId)).behindTimeoutNs(PROOF_TIMEOUT_NS);
+        }
+        tail = EventTail.launch(context);
+    }
+
+    @Override
+    public void onEvent(
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final long nextEventSeq,
+        final long endPosition,
+        final long nextChainHash)
+    {
+        if (null == unproven)
+        {
+            translator.onEvent(event.wrap(buffer, offset));
+        }
+        else if (unproven.lastHash() == nextChainHash)
+        {
+            unproven = null;
+            // The next poll launches a tail that can fail over.
+            tailLeaderId = LeaderTracker.NONE;
+        }
+        else
+        {
+            isOtherHistory = true;
+            return;
+        }
+        previousPosition = position;
+        previousHash = chainHash;
+        eventSeq = nextEventSeq;
+        position = endPosition;
+        chainHash = nextChainHash;
+    }
+
+    FeedTranslator translator()
+    {
+        return translator;
+    }
+
+    /** The node whose events are read; -1 for none. */
+    int node()
+    {
+        return null == unproven && null != tail && EventTail.State.FOLLOWING == tail.state() ? tail.currentNode() : -1;
+    }
+
+    FeedState state()
+    {
+        if (!leader.isConnected())
+        {
+            return FeedState.CUT_OFF;
+        }
+        if (!hasCaughtUp || 0 == translator.sessionId())
+        {
+            return FeedState.CATCHING_UP;
+        }
+        return node() < 0 ? FeedState.CUT_OFF : tail.isCaughtUp() ? FeedState.LIVE : FeedState.CATCHING_UP;
+    }
+
+    /** Writes a checkpoint if the state has changed, and if it is at the end of a command. */
+    void saveCheckpoint()
+    {
+        if (null == unproven && eventSeq > checkpoints.savedEventSeq() && translator.isBetweenCommands())
+        {
+            checkpoints.save(new FeedCheckpoint(
+                new Checkpoint(eventSeq - 1, previousPosition, previousHash), chainHash, translator));
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.quietCloseAll(tail, leader);
+    }
+}

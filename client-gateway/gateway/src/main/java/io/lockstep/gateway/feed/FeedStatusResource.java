@@ -1,0 +1,73 @@
+package io.lockstep.gateway.feed;
+
+import io.lockstep.gateway.http.RawRequest;
+import io.lockstep.gateway.http.ReplySink;
+import io.lockstep.gateway.http.RequestDispatcher;
+import io.lockstep.gateway.security.FeedLookupSigner;
+import io.lockstep.metrics.Scrape;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The handlers of a feed's status port. Thread-safe. */
+final class FeedStatusResource
+{
+    private static final String JSON = "application/json";
+    private static final long LOOKUP_TIMEOUT_MS = 1_000;
+
+    private final FeedAgent agent;
+    private final FeedMetrics metrics;
+    private final Runnable wakeAgent;
+    private final FeedLookupSigner signer;
+
+    FeedStatusResource(
+        final FeedAgent agent, final FeedMetrics metrics, final Runnable wakeAgent, final FeedLookupSigner signer)
+    {
+        this.agent = agent;
+        this.metrics = metrics;
+        this.wakeAgent = wakeAgent;
+        this.signer = signer;
+    }
+
+    RequestDispatcher dispatcher()
+    {
+        return new FeedDispatcher(Map.of(
+            "/livez", (request, sink) -> sink.send(200, FeedDispatcher.TEXT, "alive\n"),
+            "/readyz", this::ready,
+            "/status", (request, sink) -> sink.send(200, JSON, metrics.json()),
+            "/metrics", (request, sink) -> sink.send(200, Scrape.CONTENT_TYPE, metrics.text()),
+            FeedLookupSigner.PATH, this::lookUp), "/livez, /readyz, /status and /metrics");
+    }
+
+    private void ready(final RawRequest request, final ReplySink sink)
+    {
+        final String reason = agent.status().notReadyReason();
+        sink.send(null == reason ? 200 : 503, FeedDispatcher.TEXT, Objects.toString(reason, "ready") + "\n");
+    }
+
+    /** Monitoring reaches this port too, and must not learn whose order is which. So the gateway signs its query. */
+    private void lookUp(final RawRequest request, final ReplySink sink)
+    {
+        final FeedLookupSigner.Query query = signer.verify(request.rawQuery());
+        if (null == query)
+        {
+            sink.send(403, FeedDispatcher.TEXT, "the query is not signed with this feed's cluster.key.file\n");
+            return;
+        }
+        final CompletableFuture<String> result = agent.lookUp(query);
+        wakeAgent.run();
+        result.orTimeout(LOOKUP_TIMEOUT_MS, TimeUnit.MILLISECONDS).whenComplete((json, timeout) ->
+        {
+            if (null != timeout)
+            {
+                sink.send(503, FeedDispatcher.TEXT, "the feed is behind or cut off\n");
+            }
+            else
+            {
+                sink.send(200, JSON, json);
+            }
+        });
+    }
+}
