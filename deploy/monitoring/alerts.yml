@@ -155,6 +155,24 @@ groups:
       summary: The last backup is {{ $value | humanizeDuration }} old.
       description: If all nodes lose their disks now, all data since that backup is lost. Read "journalctl -u lockstep-backup". Check that the backup directory has free space.
       runbook: docs/reference/alerts.md#lockstepbackupold
+  - alert: LockstepFeedSilent
+    expr: lockstep_feed_state{state="LIVE"} == 0 or up{job="lockstep-feed"} == 0
+    for: 2m
+    labels:
+      severity: warning
+    annotations:
+      summary: The feed {{ $labels.instance }} is down, cut off or catching up.
+      description: Its readers depend on the other feed. If that one is silent too, their books are stale. Trading continues. Read its /readyz and the end of its log, and restart it if it is down. Without a checkpoint it replays all events, which needs no action. See docs/operating/feed.md.
+      runbook: docs/reference/alerts.md#lockstepfeedsilent
+  - alert: LockstepFeedCheckpointFailing
+    expr: lockstep_feed_checkpoint_failing == 1
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: The feed {{ $labels.instance }} cannot write its checkpoints.
+      description: It keeps sending, but a restart must replay all events since its last checkpoint. Read the reason in its log. Check that data.dir is writable and has free space.
+      runbook: docs/reference/alerts.md#lockstepfeedcheckpointfailing
   - alert: LockstepStandbyBehind
     expr: lockstep_standby_lag_seconds > 10 or up{job="lockstep-standby"} == 0
     for: 1m

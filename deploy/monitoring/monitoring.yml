@@ -156,6 +156,24 @@ alerts:
   meaning: If all nodes lose their disks now, all data since that backup is lost.
   action: Read "journalctl -u lockstep-backup". Check that the backup directory has free space.
 
+- name: LockstepFeedSilent
+  severity: warning
+  for: 2m
+  expr: lockstep_feed_state{state="LIVE"} == 0 or up{job="lockstep-feed"} == 0
+  summary: The feed {{ $labels.instance }} is down, cut off or catching up.
+  meaning: Its readers depend on the other feed. If that one is silent too, their books are stale. Trading continues.
+  action: >-
+    Read its /readyz and the end of its log, and restart it if it is down. Without a checkpoint it replays all events,
+    which needs no action. See docs/operating/feed.md.
+
+- name: LockstepFeedCheckpointFailing
+  severity: warning
+  for: 5m
+  expr: lockstep_feed_checkpoint_failing == 1
+  summary: The feed {{ $labels.instance }} cannot write its checkpoints.
+  meaning: It keeps sending, but a restart must replay all events since its last checkpoint.
+  action: Read the reason in its log. Check that data.dir is writable and has free space.
+
 - name: LockstepStandbyBehind
   severity: warning
   for: 1m
@@ -471,6 +489,22 @@ dashboards:
     - {expr: lockstep_gateway_in_flight_limit, legend: 'limit {{instance}}'}
   - {title: WebSocket connections, expr: lockstep_gateway_websockets, legend: '{{instance}}'}
   - {title: Age of the read model, unit: s, expr: lockstep_gateway_model_age_seconds, legend: '{{instance}}'}
+
+- name: feed
+  title: Feed
+  panels:
+  - {title: Live, type: stat, expr: 'lockstep_feed_state{state="LIVE"}', legend: '{{instance}}'}
+  - {title: Packets, unit: short, expr: 'rate(lockstep_feed_packets_total[1m])', legend: '{{instance}}'}
+  - {title: Orders in the books, expr: lockstep_feed_orders, legend: '{{instance}}'}
+  - {title: WebSocket connections, expr: lockstep_feed_websockets, legend: '{{instance}}'}
+  - title: Slow readers
+    series:
+    - {expr: 'rate(lockstep_feed_dropped_packets_total[1m])', legend: 'dropped packets {{instance}}'}
+    - {expr: 'rate(lockstep_feed_slow_websockets_total[1m])', legend: 'disconnected WebSockets {{instance}}'}
+  - title: Pause for a snapshot or a checkpoint, p99
+    unit: s
+    expr: histogram_quantile(0.99, sum by (le, instance) (rate(lockstep_feed_copy_seconds_bucket[5m])))
+    legend: '{{instance}}'
 
 - name: machine
   title: Machine

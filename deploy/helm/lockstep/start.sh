@@ -1,4 +1,4 @@
-# Starts the process of a pod: start.sh node|gateway|bridge [added]
+# Starts the process of a pod: start.sh node|gateway|feed|bridge [added]
 set -euo pipefail
 umask 077
 settings="/tmp/$1.properties"

@@ -1,7 +1,7 @@
 # "settings" are written to the properties files. docs/reference/configuration.md lists the keys.
 # The chart fills in the host names, ports, directories and key files of the exchange's own processes.
 
-# Must be in a registry that the cluster can pull from. During an upgrade, node, bridge and gateway can each override
+# Must be in a registry that the cluster can pull from. During an upgrade, each process can override
 # it with their own "image", see README.md.
 image: lockstep:0.1.0
 # The Secret with the keys, see README.md.
@@ -44,6 +44,22 @@ gateway:
     http.max.connections: 4096
     websocket.max.connections: 2048
     cql.contact: scylla:9042
+
+feed:
+  # 2 runs the order-by-order feeds A and B, see docs/operating/feed.md. They need feed.key in the Secret.
+  replicas: 0
+  heap: 512m
+  # At least heap + sharedMemory + 0.5 GB.
+  memory: 1536Mi
+  sharedMemory: 256Mi
+  cpu: 2
+  disk: 10Gi
+  storageClass: ""
+  nodeSelector: {}
+  tolerations: []
+  files: ""
+  settings:
+    websocket.max.connections: 512
 
 bridge:
   # A second replica stands by, and takes over if the first fails.

@@ -14,6 +14,9 @@ metadata:
   annotations:
     # Changed settings restart the pod. A node picks them up only when an operator restarts it.
     checksum/settings: {{ toJson $values.settings | sha256sum }}
+    {{- if and (eq .process "gateway") (.root.Values.feed).replicas }}
+    lockstep.io/feeds: {{ .root.Values.feed.replicas | quote }}
+    {{- end }}
   {{- end }}
 spec:
   automountServiceAccountToken: false
@@ -44,6 +47,8 @@ spec:
     - {name: LOCKSTEP_NODE_HEAP, value: {{ $values.heap | quote }}}
     {{- else if eq .process "gateway" }}
     - {name: LOCKSTEP_GATEWAY_HEAP, value: {{ $values.heap | default "1g" | quote }}}
+    {{- else if eq .process "feed" }}
+    - {name: LOCKSTEP_FEED_HEAP, value: {{ $values.heap | quote }}}
     {{- end }}
     ports:
     - {name: http, containerPort: {{ .port }}}

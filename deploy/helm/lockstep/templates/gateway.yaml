@@ -1,4 +1,7 @@
 {{- $keys := dict "gateway-key" "gateway.key" "api-keys" "api-keys.properties" -}}
+{{- if (.Values.feed).replicas }}
+{{- $_ := set $keys "feed-key" "feed.key" }}
+{{- end -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:

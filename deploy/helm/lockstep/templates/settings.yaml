@@ -36,7 +36,27 @@ data:
     {{- if .Values.eventArchive }}
     events.archive.dir=/var/lib/lockstep-archive
     {{- end }}
+    {{- if (.Values.feed).replicas }}
+    feed.status={{ include "lockstep.endpoints" (list . "feed" .Values.feed.replicas 20008) }}
+    feed.key.file=/run/secrets/feed-key
+    {{- end }}
     {{- include "lockstep.settings" .Values.gateway.settings | trim | nindent 4 }}
+  {{- if (.Values.feed).replicas }}
+  feed.properties: |
+    feed.host=0.0.0.0
+    feed.port=20007
+    http.host=0.0.0.0
+    http.port=20008
+    cluster.ingress={{ join "," $ingress }}
+    cluster.archives={{ include "lockstep.endpoints" (list . "node" 3 20001) }}
+    cluster.key.file=/run/secrets/feed-key
+    data.dir=/var/lib/lockstep/feed
+    aeron.dir=/dev/shm/lockstep-feed
+    {{- if .Values.eventArchive }}
+    events.archive.dir=/var/lib/lockstep-archive
+    {{- end }}
+    {{- include "lockstep.settings" .Values.feed.settings | trim | nindent 4 }}
+  {{- end }}
   bridge.properties: |
     http.host=0.0.0.0
     http.port=3011

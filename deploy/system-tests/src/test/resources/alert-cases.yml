@@ -7,6 +7,10 @@ healthy:
   up{job="lockstep-node",instance="n2"}: 1x400
   up{job="lockstep-gateway",instance="g"}: 1x400
   up{job="lockstep-bridge",instance="b"}: 1x400
+  up{job="lockstep-feed",instance="f"}: 1x400
+  lockstep_feed_state{instance="f",state="LIVE"}: 1x400
+  lockstep_feed_state{instance="f",state="CUT_OFF"}: '0x400'
+  lockstep_feed_checkpoint_failing{instance="f"}: '0x400'
   up{job="lockstep-standby",instance="s"}: 1x400
   lockstep_standby_lag_seconds{job="lockstep-standby",instance="s"}: 0.3x400
   lockstep_standby_old_site_nodes{instance="p",closed="true"}: '0x400'
@@ -132,6 +136,12 @@ cases:
   series: {'lockstep_gateway_unreadable_api_keys{instance="g"}': 3x400}
 - alert: LockstepErrors
   series: {'lockstep_errors_total{instance="n0"}': 2x155 3x200}
+- alert: LockstepFeedSilent
+  series: {'lockstep_feed_state{instance="f",state="LIVE"}': '0x400'}
+- alert: LockstepFeedSilent # it is down
+  series: {'up{job="lockstep-feed",instance="f"}': '0x400', 'lockstep_feed_state{instance="f",state="LIVE"}': _x400}
+- alert: LockstepFeedCheckpointFailing
+  series: {'lockstep_feed_checkpoint_failing{instance="f"}': 1x400}
 - alert: LockstepStandbyBehind
   series: {'lockstep_standby_lag_seconds{job="lockstep-standby",instance="s"}': 0+15x400}
 - alert: LockstepStandbyBehind # it is down

@@ -193,7 +193,8 @@ public final class FeedServer implements AutoCloseable
     {
         if (1 == args.length && List.of("--help", "--metrics").contains(args[0]))
         {
-            System.out.print("--help".equals(args[0]) ? USAGE + FeedConfiguration.KEYS.help() : FeedMetrics.LIST.help());
+            System.out.print(
+                "--help".equals(args[0]) ? USAGE + FeedConfiguration.KEYS.help() : FeedMetrics.LIST.help());
             return 0;
         }
         final boolean isPrint = 2 == args.length && "--print-config".equals(args[0]);

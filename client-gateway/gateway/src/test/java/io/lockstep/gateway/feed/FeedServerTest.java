@@ -122,7 +122,8 @@ class FeedServerTest
         assertTrue(stalled.isConnected());
         assertEquals(snapshot(portA), snapshot(portB));
         Await.until("the feed follows the new leader", () -> leader == status(portA).get("sourceNode").asInt());
-        assertEquals(last, Scraped.from("http://127.0.0.1:" + (portB + 1) + "/metrics").value("lockstep_feed_sequence"));
+        assertEquals(last,
+            Scraped.from("http://127.0.0.1:" + (portB + 1) + "/metrics").value("lockstep_feed_sequence"));
     }
 
     @Test
@@ -326,8 +327,7 @@ class FeedServerTest
 
     private HttpResponse<String> get(final int port, final String path, final String apiKey)
     {
-        return http.sendAsync(
-            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).header("X-MBX-APIKEY", apiKey).build(),
-            HttpResponse.BodyHandlers.ofString()).join();
+        final HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
+        return http.sendAsync(request.header("X-MBX-APIKEY", apiKey).build(), HttpResponse.BodyHandlers.ofString()).join();
     }
 }

@@ -34,7 +34,7 @@ class CredentialsTest
         try (Stream<Path> files = Files.list(keys))
         {
             final List<Path> all = files.toList();
-            assertEquals(10, all.size(), all.toString());
+            assertEquals(11, all.size(), all.toString());
             for (final Path file : all)
             {
                 final String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));

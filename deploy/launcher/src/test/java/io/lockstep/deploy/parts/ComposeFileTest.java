@@ -8,6 +8,8 @@ import io.lockstep.deploy.process.CommandFailure;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -77,16 +79,19 @@ class ComposeFileTest
     }
 
     /** Compose checks names, types and variables without an engine. */
-    @Test
-    void shouldBeReadByComposeWithoutAWarning() throws IOException, InterruptedException
+    @ParameterizedTest
+    @ValueSource(strings = {"docker-compose.yml", "docker-compose.yml feed.yml"})
+    void shouldBeReadByComposeWithoutAWarning(final String files) throws IOException, InterruptedException
     {
         final String program = "docker-compose";
         Assumptions.assumeTrue(
             Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch((directory) -> Files.isExecutable(Path.of(directory, program))),
             program + " is not installed");
-        final ProcessBuilder command = new ProcessBuilder(
-            program, "--file", COMPOSE.resolve("docker-compose.yml").toString(), "config", "--quiet");
+        final ProcessBuilder command = new ProcessBuilder(program);
+        Stream.of(files.split(" "))
+            .forEach((file) -> command.command().addAll(List.of("--file", COMPOSE.resolve(file).toString())));
+        command.command().addAll(List.of("config", "--quiet"));
         command.environment().put("LOCKSTEP_KAFKA_CLUSTER_ID", "any");
         final Process compose = command.redirectErrorStream(true).start();
         assertEquals("", new String(compose.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
@@ -193,6 +198,22 @@ class ComposeFileTest
             assertTrue(heap.find(), name);
             final String limit = String.valueOf(service.get("mem_limit")).replaceAll("\\$\\{[A-Z_]+:-(.+)}", "$1");
             assertTrue(gibibytes(limit) >= gibibytes(heap.group(1)) + 0.5, name + " " + limit + " " + heap.group());
+        }
+    }
+
+    @Test
+    void shouldRunTheFeedsAsTheOtherProcesses() throws IOException, InterruptedException
+    {
+        final Map<String, Object> services = Json.asObject(load("feed.yml").get("services"));
+        for (final String name : Instance.FEEDS)
+        {
+            final Map<String, Object> feed = Json.asObject(services.get(name));
+            final Properties config = config(name + ".properties");
+            Json.asObject(load().get("x-process")).forEach((key, value) -> assertEquals(value, feed.get(key), key));
+            assertTrue(javaOf(Map.of(), texts(feed.get("command"))).contains(".FeedServer /etc/lockstep/"), name);
+            assertEquals(config.get("http.port"), texts(Json.asObject(feed.get("healthcheck")).get("test")).get(2));
+            assertEquals(List.of(config.get("cluster.egress.host")),
+                Json.asObject(Json.asObject(feed.get("networks")).get("cluster")).get("aliases"));
         }
     }
 
@@ -330,8 +351,13 @@ class ComposeFileTest
 
     private static Map<String, Object> load() throws IOException
     {
+        return load("docker-compose.yml");
+    }
+
+    private static Map<String, Object> load(final String file) throws IOException
+    {
         final Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
-        return Json.asObject(yaml.load(Files.readString(COMPOSE.resolve("docker-compose.yml"))));
+        return Json.asObject(yaml.load(Files.readString(COMPOSE.resolve(file))));
     }
 
     private static Set<String> keys(final String text) throws IOException

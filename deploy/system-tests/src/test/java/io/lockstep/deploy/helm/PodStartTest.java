@@ -3,6 +3,7 @@ package io.lockstep.deploy.helm;
 import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.gateway.GatewayConfiguration;
+import io.lockstep.gateway.feed.FeedConfiguration;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Properties;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -123,6 +125,20 @@ class PodStartTest
         assertEquals(3011, SettlementConfiguration.load(settings).httpPort());
         assertEquals("2592000000", properties(settings).getProperty("kafka.retention.balances.ms"));
         assertEquals("10.1.2.3", properties(settings).getProperty("cluster.egress.host"));
+    }
+
+    @Test
+    void shouldStartAFeedAndTellTheGatewayOfIt() throws Exception
+    {
+        final String values = "feed: {replicas: 2}";
+        final Path feed = settings(files("feed", "feed", values), "feed", "io.lockstep.gateway.feed.FeedServer");
+        final Path gateway = settings(files("gateway", "gw", values), "gw", "io.lockstep.gateway.GatewayServer");
+
+        assertDoesNotThrow(() -> new FeedConfiguration(properties(feed)));
+        assertDoesNotThrow(() -> GatewayConfiguration.load(gateway));
+        assertEquals("10.1.2.3", properties(feed).getProperty("cluster.egress.host"));
+        assertTrue(properties(gateway).getProperty("feed.status").endsWith(
+            ",venue-feed-1.venue-feed.trading.svc.cluster.local:" + properties(feed).getProperty("http.port")));
     }
 
     private static Properties properties(final Path file) throws IOException

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 class SchemaTest
 {
     private static final Path SETTINGS = Path.of("docs/reference/configuration.md");
-    private static final Pattern TABLE =
-        Pattern.compile("<!-- keys of (?:settlement )?(node|gateway|bridge), written by the tests -->(.*?)<!-- end",
-            Pattern.DOTALL);
+    private static final Pattern TABLE = Pattern.compile(
+        "<!-- keys of (?:settlement )?(node|gateway|feed|bridge), written by the tests -->(.*?)<!-- end",
+        Pattern.DOTALL);
     private static final Pattern KEY = Pattern.compile("(?m)^\\| `([a-z0-9.]+)`");
     private static final Pattern FILLED_IN = Pattern.compile("(?m)(?:^    |own=\")([a-z.]+)=");
 
@@ -51,7 +51,7 @@ class SchemaTest
             schema = Pattern.compile("(\"" + process + "\": \\{\n.*?\"enum\": \\[\n).*?(\n *]}}])", Pattern.DOTALL)
                 .matcher(schema).replaceFirst("$1" + Matcher.quoteReplacement(list) + "$2");
         }
-        assertEquals(Set.of("node", "gateway", "bridge"), processes);
+        assertEquals(Set.of("node", "gateway", "feed", "bridge"), processes);
         ManualTable.assertHolds(file, schema);
     }
 

@@ -22,6 +22,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +68,9 @@ final class Causes
                 () -> administer(ExchangeCommands::openExchange), "LockstepExchangeClosed"),
             cause("a node is killed", () -> exchange.kill(follower()), this::mend, "LockstepNodeDown"),
             cause("the bridge is killed", () -> exchange.kill(Instance.BRIDGE), this::mend, "LockstepProcessDown"),
+            cause("a feed is killed", () -> exchange.kill(Instance.FEEDS.get(0)), this::mend, "LockstepFeedSilent"),
+            cause("a folder is in the way of a feed's checkpoints", this::blockCheckpoints, this::mend,
+                "LockstepFeedCheckpointFailing"),
             cause("the standby is killed", () -> exchange.kill(Instance.STANDBY), this::mend, "LockstepStandbyBehind"),
             cause("the standby is promoted while the nodes run", () -> exchange.promoteStandby(),
                 () -> exchange.replaceStandby(), "LockstepOldSiteRunning"),
@@ -123,6 +127,13 @@ final class Causes
         final String words, final Cause.Step begin, final Cause.Step undo, final String... alerts)
     {
         return new Cause(words, begin, undo, List.of(alerts));
+    }
+
+    private void blockCheckpoints() throws IOException
+    {
+        Files.createDirectories(folder("blocked").resolve("checkpoint.part").resolve("content"));
+        exchange.restart(Instance.FEEDS.get(0),
+            Wrong.configuration("data.dir=" + folder("blocked") + "\ncheckpoint.interval.ms=1000\n"));
     }
 
     private void forgetBackups() throws IOException

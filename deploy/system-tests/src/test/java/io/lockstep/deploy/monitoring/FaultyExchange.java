@@ -53,6 +53,7 @@ final class FaultyExchange implements AutoCloseable
         exchange = new LocalExchange(SourceTree.find(), instance, progress, new SbeGenesis());
         exchange.setUp(settings);
         instance.setStandby(true);
+        instance.setFeed(true);
     }
 
     /** Has the standby take the nodes for those of an old site. */
@@ -157,7 +158,8 @@ final class FaultyExchange implements AutoCloseable
         {
             case Instance.GATEWAY -> parts.gateway(1, true);
             case Instance.BRIDGE -> parts.bridge();
-            default -> parts.node(Instance.nodeId(name), true);
+            default -> Instance.FEEDS.contains(name) ?
+                parts.feed(Instance.FEEDS.indexOf(name)) : parts.node(Instance.nodeId(name), true);
         };
         final List<String> command = new ArrayList<>(wrong.command);
         command.addAll(usual.command());

@@ -64,6 +64,7 @@ final class PrometheusServer implements AutoCloseable
             - {job_name: lockstep-node, static_configs: [{targets: [%s]}]}
             - {job_name: lockstep-gateway, static_configs: [{targets: ['127.0.0.1:%d']}]}
             - {job_name: lockstep-bridge, static_configs: [{targets: ['127.0.0.1:%d']}]}
+            - {job_name: lockstep-feed, static_configs: [{targets: ['127.0.0.1:%d', '127.0.0.1:%d']}]}
             - {job_name: lockstep-standby, static_configs: [{targets: ['127.0.0.1:%d']}]}
             - {job_name: verify, static_configs: [{targets: ['127.0.0.1:%d']}]}
             - job_name: https
@@ -73,7 +74,8 @@ final class PrometheusServer implements AutoCloseable
             """.formatted(INTERVAL_MS, INTERVAL_MS,
             List.of(0, 1, 2).stream().map((node) -> "'127.0.0.1:" + ports.nodeHttp(node) + "'")
                 .collect(Collectors.joining(", ")),
-            ports.gateway(), ports.bridge(), ports.standbyHttp(), files, ports.gateway()));
+            ports.gateway(), ports.bridge(), ports.feedHttp(0), ports.feedHttp(1), ports.standbyHttp(), files,
+            ports.gateway()));
         return new ProcessBuilder("prometheus", "--config.file=" + configuration,
             "--storage.tsdb.path=" + folder.resolve("data"), "--web.listen-address=127.0.0.1:" + port)
             .redirectErrorStream(true).redirectOutput(folder.resolve("prometheus.log").toFile()).start();

@@ -49,7 +49,8 @@ public final class FeedStatusClient implements PublicIdLookup
     private CompletableFuture<String> ask(final String query, final int index, final int attempts)
     {
         final URI uri = URI.create("http://" + feeds.get(index) + FeedLookupSigner.PATH + "?" + query);
-        return http.sendAsync(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString())
+        final HttpRequest request = HttpRequest.newBuilder(uri).timeout(TIMEOUT).build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
             .exceptionally((failure) -> null)
             .thenCompose((response) ->
             {

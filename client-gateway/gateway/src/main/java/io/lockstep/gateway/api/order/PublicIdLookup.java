@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 public interface PublicIdLookup
 {
     /** For a gateway that knows no feed. */
-    PublicIdLookup NONE =
-        (query) -> CompletableFuture.failedFuture(ApiErrors.unsupported(404, "feed.status: this gateway knows no feed"));
+    PublicIdLookup NONE = (query) ->
+        CompletableFuture.failedFuture(ApiErrors.unsupported(404, "feed.status: this gateway knows no feed"));
 
     /** Completes with the JSON of the response, or fails with an {@code ApiException}. */
     CompletableFuture<String> find(FeedLookupSigner.Query query);
