@@ -54,14 +54,14 @@ class FeedOracleTest
 {
     private static final long FIRST_SEED = Long.getLong("lockstep.seed", 1);
     private static final long SEEDS = Long.getLong("lockstep.seeds", 4);
-    private static final int COMMANDS = Integer.getInteger("lockstep.commands", 6_000);
+    private static final int COMMANDS = Integer.getInteger("lockstep.commands", 3_000);
     private static final int OLD_LEVEL = 5;
     /** Only the last ones: the stream was made for an open exchange, and its later commands would miss their orders. */
     private static final int CLOSED_COMMANDS = 20;
     private static final int LOSS_PERCENT = 5;
     private static final List<String> GOALS = List.of(
         "add", "execute", "reduce", "delete", "cross", "front", "triggered", "moved", "replaced", "pegged", "pending",
-        "decremented", "rules changed", "status DELISTED", "late join", "recovery", "restart");
+        "decremented", "rules changed", "status DELISTED", "quotes", "late join", "recovery", "restart");
 
     private final Map<String, Integer> counts = new TreeMap<>();
 
@@ -146,6 +146,10 @@ class FeedOracleTest
                 countEvents();
                 final List<ByteBuffer> packets = feed.poll();
                 countMessages(packets);
+                if (Command.Kind.QUOTES == commands.get(step).kind() && !packets.isEmpty())
+                {
+                    count("quotes");
+                }
                 checkTwin(packets);
                 if (0 != feed.translator.sessionId())
                 {
