@@ -281,6 +281,15 @@ groups:
       summary: Node {{ $labels.instance }} has closed the session of a slow client.
       description: 32 MB of replies were queued for an SBE client. Its commands were applied, but the replies were dropped. Find the slow client or network path. The client reconnects automatically.
       runbook: docs/reference/alerts.md#locksteprepliesdropped
+  - alert: LockstepCommandsForged
+    expr: increase(lockstep_proof_failures_total[5m]) > 0
+    for: 0m
+    labels:
+      severity: critical
+    annotations:
+      summary: Node {{ $labels.instance }} has dropped commands whose proof of sender was {{ $labels.reason }}.
+      description: Somebody sends commands in another client's session, or a client's own implementation of the proof is wrong. None of them was applied. The same host can still close sessions, and act in those without proof. Find the sender with a packet capture on the leader's ingress port, and block it. If lockstep_sessions_without_proof is above 0, check the audit trail and the orders of those clients.
+      runbook: docs/reference/alerts.md#lockstepcommandsforged
   - alert: LockstepHeapNearlyFull
     expr: min_over_time(jvm_memory_used_bytes{area="heap"}[15m]) / on(instance, job, area) jvm_memory_max_bytes{area="heap"} > 0.85
     for: 5m

@@ -283,6 +283,18 @@ alerts:
   meaning: 32 MB of replies were queued for an SBE client. Its commands were applied, but the replies were dropped.
   action: Find the slow client or network path. The client reconnects automatically.
 
+- name: LockstepCommandsForged
+  severity: critical
+  for: 0m
+  expr: increase(lockstep_proof_failures_total[5m]) > 0
+  summary: Node {{ $labels.instance }} has dropped commands whose proof of sender was {{ $labels.reason }}.
+  meaning: >-
+    Somebody sends commands in another client's session, or a client's own implementation of the proof is wrong. None of
+    them was applied. The same host can still close sessions, and act in those without proof.
+  action: >-
+    Find the sender with a packet capture on the leader's ingress port, and block it. If lockstep_sessions_without_proof
+    is above 0, check the audit trail and the orders of those clients.
+
 - name: LockstepHeapNearlyFull
   severity: warning
   for: 5m
@@ -439,11 +451,12 @@ dashboards:
     unit: ops
     expr: rate(driver_nak_messages_sent[1m])
     legend: '{{job}} {{instance}}'
-  - title: Errors and dropped replies
+  - title: Errors and dropped messages
     unit: ops
     series:
     - {expr: 'rate(lockstep_errors_total[1m])', legend: 'errors {{instance}}'}
     - {expr: 'rate(lockstep_dropped_replies_total[1m])', legend: 'dropped {{instance}}'}
+    - {expr: 'rate(lockstep_proof_failures_total[1m])', legend: 'proof {{reason}} {{instance}}'}
 
 - name: settlement
   title: Settlement

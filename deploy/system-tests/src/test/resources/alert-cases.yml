@@ -53,6 +53,7 @@ healthy:
   lockstep_exchange_closed{instance="n0"}: '0x400'
   lockstep_errors_total{instance="n0"}: 2x400
   lockstep_dropped_replies_total{instance="n0"}: 5x400
+  lockstep_proof_failures_total{instance="n0",reason="forged"}: 5x400
   jvm_memory_used_bytes{job="lockstep-node",instance="n0",area="heap"}: 300 950 300 950x397
   jvm_memory_max_bytes{job="lockstep-node",instance="n0",area="heap"}: 10000x400
   lockstep_gateway_heap_needed_bytes{job="lockstep-gateway",instance="g"}: 850x400
@@ -150,6 +151,8 @@ cases:
   series: {'lockstep_standby_old_site_nodes{instance="p",closed="true"}': 3x400}
 - alert: LockstepRepliesDropped
   series: {'lockstep_dropped_replies_total{instance="n0"}': 5x155 6x200}
+- alert: LockstepCommandsForged
+  series: {'lockstep_proof_failures_total{instance="n0",reason="forged"}': 5x155 6x200}
 - alert: LockstepHeapNearlyFull
   series: {'jvm_memory_used_bytes{job="lockstep-node",instance="n0",area="heap"}': 9000x400}
 - alert: LockstepGatewayHeapTooSmall

@@ -114,7 +114,7 @@ public final class ExchangeNode implements AutoCloseable
             NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
-            consensusModule = ConsensusModule.launch(contexts.consensusModule());
+            consensusModule = ConsensusModule.launch(contexts.consensusModule(status::featureLevel));
             container = contexts.launchContainer(service.apply(status, eventDisk));
             backgroundSnapshot = newBackgroundSnapshot(contexts);
             snapshotSchedule = newSnapshotSchedule(snapshots);

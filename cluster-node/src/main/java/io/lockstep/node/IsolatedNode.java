@@ -84,7 +84,8 @@ final class IsolatedNode implements AutoCloseable
         TornRecordingRepairer.repair(contexts.archiveDir().toPath(), false);
         archive = Archive.launch(contexts.archive());
         ExchangeNode.recover(contexts);
-        consensusModule = ConsensusModule.launch(contexts.consensusModule().isIpcIngressAllowed(true));
+        consensusModule = ConsensusModule.launch(
+            contexts.consensusModule(status::featureLevel).isIpcIngressAllowed(true));
         container = contexts.launchContainer(new ExchangeClusteredService(status));
 
         long logPosition = -1;

@@ -45,6 +45,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -213,7 +214,7 @@ final class NodeContexts implements StorageContext
             .archiveClientContext(new AeronArchive.Context()
                 .controlResponseChannel(replicationChannel())
                 .credentialsSupplier(principals.nodeCredentials()))
-            .authenticatorSupplier(() -> new ChallengeAuthenticator(principals))
+            .authenticatorSupplier(() -> ChallengeAuthenticator.ofArchive(principals))
             .authorisationServiceSupplier(() -> ArchiveAuthorisation.INSTANCE)
             .threadingMode(isDedicated() ? ArchiveThreadingMode.DEDICATED : ArchiveThreadingMode.SHARED)
             .threadFactory(watch.threadFactory("archive"))
@@ -244,7 +245,8 @@ final class NodeContexts implements StorageContext
             watch.threadFactory("event-disk"), errorHandler);
     }
 
-    ConsensusModule.Context consensusModule()
+    /** @param featureLevel the level that the node's service has reached. */
+    ConsensusModule.Context consensusModule(final LongSupplier featureLevel)
     {
         final long leaderTimeoutNs = configuration.peers().leaderTimeout().toNanos();
         final ConsensusModule.Context context = new ConsensusModule.Context();
@@ -275,7 +277,7 @@ final class NodeContexts implements StorageContext
             .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(20))
             .random(new OrderedNominationDelay(configuration.nodeId(), () -> context.electionCounter().get()))
             .startupCanvassTimeoutNs(Math.max(TimeUnit.SECONDS.toNanos(5), 2 * leaderTimeoutNs))
-            .authenticatorSupplier(() -> new ChallengeAuthenticator(principals))
+            .authenticatorSupplier(() -> ChallengeAuthenticator.ofCluster(principals, featureLevel))
             .authorisationServiceSupplier(() -> ClusterAuthorisation.INSTANCE)
             .threadFactory(watch.threadFactory("consensus-module"))
             .idleStrategySupplier(() ->

@@ -15,6 +15,7 @@ import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.service.NodeStatus;
+import io.lockstep.service.ProofFailure;
 import io.lockstep.service.ServiceCounters;
 import io.lockstep.service.ServiceCounters.Stock;
 
@@ -41,6 +42,10 @@ final class NodeMetrics
         LIST.counter("lockstep_balance_changes_total", "Deposits, withdrawals and transfers.");
     private static final Metric REFUSALS = LIST.counter(
         "lockstep_refusals_total", "Rejected commands, by reject code.", "code");
+    private static final Metric PROOF_FAILURES = LIST.counter("lockstep_proof_failures_total",
+        "Messages dropped because their proof of sender was missing, forged or replayed.", "reason");
+    private static final Metric SESSIONS_WITHOUT_PROOF = LIST.gauge("lockstep_sessions_without_proof",
+        "Open sessions without proof of sender. Any host that reaches the ingress port can send commands in them.");
     private static final Metric SIZE = LIST.gauge(
         "lockstep_size", "Number of open orders, accounts, balances, transfers, withdrawals or sessions.",
         "of");
@@ -160,6 +165,11 @@ final class NodeMetrics
                 scrape.add(REFUSALS, counters.rejects(code), code.name());
             }
         }
+        for (final ProofFailure failure : ProofFailure.values())
+        {
+            scrape.add(PROOF_FAILURES, counters.proofFailures(failure), failure.name().toLowerCase(Locale.ROOT));
+        }
+        scrape.add(SESSIONS_WITHOUT_PROOF, counters.stock(Stock.SESSIONS_WITHOUT_PROOF));
         LIMITS.forEach((stock, limit) ->
         {
             final String name = stock.name().toLowerCase(Locale.ROOT);

@@ -13,11 +13,13 @@ final class ConnectedSession
     private final Principal principal;
     /** Null until the session is first back pressured. */
     private ReplyBacklog backlog;
+    private boolean wasProofOffered;
 
     ConnectedSession(final ClientSession clientSession, final Principal principal)
     {
         this.clientSession = clientSession;
         this.principal = principal;
+        this.wasProofOffered = principal.wasOfferedProof();
     }
 
     /** The cluster's id of the session, which is the same on every node. */
@@ -34,6 +36,20 @@ final class ConnectedSession
     Principal principal()
     {
         return principal;
+    }
+
+    /** Whether each of its messages must carry a proof of sender. */
+    boolean hasProof()
+    {
+        return null != principal.sessionKey();
+    }
+
+    /** Returns true unless the proof was offered before, at logon or by this node. This differs between nodes. */
+    boolean markProofOffered()
+    {
+        final boolean isFirst = !wasProofOffered;
+        wasProofOffered = true;
+        return isFirst;
     }
 
     /**

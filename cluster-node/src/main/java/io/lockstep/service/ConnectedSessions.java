@@ -12,12 +12,14 @@ final class ConnectedSessions
 {
     private final Long2ObjectHashMap<ConnectedSession> byId = new Long2ObjectHashMap<>();
     private final List<ConnectedSession> traders = new ArrayList<>();
+    private int withoutProofCount;
 
     void open(final ClientSession clientSession)
     {
         final ConnectedSession session =
             new ConnectedSession(clientSession, Principal.decode(clientSession.encodedPrincipal()));
         byId.put(clientSession.id(), session);
+        withoutProofCount += session.hasProof() ? 0 : 1;
         if (session.principal().has(Role.TRADER))
         {
             traders.add(session);
@@ -29,6 +31,7 @@ final class ConnectedSessions
     {
         final ConnectedSession session = byId.remove(clusterSessionId);
         traders.remove(session);
+        withoutProofCount -= null == session || session.hasProof() ? 0 : 1;
         final Principal principal = null == session ? Principal.NOBODY : session.principal();
         return principal.has(Role.CANCEL_ON_DISCONNECT) && !isConnected(principal) ? principal : null;
     }
@@ -59,6 +62,11 @@ final class ConnectedSessions
     int size()
     {
         return byId.size();
+    }
+
+    int withoutProofCount()
+    {
+        return withoutProofCount;
     }
 
     List<ConnectedSession> traders()

@@ -134,6 +134,15 @@ final class EventPublisher implements EventStreamState
         }
     }
 
+    /** Counts a dropped message, unless it is being replayed after a restart. */
+    void countProofFailure(final ProofFailure failure)
+    {
+        if (!isReplaying)
+        {
+            counters.onProofFailure(failure);
+        }
+    }
+
     void endCommand()
     {
         if (isOpen)

@@ -40,6 +40,7 @@ public final class ExchangeClusteredService implements DeferringService
     private final LogPrefetcher lookahead;
     private final IngressAdapter ingress;
     private final Egress egress;
+    private final ProofOfferPublisher proofOffers;
     private final SessionCloseNotifier closeNotifier = new SessionCloseNotifier();
     private final RecordedEventChannel.Source recordings;
     private RecordedEventChannel recording;
@@ -76,6 +77,7 @@ public final class ExchangeClusteredService implements DeferringService
         this.status = status;
         this.recordings = recordings;
         egress = new Egress(status);
+        proofOffers = new ProofOfferPublisher(sessions, egress);
         events = new EventPublisher(command, status);
         final ExecutionReportPublisher reports = new ExecutionReportPublisher(command, sessions, events, egress);
         core = new ExchangeStateMachine(
@@ -135,6 +137,7 @@ public final class ExchangeClusteredService implements DeferringService
             {
                 egress.forget(closed);
             }
+            verdicts.proofCounters.remove(session.id());
             final Principal gone = sessions.close(session.id());
             if (null != gone)
             {
@@ -187,6 +190,7 @@ public final class ExchangeClusteredService implements DeferringService
             ingress.onTimer(cluster.logPosition(), timestamp);
             armTick(timestamp);
             count(timestamp);
+            proofOffers.onTick(core.featureLevel());
             status.onCommand(cluster.logPosition());
             if (status.isMarkWanted())
             {
@@ -315,6 +319,7 @@ public final class ExchangeClusteredService implements DeferringService
         counters.stock(Stock.TRANSFERS, core.transferCount());
         counters.stock(Stock.WITHDRAWALS, core.pendingWithdrawalCount());
         counters.stock(Stock.SESSIONS, sessions.size());
+        counters.stock(Stock.SESSIONS_WITHOUT_PROOF, sessions.withoutProofCount());
     }
 
     private AgentTerminationException halt(final Throwable cause)

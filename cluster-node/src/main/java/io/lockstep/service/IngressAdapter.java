@@ -52,6 +52,7 @@ import io.lockstep.sbe.client.SetOrderRatesDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashRequestDecoder;
 import io.lockstep.sbe.client.UpdateInstrumentDecoder;
+import io.lockstep.sbe.proof.ProofEnvelope;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
@@ -90,6 +91,7 @@ final class IngressAdapter
     private final ControlIngress controls;
     private final AttributionHandler attribution;
     private final Deduplicator deduplicator;
+    private final ProofVerifier proofs;
     private final CommandContext command;
     private final ExchangeStateMachine core;
     private final EventPublisher events;
@@ -112,13 +114,36 @@ final class IngressAdapter
         this.replies = replies;
         this.quotes = new QuoteIngress(core, events, replies);
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options(), quotes);
+        this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.accounts = new AccountIngress(core, events, replies, deduplicator);
         this.apiKeys = new ApiKeyIngress(core);
         this.controls = new ControlIngress(core);
         this.attribution = new AttributionHandler(command, events);
     }
 
+    /**
+     * Drops a message that fails its session's proof of sender. It gets no reply, because the reply would go to the
+     * real client, and could answer one of its commands.
+     */
     void onMessage(
+        final ConnectedSession session,
+        final long logPosition,
+        final long timestampNs,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        final ProofFailure failure = session.hasProof() ? proofs.verify(session, buffer, offset, length) : null;
+        if (null != failure)
+        {
+            events.countProofFailure(failure);
+            return;
+        }
+        final int proofLength = session.hasProof() ? ProofEnvelope.LENGTH : 0;
+        onCommand(session, logPosition, timestampNs, buffer, offset + proofLength, length - proofLength);
+    }
+
+    private void onCommand(
         final ConnectedSession session,
         final long logPosition,
         final long timestampNs,

@@ -12,6 +12,7 @@ import io.lockstep.sbe.client.MoveOrderDecoder;
 import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.proof.ProofEnvelope;
 import org.agrona.DirectBuffer;
 
 /**
@@ -25,6 +26,7 @@ final class LogPrefetcher
 {
     private final CommandDecoder decoder = new CommandDecoder();
     private final OrderCommandDecoder messages = new OrderCommandDecoder();
+    private final ProofEnvelope proof = new ProofEnvelope();
     private final CommandPrefetcher lookahead;
     private long prefetchedPosition;
 
@@ -87,9 +89,13 @@ final class LogPrefetcher
     /** Whether the frame holds a valid client command. */
     private boolean isCommand(final DirectBuffer buffer, final int offset, final int frameLength)
     {
-        final int message = LogFrameReader.MESSAGE_OFFSET;
-        return LogFrameReader.isSessionMessage(buffer, offset, frameLength) &&
-            RejectCode.NONE == decoder.wrap(buffer, offset + message, frameLength - message) &&
+        if (!LogFrameReader.isSessionMessage(buffer, offset, frameLength))
+        {
+            return false;
+        }
+        int message = LogFrameReader.MESSAGE_OFFSET;
+        message += proof.wrap(buffer, offset + message, frameLength - message) ? ProofEnvelope.LENGTH : 0;
+        return RejectCode.NONE == decoder.wrap(buffer, offset + message, frameLength - message) &&
             (CommandKind.IDEMPOTENT_COMMAND != decoder.kind() || RejectCode.NONE == decoder.unwrap(buffer));
     }
 

@@ -2,19 +2,23 @@ package io.lockstep.service;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.LongConsumer;
+
+import io.lockstep.sbe.proof.SessionKey;
 
 /**
  * The authenticated identity of a session: an id, its roles and, for traders, its accounts.
  * <p>
  * The log carries it as ASCII text {@code <id>;<ROLE,ROLE>;<account,first-last,…>}, so every node authorises the same
- * commands. Immutable.
+ * commands. A session with proof of sender appends {@code ;<session key in hex>}, so a replay of the log needs no
+ * secret. The key is empty if the client declined the proof. Immutable.
  */
 public final class Principal
 {
     /** A principal without any rights. */
-    public static final Principal NOBODY = new Principal("", 0, new long[0]);
+    public static final Principal NOBODY = new Principal("", 0, new long[0], false, null);
 
     /**
      * The most accounts that a principal with cancel-on-disconnect may have. Commands of all other sessions wait while
@@ -25,9 +29,15 @@ public final class Principal
     private final String id;
     private final int roles;
     private final long[] accountRanges;
+    private final boolean wasOfferedProof;
+    private final SessionKey sessionKey;
 
-    private Principal(final String id, final int roles, final long[] accountRanges)
+    private Principal(
+        final String id, final int roles, final long[] accountRanges, final boolean wasOfferedProof,
+        final SessionKey sessionKey)
     {
+        this.wasOfferedProof = wasOfferedProof;
+        this.sessionKey = sessionKey;
         this.id = id;
         this.roles = roles;
         this.accountRanges = accountRanges;
@@ -46,6 +56,12 @@ public final class Principal
         final String[] parts = new String(encodedPrincipal, StandardCharsets.US_ASCII).split(";", -1);
         try
         {
+            if (4 == parts.length && (parts[3].isEmpty() || 2 * SessionKey.LENGTH == parts[3].length()))
+            {
+                final Principal bare = of(parts[0], parts[1], parts[2]);
+                return new Principal(bare.id, bare.roles, bare.accountRanges, true,
+                    parts[3].isEmpty() ? null : new SessionKey(HexFormat.of().parseHex(parts[3])));
+            }
             return 3 == parts.length ? of(parts[0], parts[1], parts[2]) : NOBODY;
         }
         catch (final IllegalArgumentException ex)
@@ -85,7 +101,8 @@ public final class Principal
             ranges.add(first);
             ranges.add(last);
         }
-        final Principal principal = new Principal(id, bits, ranges.stream().mapToLong(Long::longValue).toArray());
+        final Principal principal =
+            new Principal(id, bits, ranges.stream().mapToLong(Long::longValue).toArray(), false, null);
         if (principal.has(Role.CANCEL_ON_DISCONNECT) &&
             !(principal.has(Role.TRADER) && principal.hasAtMost(MAX_ACCOUNTS_TO_CANCEL)))
         {
@@ -129,6 +146,29 @@ public final class Principal
             separator = ',';
         }
         return text.toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /**
+     * Returns the encoding for a session that was offered proof of sender. Earlier releases cannot decode it.
+     *
+     * @param sessionKey empty if the client declined.
+     */
+    public byte[] encode(final byte[] sessionKey)
+    {
+        return (new String(encode(), StandardCharsets.US_ASCII) + ';' + HexFormat.of().formatHex(sessionKey))
+            .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** False for a session that began below feature level 7. */
+    boolean wasOfferedProof()
+    {
+        return wasOfferedProof;
+    }
+
+    /** Null unless the session has proof of sender. */
+    SessionKey sessionKey()
+    {
+        return sessionKey;
     }
 
     private static void append(final StringBuilder text, final char separator, final String value)

@@ -4,6 +4,9 @@ import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.proof.ProofEnvelope;
+import io.lockstep.sbe.proof.ProofLogon;
+import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -27,12 +30,15 @@ public final class ScratchExchange
 
     private final ConnectedSession session =
         new ConnectedSession(null, Principal.of("scratch", "GATEWAY,CASHIER,ADMIN,BRIDGE", ""));
+    private final ProofSigner signer = new ProofSigner();
+    private final ConnectedSession provenSession = logOnWithProof();
     private final NodeStatus status = new NodeStatus();
     private final ResultReader replies = new ResultReader(status);
     private final CommandScript script = new CommandScript();
     private final List<CommandScript.Step> round = script.round();
     private final IngressAdapter ingress;
     private CommandScript.Step step;
+    private boolean isProving;
     private int nextIndex;
     private long logPosition;
     private long nowNs = START_NS;
@@ -57,6 +63,15 @@ public final class ScratchExchange
         }
     }
 
+    private ConnectedSession logOnWithProof()
+    {
+        final byte[] secret = new byte[32];
+        final byte[] challenge = new byte[32];
+        ProofLogon.markAsOffer(challenge);
+        final byte[] key = ProofLogon.sessionKey(secret, challenge, signer.onChallenge(secret, challenge));
+        return new ConnectedSession(null, Principal.decode(session.principal().encode(key)));
+    }
+
     /**
      * Loads and compiles the code of every command on the calling thread.
      *
@@ -73,6 +88,8 @@ public final class ScratchExchange
         long rounds = 0;
         do
         {
+            // Both kinds of session take turns, so that the first command of neither deoptimises the path.
+            exchange.isProving = !exchange.isProving;
             exchange.advanceTo(exchange.round.get(exchange.round.size() - 1).name());
             exchange.apply();
         }
@@ -126,7 +143,15 @@ public final class ScratchExchange
     public void apply()
     {
         replies.code = RejectCode.NONE;
-        ingress.onMessage(session, logPosition, nowNs, script.buffer(), 0, script.length());
+        if (isProving)
+        {
+            final DirectBuffer signed = signer.sign(provenSession.id(), script.buffer(), 0, script.length());
+            ingress.onMessage(provenSession, logPosition, nowNs, signed, 0, ProofEnvelope.LENGTH + script.length());
+        }
+        else
+        {
+            ingress.onMessage(session, logPosition, nowNs, script.buffer(), 0, script.length());
+        }
         if (step.result() != replies.code)
         {
             throw new IllegalStateException("scratch command '" + step.name() + "' got " + replies.code);

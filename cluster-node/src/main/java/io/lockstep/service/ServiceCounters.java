@@ -30,7 +30,9 @@ public final class ServiceCounters
         /** Pending withdrawals. */
         WITHDRAWALS,
         /** Open client sessions. */
-        SESSIONS
+        SESSIONS,
+        /** Those among them that have no proof of sender. */
+        SESSIONS_WITHOUT_PROOF
     }
 
     private static final VarHandle COUNT = MethodHandles.arrayElementVarHandle(long[].class);
@@ -40,6 +42,7 @@ public final class ServiceCounters
     /** Written with plain stores, because this is on every event's path. The end of each command publishes them. */
     private final long[] events = new long[MAX_EVENT_TYPES];
     private final AtomicLongArray rejects = new AtomicLongArray(RejectCode.values().length);
+    private final AtomicLongArray proofFailures = new AtomicLongArray(ProofFailure.values().length);
     private final AtomicLongArray stocks = new AtomicLongArray(Stock.values().length);
     private final AtomicLong clusterTimeNs = new AtomicLong();
     private final AtomicLong comparedEventSeq = new AtomicLong();
@@ -54,6 +57,11 @@ public final class ServiceCounters
     void onReject(final RejectCode code)
     {
         rejects.setOpaque(code.ordinal(), rejects.getPlain(code.ordinal()) + 1);
+    }
+
+    void onProofFailure(final ProofFailure failure)
+    {
+        proofFailures.setOpaque(failure.ordinal(), proofFailures.getPlain(failure.ordinal()) + 1);
     }
 
     void stock(final Stock stock, final long size)
@@ -98,6 +106,12 @@ public final class ServiceCounters
     public long rejects(final RejectCode code)
     {
         return rejects.getOpaque(code.ordinal());
+    }
+
+    /** The number of messages dropped for this reason. */
+    public long proofFailures(final ProofFailure failure)
+    {
+        return proofFailures.getOpaque(failure.ordinal());
     }
 
     /** The size at the last tick. */

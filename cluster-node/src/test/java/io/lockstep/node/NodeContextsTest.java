@@ -54,7 +54,7 @@ class NodeContextsTest
         final EpochClock clock = contexts.mediaDriver().epochClock();
 
         assertSame(clock, contexts.archive().epochClock());
-        assertSame(clock, contexts.consensusModule().epochClock());
+        assertSame(clock, contexts.consensusModule(() -> 0).epochClock());
         assertSame(clock, contexts.container(null).epochClock());
         assertSame(clock, contexts.clusterBackup(null).epochClock());
     }
@@ -65,7 +65,8 @@ class NodeContextsTest
     {
         final NodeContexts contexts = contexts();
         final long logTermLength = SystemUtil.parseSize(
-            "log", ChannelUri.parse(contexts.consensusModule().logChannel()).get(CommonContext.TERM_LENGTH_PARAM_NAME));
+            "log",
+            ChannelUri.parse(contexts.consensusModule(() -> 0).logChannel()).get(CommonContext.TERM_LENGTH_PARAM_NAME));
         final long streamBytes = LogBufferDescriptor.PARTITION_COUNT * Math.max(logTermLength, EventStream.TERM_LENGTH);
         final int streams = NodeContexts.maxReplays(1L << 30) + LIVE_STREAMS;
 
@@ -80,7 +81,7 @@ class NodeContextsTest
         final long aeronsOwnNs = AeronArchive.Configuration.MESSAGE_TIMEOUT_DEFAULT_NS;
         final NodeContexts contexts = contexts();
         assertTrue(contexts.archive().connectTimeoutNs() > Archive.Configuration.CONNECT_TIMEOUT_DEFAULT_NS);
-        assertTrue(contexts.consensusModule().archiveContext().messageTimeoutNs() > aeronsOwnNs);
+        assertTrue(contexts.consensusModule(() -> 0).archiveContext().messageTimeoutNs() > aeronsOwnNs);
         assertTrue(contexts.container(null).archiveContext().messageTimeoutNs() > aeronsOwnNs);
     }
 }

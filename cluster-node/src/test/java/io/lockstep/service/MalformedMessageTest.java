@@ -18,6 +18,8 @@ import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.GenesisEncoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.ProofOfferReportDecoder;
+import io.lockstep.sbe.client.ProvenCommandDecoder;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
@@ -255,6 +257,8 @@ class MalformedMessageTest
             }
         }
         templateIds.removeAll(REPLIES);
+        // ProofVerifierTest has these: the envelope is checked before a command is decoded.
+        templateIds.removeAll(Set.of(ProvenCommandDecoder.TEMPLATE_ID, ProofOfferReportDecoder.TEMPLATE_ID));
         assertEquals(templateIds, MESSAGES.keySet());
     }
 

@@ -4,6 +4,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.AdminResponseCode;
+import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.lockstep.node.security.ChallengeResponse;
@@ -12,6 +13,8 @@ import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.proof.ProofEnvelope;
+import io.lockstep.sbe.proof.ProofSigner;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -35,6 +38,9 @@ public final class TestClient implements AutoCloseable, EgressListener
     private final String aeronDirectoryName;
     private final String ingressEndpoints;
     private final ChallengeResponse key;
+    /** Null for a client that behaves as those of earlier releases. */
+    private final ProofSigner signer;
+    private byte[] lastSigned;
     private AeronCluster cluster;
     private long nextCorrelationId = 1;
     private long adminResponseCount;
@@ -44,8 +50,10 @@ public final class TestClient implements AutoCloseable, EgressListener
         final String aeronDirectoryName,
         final String ingressEndpoints,
         final String principalId,
-        final byte[] secret)
+        final byte[] secret,
+        final ProofSigner signer)
     {
+        this.signer = signer;
         this.aeronDirectoryName = aeronDirectoryName;
         this.ingressEndpoints = ingressEndpoints;
         this.key = new ChallengeResponse(principalId, secret);
@@ -67,7 +75,7 @@ public final class TestClient implements AutoCloseable, EgressListener
                 .ingressChannel("aeron:udp?term-length=128k")
                 .ingressEndpoints(ingressEndpoints)
                 .egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=128k")
-                .credentialsSupplier(key)
+                .credentialsSupplier(null == signer ? key : key.withProof(signer))
                 .egressListener(this)
                 .messageTimeoutNs(CONNECT_TIMEOUT_NS));
             return true;
@@ -115,8 +123,32 @@ public final class TestClient implements AutoCloseable, EgressListener
                 return false;
             }
             poll();
-            return cluster.offer(buffer, 0, length) > 0;
+            if (null == signer)
+            {
+                return cluster.offer(buffer, 0, length) > 0;
+            }
+            lastSigned = new byte[ProofEnvelope.LENGTH + length];
+            signer.sign(sessionId(), buffer, 0, length).getBytes(0, lastSigned);
+            return cluster.offer(new UnsafeBuffer(lastSigned), 0, lastSigned.length) > 0;
         });
+    }
+
+    /** The last message that was sent with proof of sender. */
+    public byte[] lastSigned()
+    {
+        return lastSigned;
+    }
+
+    /** Sends a message over this client's connection, but with the id of another session. */
+    public void sendAs(final long clusterSessionId, final byte[] message)
+    {
+        final UnsafeBuffer frame = new UnsafeBuffer(new byte[AeronCluster.SESSION_HEADER_LENGTH + message.length]);
+        frame.putBytes(AeronCluster.SESSION_HEADER_LENGTH, message);
+        new SessionMessageHeaderEncoder()
+            .wrapAndApplyHeader(frame, 0, new io.aeron.cluster.codecs.MessageHeaderEncoder())
+            .leadershipTermId(cluster.leadershipTermId())
+            .clusterSessionId(clusterSessionId);
+        Await.until("cluster takes a message", () -> cluster.ingressPublication().offer(frame) > 0);
     }
 
     /**
@@ -149,7 +181,8 @@ public final class TestClient implements AutoCloseable, EgressListener
         return answers(correlationId);
     }
 
-    private void poll()
+    /** Receives replies and keeps the session alive. */
+    public void poll()
     {
         if (isConnected())
         {

@@ -6,6 +6,7 @@ import io.aeron.driver.ThreadingMode;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.SnapshotMode;
+import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.service.ExchangeClusteredService;
 import io.lockstep.service.NodeStatus;
 import org.agrona.CloseHelper;
@@ -432,8 +433,19 @@ public final class TestCluster implements AutoCloseable
      */
     public TestClient connect(final String principalId)
     {
+        return connect(principalId, null);
+    }
+
+    /** As {@link #connect}, with proof of sender. The cluster must have feature level 7. */
+    public TestClient connectWithProof(final String principalId)
+    {
+        return connect(principalId, new ProofSigner());
+    }
+
+    private TestClient connect(final String principalId, final ProofSigner signer)
+    {
         final TestClient client = new TestClient(
-            clientAeronDirectoryName(), ingressEndpoints(), principalId, TestPrincipals.secret(principalId));
+            clientAeronDirectoryName(), ingressEndpoints(), principalId, TestPrincipals.secret(principalId), signer);
         clients.add(client);
         return client;
     }

@@ -69,6 +69,18 @@ final class BenchSession implements AutoCloseable
         transport = new SbeTransport(context(), FIRST_ACCOUNT_ID);
     }
 
+    /** Replaces the client's session by one with or without proof of sender. */
+    void reconnect(final boolean hasProof) throws IOException
+    {
+        transport.close();
+        final SbeTransport next = new SbeTransport(context().proofOfSender(hasProof), FIRST_ACCOUNT_ID);
+        transport = next;
+        if (hasProof != next.hasProofOfSender())
+        {
+            throw new IOException("the cluster did not offer proof of sender");
+        }
+    }
+
     private ExchangeClient.Context context()
     {
         return new ExchangeClient.Context()

@@ -73,6 +73,10 @@ public final class ClusterBench implements Callable<Integer>
         description = "Instead of the rounds, trace one, and split the orders above p99 by stage, cause and thread.")
     private boolean isTracing;
 
+    @Option(names = "--proof",
+        description = "Instead of the echo, compare sessions with and without proof of sender on one cluster.")
+    private boolean isComparingProof;
+
     @Option(names = "--plot", paramLabel = "FILE",
         description = "Write an SVG of the latency at 10,000 orders/s, by percentile.")
     private Path plotFile;
@@ -113,6 +117,10 @@ public final class ClusterBench implements Callable<Integer>
         {
             throw new ParameterException(spec.commandLine(), "--baseline: cannot go with --causes");
         }
+        if (isComparingProof && (isTracing || null != baselineDir || null != plotFile))
+        {
+            throw new ParameterException(spec.commandLine(), "--proof: cannot go with --causes, --baseline or --plot");
+        }
         final ClusterSettings settings = new ClusterSettings(profile, idle, datagramBytes, overrides,
             null == baselineDir ? null : Baseline.of(baselineDir, "benchmarks", rounds, spec.commandLine()));
         final String heading = "three nodes, " + profile + ", " + idle + ", datagrams of " + datagramBytes +
@@ -124,6 +132,25 @@ public final class ClusterBench implements Callable<Integer>
             SlowOrderTracer.run(settings, warmUpS, durationS, out);
             return 0;
         }
+        return isComparingProof ? compareProof(settings, heading) : compareWithEcho(settings, heading);
+    }
+
+    private int compareProof(final ClusterSettings settings, final String heading) throws IOException
+    {
+        final ProofCostBenchmark benchmark = new ProofCostBenchmark();
+        benchmark.run(settings, rounds, warmUpS, durationS);
+        printHeading(heading, benchmark.lost());
+        benchmark.print(out);
+        return 0 == benchmark.lost() ? 0 : 1;
+    }
+
+    private void printHeading(final String heading, final long lost)
+    {
+        out.println(heading + ", medians of " + rounds + " rounds, lost or sent again: " + lost + '\n');
+    }
+
+    private int compareWithEcho(final ClusterSettings settings, final String heading) throws IOException
+    {
         final ClusterReport report = new ClusterReport(settings.isSleeping());
         for (int round = 1; round <= rounds; round++)
         {
@@ -133,7 +160,7 @@ public final class ClusterBench implements Callable<Integer>
                 report.addRound(kind, measure(kind, settings));
             }
         }
-        out.println(heading + ", medians of " + rounds + " rounds, lost or sent again: " + report.lost() + '\n');
+        printHeading(heading, report.lost());
         report.print(out);
         report.regressions().forEach((figure) -> out.println("worse than the baseline: " + figure));
         if (null != plotFile)

@@ -30,6 +30,11 @@ public final class SbeTransport implements OrderTransport, ExchangeListener
         this.client = ExchangeClient.connect(context.listener(this));
     }
 
+    public boolean hasProofOfSender()
+    {
+        return client.hasProofOfSender();
+    }
+
     @Override
     public void begin(final String newRunId, final CommandOutcomeListener newListener)
     {

@@ -36,6 +36,13 @@ class ClusterBenchTest
     }
 
     @Test
+    void shouldCompareSessionsWithAndWithoutProof()
+    {
+        final String table = run(" --proof");
+        assertTrue(table.matches("(?s).*in flight: orders/s \\| [1-9][0-9,]* \\| [1-9].*"), table);
+    }
+
+    @Test
     void shouldJoinTheTracesOfClientAndLeader()
     {
         final String table = run(" --causes");

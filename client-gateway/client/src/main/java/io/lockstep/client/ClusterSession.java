@@ -5,6 +5,11 @@ import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.logbuffer.Header;
+import io.aeron.security.AuthenticationException;
+import io.lockstep.sbe.client.ProofOfferReportDecoder;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.proof.ProofEnvelope;
+import io.lockstep.sbe.proof.ProofSigner;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -13,12 +18,17 @@ import java.util.concurrent.TimeUnit;
 /**
  * An Aeron Cluster session. It connects without blocking, sends keep-alives, follows the leader, and reconnects with
  * backoff when the session is lost. Not thread-safe; driven by {@link #poll(long)}.
+ * <p>
+ * A session that began below feature level 7 has no proof of sender. When the leader offers it later, a successor is
+ * opened beside that session, and takes over once no command is in flight.
  */
 final class ClusterSession implements ClusterTransport, EgressListener
 {
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long KEEP_ALIVE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** After this wait for a pause, the successor takes over as after a reconnect, with resends. */
+    private static final long HAND_OVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int EGRESS_POLLS = 16;
     private static final int OFFER_ATTEMPTS = 3;
 
@@ -26,8 +36,15 @@ final class ClusterSession implements ClusterTransport, EgressListener
     private final PrincipalKey key;
     private final AeronConnection connection;
     private final Receiver receiver;
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private AeronCluster.AsyncConnect asyncConnect;
     private AeronCluster cluster;
+    private AeronCluster successor;
+    private ProofSigner signer;
+    /** The signer of the session that is being opened. */
+    private ProofSigner nextSigner;
+    private boolean isProofOffered;
+    private long handOverAtNs;
     private Exception lastFailure;
     private long backoffNs = MIN_BACKOFF_NS;
     private long retryAtNs;
@@ -52,7 +69,8 @@ final class ClusterSession implements ClusterTransport, EgressListener
         }
         if (null != cluster)
         {
-            return pollSession(nowNs);
+            final int workCount = pollSession(nowNs);
+            return isProofOffered && null != cluster ? workCount + pollSuccessor(nowNs) : workCount;
         }
         if (null != asyncConnect)
         {
@@ -67,11 +85,14 @@ final class ClusterSession implements ClusterTransport, EgressListener
         {
             return ExchangeClient.NOT_CONNECTED;
         }
+        final boolean isSigned = signer.hasKey();
+        final DirectBuffer message =
+            isSigned ? signer.sign(cluster.clusterSessionId(), buffer, offset, length) : buffer;
         int attempts = OFFER_ATTEMPTS;
         long result;
         do
         {
-            result = cluster.offer(buffer, offset, length);
+            result = cluster.offer(message, isSigned ? 0 : offset, isSigned ? ProofEnvelope.LENGTH + length : length);
         }
         while (Publication.ADMIN_ACTION == result && --attempts > 0);
 
@@ -89,6 +110,11 @@ final class ClusterSession implements ClusterTransport, EgressListener
         return null != cluster && cluster.ingressPublication().isConnected();
     }
 
+    public boolean hasProof()
+    {
+        return null != cluster && signer.hasKey();
+    }
+
     /** The cause of the last failure; null if there was none since the last successful connect. */
     Exception lastFailure()
     {
@@ -98,8 +124,8 @@ final class ClusterSession implements ClusterTransport, EgressListener
     public void close()
     {
         isClosed = true;
-        CloseHelper.quietCloseAll(asyncConnect, cluster, connection);
-        asyncConnect = null;
+        abandonConnect();
+        CloseHelper.quietCloseAll(cluster, connection);
         cluster = null;
     }
 
@@ -111,7 +137,21 @@ final class ClusterSession implements ClusterTransport, EgressListener
         final int length,
         final Header header)
     {
-        receiver.onMessage(buffer, offset, length);
+        if (!signer.hasKey() && isProofOffer(buffer, offset, length))
+        {
+            isProofOffered = context.proofOfSender();
+        }
+        else
+        {
+            receiver.onMessage(buffer, offset, length);
+        }
+    }
+
+    private boolean isProofOffer(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length >= MessageHeaderDecoder.ENCODED_LENGTH &&
+            ProofOfferReportDecoder.TEMPLATE_ID == messageHeader.wrap(buffer, offset).templateId() &&
+            ProofOfferReportDecoder.SCHEMA_ID == messageHeader.schemaId();
     }
 
     public void onNewLeader(
@@ -126,28 +166,34 @@ final class ClusterSession implements ClusterTransport, EgressListener
     {
         try
         {
-            final Aeron aeron = connection.aeron();
-            final AeronCluster.Context clusterContext = new AeronCluster.Context()
-                .aeron(aeron)
-                .ownsAeronClient(false)
-                .ingressChannel(context.ingressChannel())
-                .ingressEndpoints(context.ingressEndpoints())
-                .egressChannel(context.egressChannel())
-                .credentialsSupplier(key)
-                .messageTimeoutNs(context.sessionTimeoutNs())
-                .errorHandler(context.errorHandler())
-                .egressListener(this);
-            if (context.newLeaderTimeoutNs() > 0)
-            {
-                clusterContext.newLeaderTimeoutNs(context.newLeaderTimeoutNs());
-            }
-            asyncConnect = AeronCluster.asyncConnect(clusterContext);
+            asyncConnect = newConnect();
         }
         catch (final Exception ex)
         {
             onFailure(nowNs, ex);
         }
         return 1;
+    }
+
+    private AeronCluster.AsyncConnect newConnect()
+    {
+        nextSigner = new ProofSigner();
+        final Aeron aeron = connection.aeron();
+        final AeronCluster.Context clusterContext = new AeronCluster.Context()
+            .aeron(aeron)
+            .ownsAeronClient(false)
+            .ingressChannel(context.ingressChannel())
+            .ingressEndpoints(context.ingressEndpoints())
+            .egressChannel(context.egressChannel())
+            .credentialsSupplier(context.proofOfSender() ? key.withProof(nextSigner) : key)
+            .messageTimeoutNs(context.sessionTimeoutNs())
+            .errorHandler(context.errorHandler())
+            .egressListener(this);
+        if (context.newLeaderTimeoutNs() > 0)
+        {
+            clusterContext.newLeaderTimeoutNs(context.newLeaderTimeoutNs());
+        }
+        return AeronCluster.asyncConnect(clusterContext);
     }
 
     private int pollConnect(final long nowNs)
@@ -169,6 +215,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
         }
 
         asyncConnect = null;
+        signer = nextSigner;
         lastFailure = null;
         backoffNs = MIN_BACKOFF_NS;
         keepAliveAtNs = nowNs + context.keepAliveIntervalNs();
@@ -216,15 +263,85 @@ final class ClusterSession implements ClusterTransport, EgressListener
         return workCount;
     }
 
+    /** A failure leaves the current session alone. The next attempt follows a backoff, unless the key was rejected. */
+    private int pollSuccessor(final long nowNs)
+    {
+        try
+        {
+            if (null != successor)
+            {
+                return 0 == receiver.inFlight() || nowNs - handOverAtNs >= 0 ? handOver(nowNs) : 0;
+            }
+            if (null != asyncConnect)
+            {
+                connection.onHandshake();
+                successor = asyncConnect.poll();
+                asyncConnect = null == successor ? asyncConnect : null;
+                handOverAtNs = nowNs + HAND_OVER_TIMEOUT_NS;
+                return null == successor ? 0 : 1;
+            }
+            if (nowNs - retryAtNs < 0)
+            {
+                return 0;
+            }
+            asyncConnect = newConnect();
+        }
+        catch (final AuthenticationException ex)
+        {
+            abandonConnect();
+            isProofOffered = false;
+            context.errorHandler().onError(ex);
+        }
+        catch (final Exception ex)
+        {
+            abandonConnect();
+            backOff(nowNs);
+        }
+        return 1;
+    }
+
+    private int handOver(final long nowNs)
+    {
+        isProofOffered = false;
+        if (!nextSigner.hasKey())
+        {
+            abandonConnect();
+            return 1;
+        }
+        CloseHelper.quietClose(cluster);
+        cluster = successor;
+        successor = null;
+        signer = nextSigner;
+        keepAliveAtNs = nowNs;
+        if (0 != receiver.inFlight())
+        {
+            receiver.onConnected(cluster.leaderMemberId());
+        }
+        return 1;
+    }
+
+    private void abandonConnect()
+    {
+        CloseHelper.quietCloseAll(asyncConnect, successor);
+        asyncConnect = null;
+        successor = null;
+    }
+
+    private void backOff(final long nowNs)
+    {
+        retryAtNs = nowNs + backoffNs;
+        backoffNs = Math.min(2 * backoffNs, MAX_BACKOFF_NS);
+    }
+
     private void onFailure(final long nowNs, final Exception ex)
     {
         final boolean wasOpen = null != cluster;
-        CloseHelper.quietCloseAll(asyncConnect, cluster);
-        asyncConnect = null;
+        abandonConnect();
+        CloseHelper.quietClose(cluster);
         cluster = null;
+        isProofOffered = false;
         lastFailure = ex;
-        retryAtNs = nowNs + backoffNs;
-        backoffNs = Math.min(2 * backoffNs, MAX_BACKOFF_NS);
+        backOff(nowNs);
         context.errorHandler().onError(ex);
         if (wasOpen)
         {

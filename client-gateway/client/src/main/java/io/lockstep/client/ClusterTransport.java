@@ -22,6 +22,9 @@ interface ClusterTransport extends AutoCloseable
 
         /** The session was lost. */
         void onDisconnected();
+
+        /** The number of commands that await a response. */
+        int inFlight();
     }
 
     /** Advances the connection and delivers received messages. Returns the work count. */
@@ -36,6 +39,12 @@ interface ClusterTransport extends AutoCloseable
 
     /** Whether there is a session with a connected leader. */
     boolean isConnected();
+
+    /** Whether there is a session whose commands carry a proof of sender. */
+    default boolean hasProof()
+    {
+        return false;
+    }
 
     void close();
 }

@@ -198,7 +198,7 @@ final class Conversation implements ClusterTransport.Receiver
         return workCount;
     }
 
-    int inFlight()
+    public int inFlight()
     {
         return pending.size();
     }

@@ -106,6 +106,12 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         return transport.isConnected();
     }
 
+    /** Returns true if there is a session, and no other sender can make the exchange apply a command in it. */
+    public boolean hasProofOfSender()
+    {
+        return transport.hasProof();
+    }
+
     /** Returns the total number of resends since the client was created. */
     public long resendCount()
     {
@@ -172,6 +178,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         private long keepAliveIntervalNs = TimeUnit.MILLISECONDS.toNanos(500);
         private int maxInFlight = 4096;
         private int orderWindow = 128;
+        private boolean proofOfSender = true;
         private EpochNanoClock epochNanoClock = SystemEpochNanoClock.INSTANCE;
 
         @Override
@@ -346,6 +353,21 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         int orderWindow()
         {
             return orderWindow;
+        }
+
+        /**
+         * Sets whether the client proves that it sent each command, if the cluster has feature level 7. A principal
+         * that requires the proof cannot log on without it. Default: true.
+         */
+        public Context proofOfSender(final boolean proofOfSender)
+        {
+            this.proofOfSender = proofOfSender;
+            return this;
+        }
+
+        boolean proofOfSender()
+        {
+            return proofOfSender;
         }
 
         /** Sets the epoch clock for request times, which the exchange compares with cluster time. */

@@ -1,6 +1,7 @@
 package io.lockstep.client;
 
 import io.aeron.security.CredentialsSupplier;
+import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.settings.KeyLine;
 
 import java.io.IOException;
@@ -130,6 +131,24 @@ public final class PrincipalKey implements CredentialsSupplier
         {
             throw new IllegalStateException(ALGORITHM + " is not available", ex);
         }
+    }
+
+    /** Returns credentials for one session, which give the signer a key if the leader offers proof of sender. */
+    CredentialsSupplier withProof(final ProofSigner signer)
+    {
+        return new CredentialsSupplier()
+        {
+            public byte[] encodedCredentials()
+            {
+                return PrincipalKey.this.encodedCredentials();
+            }
+
+            public byte[] onChallenge(final byte[] encodedChallenge)
+            {
+                final byte[] response = signer.onChallenge(secret.getEncoded(), encodedChallenge);
+                return null == response ? PrincipalKey.this.onChallenge(encodedChallenge) : response;
+            }
+        };
     }
 
     public String toString()

@@ -2,21 +2,31 @@ package io.lockstep.node.security;
 
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
+import io.lockstep.sbe.proof.ProofLogon;
+import io.lockstep.sbe.proof.SessionKey;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Challenge-response authentication: the client must return the HMAC of a fresh nonce. Unknown principals are
  * challenged too, so that names cannot be enumerated. It runs on the consensus module's or the archive's thread and
  * never blocks. Unanswered challenges are evicted when the table is full.
+ * <p>
+ * From feature level 7 on, the cluster's challenge offers {@link ProofLogon proof of sender}. If the client accepts,
+ * the session key goes into the log with the principal, where followers and replays find it.
  */
 public final class ChallengeAuthenticator implements Authenticator
 {
+    private static final Logger LOG = LoggerFactory.getLogger(ChallengeAuthenticator.class);
     private static final int NONCE_LENGTH = 32;
+    private static final int MAX_PRINCIPAL_LENGTH = 4 * 1024;
     private static final int MAX_PENDING = 1024;
     private static final long PENDING_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);
     private static final byte[] NO_SECRET = new byte[NONCE_LENGTH];
@@ -24,18 +34,17 @@ public final class ChallengeAuthenticator implements Authenticator
     private final SecureRandom random = new SecureRandom();
     private final Long2ObjectHashMap<Pending> pendingBySessionId = new Long2ObjectHashMap<>();
     private final Principals principals;
-
-    private enum Proof
-    {
-        AWAITED, GOOD, BAD
-    }
+    /** Null for an archive, whose sessions carry no commands. */
+    private final LongSupplier featureLevel;
 
     private static final class Pending
     {
         private final byte[] nonce = new byte[NONCE_LENGTH];
         private final Principals.Entry entry;
         private final long startMs;
-        private Proof proof = Proof.AWAITED;
+        private boolean isAnswered;
+        /** Null unless the answer was right. */
+        private byte[] encodedPrincipal;
 
         private Pending(final Principals.Entry entry, final long startMs)
         {
@@ -44,9 +53,21 @@ public final class ChallengeAuthenticator implements Authenticator
         }
     }
 
-    public ChallengeAuthenticator(final Principals principals)
+    private ChallengeAuthenticator(final Principals principals, final LongSupplier featureLevel)
     {
         this.principals = principals;
+        this.featureLevel = featureLevel;
+    }
+
+    public static ChallengeAuthenticator ofArchive(final Principals principals)
+    {
+        return new ChallengeAuthenticator(principals, null);
+    }
+
+    /** @param featureLevel may lag, but must not lead: a node of an earlier release cannot decode a session key. */
+    public static ChallengeAuthenticator ofCluster(final Principals principals, final LongSupplier featureLevel)
+    {
+        return new ChallengeAuthenticator(principals, featureLevel);
     }
 
     @Override
@@ -62,8 +83,18 @@ public final class ChallengeAuthenticator implements Authenticator
                 new String(encodedCredentials, StandardCharsets.US_ASCII);
             final Pending pending = new Pending(principals.get(id), nowMs);
             random.nextBytes(pending.nonce);
+            if (null != featureLevel && featureLevel.getAsLong() >= ProofLogon.FEATURE_LEVEL && hasRoom(pending.entry))
+            {
+                ProofLogon.markAsOffer(pending.nonce);
+            }
             pendingBySessionId.put(sessionId, pending);
         }
+    }
+
+    /** Aeron limits an encoded principal to 4 KiB, which a long list of accounts can fill. */
+    private static boolean hasRoom(final Principals.Entry entry)
+    {
+        return null == entry || entry.principal().encode(new byte[SessionKey.LENGTH]).length <= MAX_PRINCIPAL_LENGTH;
     }
 
     @Override
@@ -84,26 +115,49 @@ public final class ChallengeAuthenticator implements Authenticator
     public void onChallengeResponse(final long sessionId, final byte[] encodedCredentials, final long nowMs)
     {
         final Pending pending = pendingBySessionId.get(sessionId);
-        if (null != pending)
+        // The first answer decides, so that a later one cannot replace a session with proof by one without.
+        if (null != pending && !pending.isAnswered)
         {
-            final byte[] secret = null == pending.entry ? NO_SECRET : pending.entry.secret();
-            final boolean isEqual = null != encodedCredentials &&
-                MessageDigest.isEqual(ChallengeResponse.respond(secret, pending.nonce), encodedCredentials);
-            pending.proof = isEqual && null != pending.entry ? Proof.GOOD : Proof.BAD;
+            pending.isAnswered = true;
+            pending.encodedPrincipal =
+                null == encodedCredentials ? null : authenticate(pending.entry, pending.nonce, encodedCredentials);
         }
+    }
+
+    /** Returns the encoded principal, or null to reject the session. */
+    private byte[] authenticate(final Principals.Entry entry, final byte[] challenge, final byte[] response)
+    {
+        final byte[] secret = null == entry ? NO_SECRET : entry.secret();
+        final boolean hasProof = ProofLogon.isAccepted(secret, challenge, response);
+        final boolean isPlain = MessageDigest.isEqual(ChallengeResponse.respond(secret, challenge), response);
+        if (null == entry || !(hasProof || isPlain))
+        {
+            return null;
+        }
+        if (hasProof)
+        {
+            return entry.principal().encode(ProofLogon.sessionKey(secret, challenge, response));
+        }
+        if (entry.requiresProof() && null != featureLevel)
+        {
+            LOG.warn("rejected a logon of {}, which requires proof of sender: {}", entry.principal().id(),
+                ProofLogon.isOffer(challenge) ? "its client declined the proof" :
+                hasRoom(entry) ? "the cluster is below feature level 7" : "its list of accounts is too long");
+            return null;
+        }
+        return ProofLogon.isOffer(challenge) ? entry.principal().encode(new byte[0]) : entry.principal().encode();
     }
 
     @Override
     public void onChallengedSession(final SessionProxy sessionProxy, final long nowMs)
     {
         final Pending pending = pendingBySessionId.get(sessionProxy.sessionId());
-        if (null == pending || Proof.BAD == pending.proof)
+        if (null == pending || pending.isAnswered && null == pending.encodedPrincipal)
         {
             pendingBySessionId.remove(sessionProxy.sessionId());
             sessionProxy.reject();
         }
-        else if (Proof.GOOD == pending.proof &&
-            sessionProxy.authenticate(pending.entry.principal().encode()))
+        else if (pending.isAnswered && sessionProxy.authenticate(pending.encodedPrincipal))
         {
             pendingBySessionId.remove(sessionProxy.sessionId());
         }

@@ -1,6 +1,7 @@
 package io.lockstep.node.security;
 
 import io.aeron.security.CredentialsSupplier;
+import io.lockstep.sbe.proof.ProofSigner;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -19,6 +20,26 @@ public final class ChallengeResponse implements CredentialsSupplier
     {
         this.principalId = principalId;
         this.secret = secret.clone();
+    }
+
+    /** Returns credentials for one session, which give the signer a key if the leader offers proof of sender. */
+    public CredentialsSupplier withProof(final ProofSigner signer)
+    {
+        return new CredentialsSupplier()
+        {
+            @Override
+            public byte[] encodedCredentials()
+            {
+                return ChallengeResponse.this.encodedCredentials();
+            }
+
+            @Override
+            public byte[] onChallenge(final byte[] encodedChallenge)
+            {
+                final byte[] response = signer.onChallenge(secret, encodedChallenge);
+                return null == response ? respond(secret, encodedChallenge) : response;
+            }
+        };
     }
 
     static byte[] respond(final byte[] secret, final byte[] nonce)

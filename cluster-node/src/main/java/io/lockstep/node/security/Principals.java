@@ -33,18 +33,20 @@ public final class Principals
 
     private static final int SECRET_LENGTH = 32;
     private static final String SECRET_WORDING = "base64 of " + SECRET_LENGTH + " bytes";
-    private static final Pattern NAME = Pattern.compile("(?i:principal)\\.(.+)\\.((?i)roles|accounts|secret)");
+    private static final Pattern NAME = Pattern.compile("(?i:principal)\\.(.+)\\.((?i)roles|accounts|secret|proof)");
     private static final Rule<byte[]> SECRET = Rule.of(SECRET_WORDING, Principals::secret);
     private static final Rule<String> ROLES = Rule.of(
         "one or more of " + Arrays.stream(Role.values()).map(Role::name).collect(Collectors.joining(", ")),
         Principals::roles);
     private static final Rule<String> ACCOUNTS =
         Rule.matching("account ids and ranges, such as 7,10-12", Pattern.compile("[0-9, -]*"));
+    private static final Rule<String> PROOF =
+        Rule.matching("required or optional", Pattern.compile("(?i)required|optional"));
 
     private final Map<String, Entry> byId = new HashMap<>();
 
-    /** A principal and its 32-byte secret. */
-    record Entry(Principal principal, byte[] secret)
+    /** A principal and its 32-byte secret. If it requires proof of sender, it gets no cluster session without. */
+    record Entry(Principal principal, byte[] secret, boolean requiresProof)
     {
     }
 
@@ -54,7 +56,8 @@ public final class Principals
 
     /**
      * Reads the principals file, which must not be readable by anyone but its owner. It holds the Java properties
-     * {@code principal.<id>.roles}, {@code .accounts} (for traders) and {@code .secret} (32 bytes in base64).
+     * {@code principal.<id>.roles}, {@code .accounts} (for traders), {@code .secret} (32 bytes in base64) and
+     * {@code .proof} (required or optional).
      *
      * @throws SettingsException if the file is invalid. The message never contains a secret.
      */
@@ -79,7 +82,7 @@ public final class Principals
         {
             final byte[] secret = new byte[SECRET_LENGTH];
             new SecureRandom().nextBytes(secret);
-            principals.byId.put(id, new Entry(Principal.of(id, role.name(), ""), secret));
+            principals.byId.put(id, new Entry(Principal.of(id, role.name(), ""), secret, false));
         });
         return principals;
     }
@@ -106,7 +109,7 @@ public final class Principals
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
             {
-                throw entry.error("unknown key; must be principal.<id>.roles, .accounts or .secret");
+                throw entry.error("unknown key; must be principal.<id>.roles, .accounts, .secret or .proof");
             }
             fieldsById.computeIfAbsent(name.group(1), (id) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
@@ -154,7 +157,13 @@ public final class Principals
             throw accounts.error(
                 "account ids must be at most " + ExchangeLimits.MAX_ID + ", not " + principal.highestAccountId());
         }
-        byId.put(id, new Entry(principal, secretBytes));
+        final PropertiesParser.Entry proof = fields.get("proof");
+        final boolean requiresProof = null != proof && "required".equalsIgnoreCase(PROOF.read(proof));
+        if (requiresProof && principal.has(Role.NODE))
+        {
+            throw proof.error("must be optional for the role NODE, whose backup queries have no proof of sender");
+        }
+        byId.put(id, new Entry(principal, secretBytes, requiresProof));
     }
 
     private static PropertiesParser.Entry required(

@@ -11,6 +11,9 @@ import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.proof.ProofEnvelope;
+import io.lockstep.sbe.proof.ProofSigner;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -110,6 +113,7 @@ final class SiteFence implements AutoCloseable
 
     private RejectCode closeCluster(final int leaderId)
     {
+        final ProofSigner signer = new ProofSigner();
         final RejectCode[] result = new RejectCode[1];
         final EgressListener listener = (sessionId, timestamp, buffer, offset, length, header) ->
         {
@@ -129,18 +133,21 @@ final class SiteFence implements AutoCloseable
                 .ingressChannel("aeron:udp?term-length=128k")
                 .ingressEndpoints(leaderId + "=" + configuration.nodes().get(leaderId).ingressEndpoint())
                 .egressChannel("aeron:udp?term-length=128k|endpoint=" + configuration.self().host() + ":0")
-                .credentialsSupplier(configuration.fenceCredentials())
+                .credentialsSupplier(configuration.fenceCredentials().withProof(signer))
                 .errorHandler((ex) -> LOG.warn("{}", ex.toString()))
                 .egressListener(listener)
                 .messageTimeoutNs(TIMEOUT_NS)))
         {
             final MutableDirectBuffer command = new ExpandableArrayBuffer();
-            final int length = encode(command);
+            final int commandLength = encode(command);
+            final DirectBuffer message =
+                signer.hasKey() ? signer.sign(cluster.clusterSessionId(), command, 0, commandLength) : command;
+            final int length = (signer.hasKey() ? ProofEnvelope.LENGTH : 0) + commandLength;
             final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
             final IdleStrategy idleStrategy = new SleepingMillisIdleStrategy(1);
             for (boolean isSent = false; null == result[0]; idleStrategy.idle(cluster.pollEgress()))
             {
-                isSent = isSent || cluster.offer(command, 0, length) > 0;
+                isSent = isSent || cluster.offer(message, 0, length) > 0;
                 if (System.nanoTime() - deadlineNs > 0)
                 {
                     throw new IllegalStateException("no reply from node " + leaderId);

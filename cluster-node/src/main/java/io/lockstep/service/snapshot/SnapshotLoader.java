@@ -53,6 +53,7 @@ import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingOrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingWithdrawalRecordDecoder;
+import io.lockstep.sbe.snapshot.ProofCounterRecordDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
@@ -62,6 +63,7 @@ import io.lockstep.sbe.snapshot.VerdictRecordDecoder;
 import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
+import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
 import io.lockstep.service.verdict.VerdictStore;
@@ -110,6 +112,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final EventStreamState events;
     private final Verdict verdict = new Verdict();
     private final List<VerdictLog> verdictLogs;
+    private final ProofCounters proofCounters;
     private int restoredLogCount;
     private long recordCount;
     private boolean hasBegun;
@@ -118,6 +121,7 @@ public final class SnapshotLoader implements FragmentHandler
     public SnapshotLoader(final ExchangeStateMachine core, final EventStreamState events, final VerdictStore verdicts)
     {
         this.verdictLogs = verdicts.logs();
+        this.proofCounters = verdicts.proofCounters;
         this.restore = core.restore();
         this.events = events;
     }
@@ -178,6 +182,7 @@ public final class SnapshotLoader implements FragmentHandler
                 onBeforeOrder(buffer, body);
             case VerdictRecordDecoder.TEMPLATE_ID, VerdictLogRecordDecoder.TEMPLATE_ID ->
                 onVerdict(buffer, body);
+            case ProofCounterRecordDecoder.TEMPLATE_ID -> onProofCounter(buffer, body);
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, body);
             default -> throw new IllegalStateException("snapshot has an unknown record: " + templateId);
         }
@@ -213,6 +218,15 @@ public final class SnapshotLoader implements FragmentHandler
         Invariants.require(~featureLevel == featureLevelRecord.inverse(), "the feature level record is intact");
         Invariants.require(FeatureLevel.isKnown(featureLevel), "this release supports the feature level");
         restore.featureLevel(featureLevel);
+    }
+
+    private void onProofCounter(final DirectBuffer buffer, final int body)
+    {
+        final ProofCounterRecordDecoder record =
+            new ProofCounterRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        Invariants.require(
+            ~(record.sessionId() ^ record.counter()) == record.checksum() &&
+            proofCounters.advance(record.sessionId(), record.counter()), "the proof counter record is intact");
     }
 
     private void onAsset(final DirectBuffer buffer, final int body)

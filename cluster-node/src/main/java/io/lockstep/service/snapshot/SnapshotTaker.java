@@ -50,6 +50,7 @@ import io.lockstep.sbe.snapshot.OrderRateRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderRecordEncoder;
 import io.lockstep.sbe.snapshot.PendingOrderRecordEncoder;
 import io.lockstep.sbe.snapshot.PendingWithdrawalRecordEncoder;
+import io.lockstep.sbe.snapshot.ProofCounterRecordEncoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
 import io.lockstep.sbe.snapshot.SnapshotEndEncoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordEncoder;
@@ -60,6 +61,7 @@ import io.lockstep.sbe.snapshot.VerdictRecordEncoder;
 import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
+import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
 import io.lockstep.service.verdict.VerdictStore;
@@ -139,6 +141,7 @@ public final class SnapshotTaker implements StateVisitor
         {
             verdicts.logs().forEach(this::take);
         }
+        take(verdicts.proofCounters);
 
         final long writtenCount = recordCount;
         claim(SnapshotEndEncoder.BLOCK_LENGTH);
@@ -173,6 +176,20 @@ public final class SnapshotTaker implements StateVisitor
             .evictedClusterTimeNs(log.evictedClusterTimeNs())
             .checksum(log.checksum());
         claim.commit();
+    }
+
+    private void take(final ProofCounters counters)
+    {
+        for (final long sessionId : counters.sessionIds())
+        {
+            final long counter = counters.get(sessionId);
+            claim(ProofCounterRecordEncoder.BLOCK_LENGTH);
+            new ProofCounterRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .sessionId(sessionId)
+                .counter(counter)
+                .checksum(~(sessionId ^ counter));
+            claim.commit();
+        }
     }
 
     private void claim(final int blockLength)

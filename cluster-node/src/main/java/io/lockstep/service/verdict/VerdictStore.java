@@ -30,6 +30,8 @@ public final class VerdictStore
      * Verdicts of rejected money commands. They are retained for as long as the core retains applied money commands.
      */
     public final VerdictLog moneyRejects;
+    /** Detects a replayed message, which is dropped and has no verdict. */
+    public final ProofCounters proofCounters = new ProofCounters();
 
     public VerdictStore()
     {

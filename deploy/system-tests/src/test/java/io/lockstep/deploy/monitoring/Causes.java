@@ -99,6 +99,8 @@ final class Causes
                 this::mend, "LockstepApiKeysUnreadable"),
             cause("a client reads no replies", () -> clients().askAndNeverRead(), this::close,
                 "LockstepRepliesDropped"),
+            cause("a client omits the proof of sender that it agreed", () -> clients().omitProof(), this::close,
+                "LockstepCommandsForged"),
             cause("many clients over SBE", () -> clients().open(80), this::close, "LockstepLimitNear"),
             cause("a gateway that may open 500 files has 320 connections", this::connect, this::close,
                 "LockstepFilesNearLimit"),

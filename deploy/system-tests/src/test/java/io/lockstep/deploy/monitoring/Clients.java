@@ -1,16 +1,25 @@
 package io.lockstep.deploy.monitoring;
 
+import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.node.security.ChallengeResponse;
+import io.lockstep.sbe.client.BalanceQueryEncoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.proof.ProofSigner;
+import io.lockstep.settings.KeyLine;
 import io.lockstep.tools.BlockingClient;
 import org.agrona.CloseHelper;
+import org.agrona.ExpandableArrayBuffer;
 
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -18,7 +27,7 @@ import java.util.function.ToLongFunction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Misbehaving SBE clients: too many sessions, or one that never reads its replies. */
+/** Misbehaving SBE clients: too many sessions, one that never reads its replies, or one that omits its proof. */
 final class Clients implements AutoCloseable
 {
     /** Takes all answers and does nothing. */
@@ -103,6 +112,29 @@ final class Clients implements AutoCloseable
         for (int i = 0; i < QUERIES; i++)
         {
             while (ExchangeClient.BACK_PRESSURED == deaf.queryBalances(RICH_ACCOUNT))
+            {
+                LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(100));
+            }
+        }
+    }
+
+    /** Agree a session key, and then send a bare command. */
+    void omitProof() throws IOException
+    {
+        final KeyLine key = KeyLine.read(instance.clusterKeyFile(Instance.GATEWAY));
+        try (AeronCluster cluster = AeronCluster.connect(new AeronCluster.Context()
+            .aeronDirectoryName(driver.aeronDirectoryName())
+            .ingressChannel("aeron:udp?term-length=128k")
+            .ingressEndpoints(instance.settings().ports().clusterIngress())
+            .egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=128k")
+            .messageTimeoutNs(TimeUnit.MINUTES.toNanos(1))
+            .credentialsSupplier(new ChallengeResponse(key.name(), Base64.getDecoder().decode(key.secret()))
+                .withProof(new ProofSigner()))))
+        {
+            final ExpandableArrayBuffer query = new ExpandableArrayBuffer();
+            final int length = new BalanceQueryEncoder().wrapAndApplyHeader(query, 0, new MessageHeaderEncoder())
+                .correlationId(1).accountId(RICH_ACCOUNT).limit();
+            while (cluster.offer(query, 0, length) < 0)
             {
                 LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(100));
             }

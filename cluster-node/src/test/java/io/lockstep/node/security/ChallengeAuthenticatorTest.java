@@ -1,0 +1,204 @@
+package io.lockstep.node.security;
+
+import io.aeron.security.CredentialsSupplier;
+import io.aeron.security.SessionProxy;
+import io.lockstep.sbe.proof.ProofLogon;
+import io.lockstep.sbe.proof.ProofSigner;
+import io.lockstep.settings.SettingsException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Base64;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class ChallengeAuthenticatorTest implements SessionProxy
+{
+    private static final String SECRET =
+        Base64.getEncoder().encodeToString("a secret of thirty-two bytes, 32".getBytes(StandardCharsets.US_ASCII));
+    private static final String WITH_KEY = ";ADMIN;;[0-9a-f]{32}";
+
+    @TempDir
+    private Path dir;
+    private final ProofSigner signer = new ProofSigner();
+    private Principals principals;
+    private ChallengeAuthenticator authenticator;
+    private long featureLevel = 7;
+    private long sessionId;
+    private byte[] challenge;
+    private String outcome;
+
+    @BeforeEach
+    void start() throws IOException
+    {
+        principals = read("principal.strict.proof=required");
+        authenticator = ChallengeAuthenticator.ofCluster(principals, () -> featureLevel);
+    }
+
+    private Principals read(final String line) throws IOException
+    {
+        final Path file = Files.writeString(dir.resolve("principals"), """
+            principal.node.roles=NODE
+            principal.node.secret=S
+            principal.lax.roles=ADMIN
+            principal.lax.secret=S
+            principal.strict.roles=ADMIN
+            principal.strict.secret=S
+            """.replace("=S", "=" + SECRET) + line);
+        return Principals.read(Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------")));
+    }
+
+    private CredentialsSupplier plain(final String id)
+    {
+        return principals.credentials(id);
+    }
+
+    private CredentialsSupplier proving(final String id)
+    {
+        return principals.credentials(id).withProof(signer);
+    }
+
+    private void connect(final CredentialsSupplier client)
+    {
+        authenticator.onConnectRequest(++sessionId, client.encodedCredentials(), 0);
+        authenticator.onConnectedSession(this, 0);
+        assertEquals(32, challenge.length);
+    }
+
+    private String answer(final byte[]... responses)
+    {
+        for (final byte[] response : responses)
+        {
+            authenticator.onChallengeResponse(sessionId, response, 0);
+        }
+        outcome = null;
+        authenticator.onChallengedSession(this, 0);
+        return outcome;
+    }
+
+    private String logOn(final CredentialsSupplier client)
+    {
+        connect(client);
+        return answer(client.onChallenge(challenge));
+    }
+
+    @Test
+    void shouldGiveEachSessionItsOwnKeyAndServeClientsWithoutProof()
+    {
+        final String first = logOn(proving("lax"));
+        assertTrue(first.matches("lax" + WITH_KEY), first);
+        assertTrue(signer.hasKey());
+        assertNotEquals(first, logOn(proving("lax")));
+        assertEquals("lax;ADMIN;;", logOn(plain("lax")));
+    }
+
+    @Test
+    void shouldLogWhatEarlierReleasesLogBelowLevel7()
+    {
+        featureLevel = 6;
+        assertEquals("lax;ADMIN;", logOn(proving("lax")));
+        assertFalse(signer.hasKey());
+
+        connect(plain("lax"));
+        assertEquals("rejected", answer(ProofLogon.response(secret(), challenge, new byte[ProofLogon.NONCE_LENGTH])));
+    }
+
+    @Test
+    void shouldOpenNoSessionWithoutARequiredProof()
+    {
+        assertTrue(logOn(proving("strict")).matches("strict" + WITH_KEY));
+        assertEquals("rejected", logOn(plain("strict")));
+        featureLevel = 6;
+        assertEquals("rejected", logOn(proving("strict")));
+
+        authenticator = ChallengeAuthenticator.ofArchive(principals);
+        assertEquals("strict;ADMIN;", logOn(proving("strict")), "an archive takes no commands");
+    }
+
+    @Test
+    void shouldRejectALogonWhoseOfferWasRemovedOrWhoseResponseWasAltered()
+    {
+        final CredentialsSupplier client = proving("lax");
+        connect(client);
+        final byte[] stripped = challenge.clone();
+        stripped[0]++;
+        assertEquals("rejected", answer(client.onChallenge(stripped)));
+
+        for (int i = 0; i < 48; i++)
+        {
+            connect(client);
+            final byte[] response = client.onChallenge(challenge);
+            response[i]++;
+            assertEquals("rejected", answer(response), "byte " + i);
+            connect(client);
+            assertEquals("rejected", answer(Arrays.copyOf(client.onChallenge(challenge), i)), "length " + i);
+        }
+    }
+
+    @Test
+    void shouldKeepTheProofWhenAPlainResponseFollows()
+    {
+        connect(plain("lax"));
+        final String principal = answer(proving("lax").onChallenge(challenge), plain("lax").onChallenge(challenge));
+        assertTrue(principal.matches("lax" + WITH_KEY), principal);
+    }
+
+    @Test
+    void shouldRejectAnUnknownPrincipalThatSignsWithZeros()
+    {
+        assertEquals("rejected", logOn(new ChallengeResponse("nobody", new byte[32]).withProof(signer)));
+        assertTrue(signer.hasKey(), "it got the same offer as a known one");
+    }
+
+    @Test
+    void shouldNameAWrongProofSetting()
+    {
+        final String wrong = assertThrows(SettingsException.class, () -> read("principal.lax.proof=yes")).getMessage();
+        assertTrue(wrong.matches("principal.lax.proof: .*required or optional.*yes.*"), wrong);
+        final String node =
+            assertThrows(SettingsException.class, () -> read("principal.node.proof=required")).getMessage();
+        assertTrue(node.startsWith("principal.node.proof: must be optional for the role NODE"), node);
+    }
+
+    private static byte[] secret()
+    {
+        return Base64.getDecoder().decode(SECRET);
+    }
+
+    @Override
+    public long sessionId()
+    {
+        return sessionId;
+    }
+
+    @Override
+    public boolean challenge(final byte[] encodedChallenge)
+    {
+        challenge = encodedChallenge.clone();
+        return true;
+    }
+
+    @Override
+    public boolean authenticate(final byte[] encodedPrincipal)
+    {
+        outcome = new String(encodedPrincipal, StandardCharsets.US_ASCII);
+        return true;
+    }
+
+    @Override
+    public void reject()
+    {
+        outcome = "rejected";
+    }
+}
