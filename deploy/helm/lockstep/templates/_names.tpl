@@ -28,3 +28,12 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{ $key }}={{ if kindIs "float64" $value }}{{ int64 $value }}{{ else }}{{ $value }}{{ end }}
 {{- end }}
 {{- end }}
+
+{{- /* The FIX ports that the gateway's settings name, as YAML: port by name. */}}
+{{- define "lockstep.fixPorts" -}}
+{{- range $name, $key := dict "fix-order-entry" "fix.order.entry.port" "fix-drop-copy" "fix.drop.copy.port" "fix-market-data" "fix.market.data.port" }}
+{{- with index $.Values.gateway.settings $key }}
+{{ $name }}: {{ int . }}
+{{- end }}
+{{- end }}
+{{- end }}

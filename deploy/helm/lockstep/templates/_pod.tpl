@@ -52,6 +52,11 @@ spec:
     {{- end }}
     ports:
     - {name: http, containerPort: {{ .port }}}
+    {{- if eq .process "gateway" }}
+    {{- range $name, $fixPort := include "lockstep.fixPorts" .root | fromYaml }}
+    - {name: {{ $name }}, containerPort: {{ $fixPort }}}
+    {{- end }}
+    {{- end }}
     resources:
       requests: {cpu: {{ $values.cpu }}, memory: {{ $values.memory }}}
       limits: {memory: {{ $values.memory }}}

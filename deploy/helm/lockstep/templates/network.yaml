@@ -13,6 +13,11 @@ spec:
   selector: {{- include "lockstep.labels" (list $ $process) | nindent 4 }}
   ports:
   - {name: http, port: {{ $port }}, targetPort: http}
+  {{- if eq $process "gateway" }}
+  {{- range $name, $fixPort := include "lockstep.fixPorts" $ | fromYaml }}
+  - {name: {{ $name }}, port: {{ $fixPort }}, targetPort: {{ $name }}}
+  {{- end }}
+  {{- end }}
 ---
 {{- end }}
 # Aeron sessions can be spoofed by any host that reaches a node, so only the exchange's own pods may send UDP.
@@ -31,3 +36,6 @@ spec:
         matchLabels: {{- include "lockstep.release" . | nindent 10 }}
   - ports:
     - {protocol: TCP, port: http}
+    {{- range $name, $fixPort := include "lockstep.fixPorts" . | fromYaml }}
+    - {protocol: TCP, port: {{ $name }}}
+    {{- end }}

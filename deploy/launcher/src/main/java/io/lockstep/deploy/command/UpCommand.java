@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatus;
@@ -78,6 +79,12 @@ public final class UpCommand implements Callable<Integer>
         description = "Copy the recorded events into this folder, so that the nodes can delete them with no " +
             "function lost. The setting persists across restarts.")
     private Path eventArchive;
+
+    @Option(names = "--fix", arity = "0..1", paramLabel = "true|false",
+        description = "Serve FIX over TLS with a generated certificate: order entry on port 9000, drop copy on 9001 " +
+            "and market data on 9002. With another gateway port they begin 40 above it. The setting persists " +
+            "across restarts.")
+    private Boolean hasFix;
 
     @Option(names = "--gateways", paramLabel = "N",
         description = "Run 1 to " + PortLayout.MAX_GATEWAYS + " gateways, which share all API keys. The second " +
@@ -153,6 +160,10 @@ public final class UpCommand implements Callable<Integer>
             {
                 exchange.setFeed(hasFeed);
             }
+            if (null != hasFix)
+            {
+                exchange.setFix(hasFix);
+            }
             if (null != hasStandby)
             {
                 setStandby(instance, exchange);
@@ -203,7 +214,8 @@ public final class UpCommand implements Callable<Integer>
     private InstanceSettings wanted(final Instance instance, final LocalExchange exchange)
     {
         final boolean isNew = !instance.exists();
-        final boolean hasNewPorts = isNew || ports.given() || ports.free() && exchange.lacksPorts();
+        final boolean hasNewPorts =
+            isNew || ports.given() || ports.free() && (exchange.lacksPorts() || lacksFixPorts(instance, exchange));
         if (!hasNewPorts && null == profile && null == isLowLatency && !hasMarket())
         {
             return null;
@@ -215,6 +227,12 @@ public final class UpCommand implements Callable<Integer>
             .withLowLatency(null == isLowLatency ? kept.isLowLatency() : isLowLatency);
         return !hasMarket() ? settings :
             settings.withMarket(null == marketSeed ? kept.marketSeed().orElse(DEFAULT_SEED) : marketSeed);
+    }
+
+    private boolean lacksFixPorts(final Instance instance, final LocalExchange exchange)
+    {
+        return Boolean.TRUE.equals(hasFix) && exchange.runningNames().isEmpty() &&
+            !instance.settings().ports().fix(1).stream().allMatch(Ports::isFree);
     }
 
     private boolean hasMarket()
@@ -255,6 +273,11 @@ public final class UpCommand implements Callable<Integer>
         {
             instance.gatewayNames().stream().filter(exchange.runningNames()::contains).forEach((name) ->
                 out.printf("%-8s http://127.0.0.1:%s%n", name, at.gateway(Instance.gatewayNumber(name))));
+            if (instance.hasFix())
+            {
+                out.printf("fix      127.0.0.1:%s orders, %s drop copy, %s market data; TLS, trust %s%n",
+                    at.fixOrderEntry(1), at.fixDropCopy(1), at.fixMarketData(1), instance.fixCertificate());
+            }
             out.println("keys     " + instance.apiKeysFile().getParent());
         }
         Instance.FEEDS.stream().filter(exchange.runningNames()::contains).forEach((name) -> out.printf(

@@ -45,11 +45,12 @@ public final class Instance
 
     private static final String MARKER = "instance.properties";
     private static final String GATEWAY_COUNT = "gateways";
+    private static final String FIX_MARKER = "fix";
     private static final String TESTING_MARKER = "testing";
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
-        "settings", "shm", EventArchiveLink.FILE, FEED, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
+        "settings", "shm", EventArchiveLink.FILE, FEED, FIX_MARKER, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
         "unfinished");
 
     private final Path dir;
@@ -219,6 +220,24 @@ public final class Instance
         {
             throw new UncheckedIOException(ex);
         }
+    }
+
+    /** Whether the gateways serve FIX. */
+    public boolean hasFix()
+    {
+        return Files.exists(dir.resolve(FIX_MARKER));
+    }
+
+    /** Takes effect at a gateway's next start. */
+    public void setFix(final boolean isOn)
+    {
+        setMarker(FIX_MARKER, isOn);
+    }
+
+    /** The PEM certificate that FIX clients must trust. It exists once a gateway has started with FIX. */
+    public Path fixCertificate()
+    {
+        return dir.resolve("keys").resolve("fix").resolve("ca.pem");
     }
 
     /** Whether the gateway allows bad days. It is no saved setting, so that no copy of those carries it along. */

@@ -33,7 +33,10 @@ public record PortLayout(
     public static final int SPAN = 40;
     /** The ports of the further gateways lie between the market's and the nodes'. */
     public static final int MAX_GATEWAYS = 4;
+    /** Number of FIX ports of all gateways. They follow the {@link #SPAN}, and are bound only if FIX is on. */
+    public static final int FIX_SPAN = 3 * MAX_GATEWAYS;
 
+    private static final int DEFAULT_FIX_PORT = 9000;
     private static final int MARKET_OFFSET = 6;
     private static final int NODE_COUNT = 3;
     private static final int DEFAULT_NODE_DISTANCE = 100;
@@ -110,6 +113,27 @@ public record PortLayout(
     public int gateway(final int number)
     {
         return 1 == number ? gateway : market() + number - 1;
+    }
+
+    /** The first FIX port of a gateway, counted from 1. Beside the default HTTP port it is Binance's. */
+    public int fixOrderEntry(final int number)
+    {
+        return (defaults().gateway == gateway ? DEFAULT_FIX_PORT : gateway + SPAN) + 3 * (number - 1);
+    }
+
+    public int fixDropCopy(final int number)
+    {
+        return fixOrderEntry(number) + 1;
+    }
+
+    public int fixMarketData(final int number)
+    {
+        return fixOrderEntry(number) + 2;
+    }
+
+    public List<Integer> fix(final int number)
+    {
+        return List.of(fixOrderEntry(number), fixDropCopy(number), fixMarketData(number));
     }
 
     /** The standby's base port. It uses the three ports after those of the last node. */

@@ -15,6 +15,8 @@ public final class Ports
     private static final int LOWEST = 20_000;
     /** Below Linux's ephemeral port range. */
     private static final int HIGHEST = 32_000;
+    /** Leaves room for the FIX ports between two layouts. */
+    private static final int STRIDE = PortLayout.SPAN + PortLayout.FIX_SPAN;
     private static final int MAX_ATTEMPTS = 200;
 
     private Ports()
@@ -31,7 +33,7 @@ public final class Ports
         final SecureRandom random = new SecureRandom();
         for (int i = 0; i < MAX_ATTEMPTS; i++)
         {
-            final int first = LOWEST + random.nextInt((HIGHEST - LOWEST) / PortLayout.SPAN) * PortLayout.SPAN;
+            final int first = LOWEST + random.nextInt((HIGHEST - LOWEST) / STRIDE) * STRIDE;
             final PortLayout layout = PortLayout.from(first);
             if (layout.byProcess().values().stream().flatMap(List::stream).allMatch(Ports::isFree))
             {

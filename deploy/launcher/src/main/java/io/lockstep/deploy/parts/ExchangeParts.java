@@ -1,6 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.EventArchiveLink;
+import io.lockstep.deploy.instance.FixCertificates;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
@@ -284,8 +285,17 @@ public final class ExchangeParts
             TextFile.writeProperties(
                 config,
                 renderGateway(instance, settings, number) + (instance.isForTesting() ? "testing=true\n" : "") +
-                renderFeedLookup(instance, settings.ports()),
+                renderFeedLookup(instance, settings.ports()) +
+                (instance.hasFix() ? renderFix(settings.ports(), number) : ""),
                 instance.ownSettings(Instance.GATEWAY)));
+    }
+
+    private String renderFix(final PortLayout ports, final int number)
+    {
+        final Path identity = FixCertificates.prepare(instance);
+        return "fix.order.entry.port=" + ports.fixOrderEntry(number) + "\nfix.drop.copy.port=" +
+            ports.fixDropCopy(number) + "\nfix.market.data.port=" + ports.fixMarketData(number) +
+            "\nfix.tls.certificate.file=" + identity + "\nfix.tls.key.file=" + identity + "\n";
     }
 
     public ProcessSpec market()

@@ -120,7 +120,28 @@ public final class LocalExchange
         new Credentials().createMissing(instance);
     }
 
-    /** A running gateway learns the seed of the market's past, and the feeds, only at its start. */
+    /** Turns FIX on or off. Running gateways restart if that is a change. */
+    public void setFix(final boolean isOn)
+    {
+        if (isOn == instance.hasFix())
+        {
+            return;
+        }
+        if (isOn)
+        {
+            // Before a running gateway is stopped for a start that would fail.
+            instance.gatewayNames().stream()
+                .flatMap((name) -> instance.settings().ports().fix(Instance.gatewayNumber(name)).stream())
+                .filter((port) -> !Ports.isFree(port)).findFirst().ifPresent((port) ->
+                {
+                    throw portTaken(port, "FIX");
+                });
+        }
+        instance.setFix(isOn);
+        restartGateway();
+    }
+
+    /** A running gateway reads its configuration only at its start. */
     private void restartGateway()
     {
         for (final String name : instance.gatewayNames())
@@ -215,8 +236,10 @@ public final class LocalExchange
         final String host = StoreLayout.host(StoreLayout.replicaOf(name));
         final PortLayout ports = instance.settings().ports();
         final int gateway = Instance.gatewayNumber(name);
+        final List<Integer> fix = gateway > 0 && instance.hasFix() ? ports.fix(gateway) : List.of();
         return (gateway > 0 ? List.of(ports.gateway(gateway)) : ports.byProcess().get(StoreLayout.storeOf(name)))
-            .stream().filter((port) -> !Ports.isFree(host, port)).findFirst();
+            .stream().filter((port) -> !Ports.isFree(host, port)).findFirst()
+            .or(() -> fix.stream().filter((port) -> !Ports.isFree(port)).findFirst());
     }
 
     /**
@@ -338,12 +361,17 @@ public final class LocalExchange
         {
             takenPort(name).ifPresent((port) ->
             {
-                throw new CommandFailure("port " + port + ", which " + name + " needs, is taken " +
-                    "by another process (see: ss -lntup | grep " + port + "); " +
-                    (runningNames().isEmpty() ? "" : "stop the exchange, then ") +
-                    "choose others with --ports-from N or --free-ports");
+                throw portTaken(port, name);
             });
         }
+    }
+
+    private CommandFailure portTaken(final int port, final String name)
+    {
+        return new CommandFailure("port " + port + ", which " + name + " needs, is taken " +
+            "by another process (see: ss -lntup | grep " + port + "); " +
+            (runningNames().isEmpty() ? "" : "stop the exchange, then ") +
+            "choose others with --ports-from N or --free-ports");
     }
 
     private ProcessSpec start(final ProcessSpec spec)

@@ -1,5 +1,7 @@
 package io.lockstep.deploy.sandbox;
 
+import io.lockstep.deploy.instance.ServerIdentity;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

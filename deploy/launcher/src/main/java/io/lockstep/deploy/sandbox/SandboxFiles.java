@@ -1,6 +1,7 @@
 package io.lockstep.deploy.sandbox;
 
 import io.lockstep.deploy.instance.SecretFile;
+import io.lockstep.deploy.instance.ServerIdentity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;

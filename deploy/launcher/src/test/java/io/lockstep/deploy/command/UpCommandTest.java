@@ -73,6 +73,30 @@ class UpCommandTest
     }
 
     @Test
+    void shouldServeFixFromTheOptionUntilItIsTakenBack()
+    {
+        final Instance instance = new Instance(dir);
+        up("--free-ports");
+        assertEquals(false, instance.hasFix());
+        up("--fix");
+        up("--market");
+        assertEquals(true, instance.hasFix());
+        up("--fix=false");
+        assertEquals(false, instance.hasFix());
+    }
+
+    @Test
+    void shouldTakeFreePortsWhenAFixPortIsTaken() throws IOException
+    {
+        final PortLayout first = up("--free-ports");
+        try (ServerSocket other = new ServerSocket(first.fixDropCopy(1), 1, InetAddress.getLoopbackAddress()))
+        {
+            assertEquals(first, up("--free-ports"), "FIX is off");
+            assertNotEquals(first, up("--free-ports", "--fix"), "taken: " + other);
+        }
+    }
+
+    @Test
     void shouldGoOnWithTheMarketThatThereIs()
     {
         up("--market-seed", "7");

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.ServerIdentity;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.Programs;

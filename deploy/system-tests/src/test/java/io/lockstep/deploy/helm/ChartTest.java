@@ -98,6 +98,23 @@ class ChartTest
     }
 
     @Test
+    void shouldOpenOnlyTheFixPortsThatAreSet()
+    {
+        final Chart fix = new Chart("venue", "gateway: {settings: {fix.drop.copy.port: 9001}}");
+        final Map<?, ?> service = (Map<?, ?>)Chart.at(fix.object("Service venue-gateway"), "spec");
+
+        assertEquals(
+            Map.of("name", "fix-drop-copy", "port", 9001, "targetPort", "fix-drop-copy"),
+            ((List<?>)service.get("ports")).get(1));
+        assertEquals(
+            List.of(Map.of("name", "http", "containerPort", 3001),
+                Map.of("name", "fix-drop-copy", "containerPort", 9001)),
+            Chart.at(fix.container("gateway"), "ports"));
+        assertTrue(fix.object("NetworkPolicy venue").toString().contains("port=fix-drop-copy"));
+        assertFalse(chart.object("NetworkPolicy venue").toString().contains("fix-"));
+    }
+
+    @Test
     void shouldRunTwoGatewaysBehindOneService()
     {
         final Map<?, ?> added = chart.object("StatefulSet venue-gateway-added");

@@ -1,7 +1,5 @@
-package io.lockstep.deploy.sandbox;
+package io.lockstep.deploy.instance;
 
-import io.lockstep.deploy.instance.DirectoryTree;
-import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.JavaHomes;
 import java.io.ByteArrayOutputStream;
@@ -24,10 +22,10 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * A certificate for Binance's host names, its private key, and the certificate of the CA that signed it. The CA's key
+ * A server's certificate, its private key, and the certificate of the CA that signed it. The CA's key
  * is discarded after this one signature, so a program that trusts the CA trusts nothing else. Immutable.
  */
-final class ServerIdentity
+public final class ServerIdentity
 {
     private static final String CA = "ca";
     private static final String SERVER = "server";
@@ -42,7 +40,7 @@ final class ServerIdentity
         this.store = store;
     }
 
-    static ServerIdentity read(final Path file) throws IOException, GeneralSecurityException
+    public static ServerIdentity read(final Path file) throws IOException, GeneralSecurityException
     {
         final KeyStore store = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(file))
@@ -53,7 +51,7 @@ final class ServerIdentity
     }
 
     /** Reads the file, or replaces it if it is missing, corrupt, expired or for other names. */
-    static ServerIdentity readOrIssue(final Path file, final List<String> names)
+    public static ServerIdentity readOrIssue(final Path file, final List<String> names)
         throws IOException, GeneralSecurityException
     {
         if (!isUsable(file, names))
@@ -63,7 +61,7 @@ final class ServerIdentity
         return read(file);
     }
 
-    SSLContext tlsContext() throws GeneralSecurityException
+    public SSLContext tlsContext() throws GeneralSecurityException
     {
         final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, PASSWORD.toCharArray());
@@ -72,20 +70,20 @@ final class ServerIdentity
         return context;
     }
 
-    String caPem() throws GeneralSecurityException
+    public String caPem() throws GeneralSecurityException
     {
         return pem("CERTIFICATE", ca().getEncoded());
     }
 
     /** The server's certificate and private key. */
-    String serverPem() throws GeneralSecurityException
+    public String serverPem() throws GeneralSecurityException
     {
         return pem("CERTIFICATE", store.getCertificate(SERVER).getEncoded()) +
             pem("PRIVATE KEY", store.getKey(SERVER, PASSWORD.toCharArray()).getEncoded());
     }
 
     /** A trust store in the JKS format, which every Java reads without a password. */
-    byte[] javaTrustStore() throws IOException, GeneralSecurityException
+    public byte[] javaTrustStore() throws IOException, GeneralSecurityException
     {
         final KeyStore trusted = KeyStore.getInstance("JKS");
         trusted.load(null, null);
@@ -128,7 +126,8 @@ final class ServerIdentity
                 "-ext", "ku:critical=keyCertSign,cRLSign");
             generate(draft, "-alias", SERVER, "-dname", "CN=Lockstep test exchange", "-signer", CA,
                 "-ext", "ku:critical=digitalSignature", "-ext", "eku=serverAuth",
-                "-ext", names.stream().collect(Collectors.joining(",dns:", "san=dns:", "")));
+                "-ext", names.stream().map((name) -> (name.matches("[0-9.]+") ? "ip:" : "dns:") + name)
+                    .collect(Collectors.joining(",", "san=", "")));
             final KeyStore store = read(draft).store;
             store.deleteEntry(CA);
             try (OutputStream out = Files.newOutputStream(result))
