@@ -54,6 +54,29 @@ class GatewayConfigurationTest
     }
 
     @Test
+    void shouldServeFixOnlyIfAskedAndBeyondLoopbackOnlyOverTls()
+    {
+        properties.setProperty("http.host", "127.0.0.1,0.0.0.0");
+        assertTrue(new GatewayConfiguration(properties).fix().ports().isEmpty());
+
+        properties.setProperty("fix.market.data.port", "9002");
+        final String text =
+            assertThrows(IllegalArgumentException.class, () -> new GatewayConfiguration(properties)).getMessage();
+        assertTrue(text.contains("fix.tls.certificate.file") && text.contains("127.0.0.1,0.0.0.0"), text);
+
+        properties.setProperty("fix.host", "127.0.0.1");
+        assertEquals(1, new GatewayConfiguration(properties).fix().ports().size());
+
+        properties.remove("fix.host");
+        properties.setProperty("http.tls.certificate.file", directory.resolve("key").toString());
+        properties.setProperty("http.tls.key.file", directory.resolve("key").toString());
+        assertEquals(directory.resolve("key"), new GatewayConfiguration(properties).fix().certificateFile());
+
+        properties.setProperty("fix.tls.certificate.file", directory.resolve("key").toString());
+        assertThrows(IllegalArgumentException.class, () -> new GatewayConfiguration(properties));
+    }
+
+    @Test
     void shouldExplainEveryKeyThatItTakes()
     {
         for (final String line : new GatewayConfiguration(properties).describe().split("\n"))

@@ -2,6 +2,11 @@ package io.lockstep.gateway;
 
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.Router;
+import io.lockstep.gateway.fix.FixExchange;
+import io.lockstep.gateway.fix.FixProfile;
+import io.lockstep.gateway.fix.RawFixClient;
+import io.lockstep.gateway.fix.SessionFixture;
+import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.gateway.http.HttpServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -9,21 +14,26 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.Properties;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 import static io.lockstep.gateway.api.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class TlsTest
 {
@@ -46,6 +56,32 @@ class TlsTest
             assertEquals("secret", get(trusting(keys), "https", server.port()));
             assertThrows(IOException.class, () -> get(HttpClient.newHttpClient(), "https", server.port()));
             assertThrows(IOException.class, () -> get(HttpClient.newHttpClient(), "http", server.port()));
+        }
+    }
+
+    /** An SSLSocket returns at most one record from a read. */
+    @Test
+    @Timeout(60)
+    void shouldSendEachFixMessageInARecordOfItsOwn() throws Exception
+    {
+        final KeyStore keys = selfSigned();
+        try (SessionFixture fix =
+            new SessionFixture(directory, GatewayServer.tlsOf(new GatewayConfiguration(configuration(keys))));
+            Socket socket = contextTrusting(keys).getSocketFactory()
+                .createSocket("127.0.0.1", fix.port(SessionKind.ORDER_ENTRY));
+            RawFixClient client = new RawFixClient(socket, FixProfile.PLAIN).logOn(FixExchange.ALICE);
+            RawFixClient clear = new RawFixClient(fix.port(SessionKind.ORDER_ENTRY), FixProfile.PLAIN))
+        {
+            fix.onMessage((session, order) ->
+                IntStream.range(0, 200).forEach((i) -> session.send(session.message("0").add(112, i))));
+            client.send("D", "11=a|55=X|54=1|40=1");
+            final byte[] record = new byte[32 * 1024];
+            for (int i = 0; i < 200; i++)
+            {
+                final String text = new String(record, 0, socket.getInputStream().read(record), StandardCharsets.UTF_8);
+                assertTrue(text.matches("8=FIX[^F]*\u0001112=" + i + "\u000110=...\u0001"), text);
+            }
+            assertNull(clear.sendLogon(FixExchange.BOB).read());
         }
     }
 
@@ -96,6 +132,11 @@ class TlsTest
 
     private static HttpClient trusting(final KeyStore keys) throws Exception
     {
+        return HttpClient.newBuilder().sslContext(contextTrusting(keys)).build();
+    }
+
+    private static SSLContext contextTrusting(final KeyStore keys) throws Exception
+    {
         final KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         trusted.setCertificateEntry("gateway", keys.getCertificate("gateway"));
@@ -103,6 +144,6 @@ class TlsTest
         trust.init(trusted);
         final SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust.getTrustManagers(), null);
-        return HttpClient.newBuilder().sslContext(context).build();
+        return context;
     }
 }

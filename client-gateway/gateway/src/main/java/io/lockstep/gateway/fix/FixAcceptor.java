@@ -92,7 +92,7 @@ public final class FixAcceptor implements AutoCloseable
     public void close()
     {
         CompletableFuture.allOf(
-            services.registry().all().stream().map(LoggedOnSession::shutDown).toArray(CompletableFuture<?>[]::new))
+            services.registry().close().stream().map(LoggedOnSession::shutDown).toArray(CompletableFuture<?>[]::new))
             .completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 }

@@ -90,10 +90,11 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
             // A flush fires this event, and the application may be the one that flushes.
             context.executor().execute(() ->
             {
+                // The input comes first, or an application that always has more to send would starve it.
+                serve();
                 if (null != session && session.isOpen())
                 {
                     session.application().onWritable();
-                    serve();
                 }
             });
         }

@@ -17,6 +17,7 @@ final class SessionRegistry
     private final Map<Long, List<LoggedOnSession>> byAccount = new HashMap<>();
     private final FixLimits limits;
     private int size;
+    private boolean isClosed;
 
     SessionRegistry(final FixLimits limits)
     {
@@ -26,6 +27,10 @@ final class SessionRegistry
     /** Throws if the session is one too many, or if the account has one of its kind with its CompID. */
     synchronized void add(final LoggedOnSession session)
     {
+        if (isClosed)
+        {
+            throw ApiErrors.busy("the gateway is stopping");
+        }
         final List<LoggedOnSession> ofKind = ofAccount(session.key().accountId()).stream()
             .filter((other) -> other.kind() == session.kind()).toList();
         if (ofKind.stream().anyMatch((other) -> other.senderCompId().equals(session.senderCompId())))
@@ -64,6 +69,13 @@ final class SessionRegistry
     synchronized List<LoggedOnSession> all()
     {
         return byAccount.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Refuses all further sessions, and returns those that there are. */
+    synchronized List<LoggedOnSession> close()
+    {
+        isClosed = true;
+        return all();
     }
 
     private static ApiException tooMany(final String key, final int limit)

@@ -115,8 +115,9 @@ public final class HttpServer implements AutoCloseable
      * @param hostKey the configuration key of the hosts, for errors.
      * @param portKey the configuration key of the port, for errors.
      * @param initializer builds the pipeline of a connection, and adds the connection to the limiter.
+     * @return the port, which is an ephemeral one for 0.
      */
-    public void listen(
+    public int listen(
         final String hostKey,
         final String hosts,
         final String portKey,
@@ -131,7 +132,9 @@ public final class HttpServer implements AutoCloseable
                 initializer.accept(channel, limiter);
             }
         });
-        servers.addAll(bind(bootstrap, addressesOf(hostKey, hosts), port, hostKey + ", " + portKey));
+        final List<Channel> bound = bind(bootstrap, addressesOf(hostKey, hosts), port, hostKey + ", " + portKey);
+        servers.addAll(bound);
+        return portOf(bound.get(0));
     }
 
     private ServerBootstrap bootstrapOf(final ChannelInitializer<Channel> initializer)

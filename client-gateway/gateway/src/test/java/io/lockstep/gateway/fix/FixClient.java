@@ -44,6 +44,7 @@ public final class FixClient implements AutoCloseable
     private final List<String> logonFields;
     private final SessionID id;
     private final SocketInitiator initiator;
+    private volatile boolean hasFilledGap;
 
     private final class Callbacks extends ApplicationAdapter implements Log
     {
@@ -95,6 +96,7 @@ public final class FixClient implements AutoCloseable
         @Override
         public void onOutgoing(final String text)
         {
+            hasFilledGap |= text.contains("\u000135=4\u0001");
         }
 
         @Override
@@ -240,6 +242,23 @@ public final class FixClient implements AutoCloseable
         next("0", "112=quiet");
     }
 
+    void skipSeqNums(final int count)
+    {
+        try
+        {
+            session().setNextSenderMsgSeqNum(session().getExpectedSenderNum() + count);
+        }
+        catch (final IOException ex)
+        {
+            throw new AssertionError(ex);
+        }
+    }
+
+    boolean hasFilledGap()
+    {
+        return hasFilledGap;
+    }
+
     public Session session()
     {
         return Session.lookupSession(id);
@@ -285,6 +304,8 @@ public final class FixClient implements AutoCloseable
             final String signature = key.sign(
                 id.getSenderCompID(), id.getTargetCompID(), get(logon, Tags.MSG_SEQ_NUM),
                 get(logon, Tags.SENDING_TIME));
+            // A busy machine may take longer than the default window.
+            logon.getHeader().setInt(Tags.RECV_WINDOW, 60_000);
             logon.setInt(95, signature.length());
             logon.setString(Tags.RAW_DATA, signature);
         }

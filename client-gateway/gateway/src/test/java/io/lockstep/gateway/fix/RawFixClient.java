@@ -102,7 +102,7 @@ public final class RawFixClient implements AutoCloseable
         final String time = time(sendingTime);
         final String proof = null == key.pair() ?
             "554=" + key.secret() : "95=88|96=" + key.sign(compId, profile.compId(), "" + nextSeqNum, time);
-        return fieldsAt(time, "A", "98=0|108=30|141=Y|553=" + key.apiKey(), proof) +
+        return fieldsAt(time, "A", "25000=60000|98=0|108=30|141=Y|553=" + key.apiKey(), proof) +
             (FixProfile.BINANCE == profile ? "25035=2|" : "");
     }
 
