@@ -5,6 +5,8 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.fix.FixApplication;
 import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.gateway.fix.market.MarketDataApplication;
+import io.lockstep.gateway.fix.order.OrderSessions;
+import io.lockstep.gateway.fix.order.ReportPublisher;
 import io.lockstep.gateway.stream.StreamHub;
 
 import java.util.EnumMap;
@@ -23,8 +25,11 @@ final class FixApplications
         final ClusterAgent agent, final StreamHub hub, final ApiRequestFilter gate, final LongSupplier epochMicros)
     {
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
-        applications.put(SessionKind.ORDER_ENTRY, (session) -> (message) -> false);
-        applications.put(SessionKind.DROP_COPY, (session) -> (message) -> false);
+        final ReportPublisher reports = new ReportPublisher();
+        agent.observe(reports);
+        final OrderSessions orderSessions = new OrderSessions(agent, gate, reports);
+        applications.put(SessionKind.ORDER_ENTRY, orderSessions::create);
+        applications.put(SessionKind.DROP_COPY, orderSessions::create);
 
         applications.put(SessionKind.MARKET_DATA, (session) -> new MarketDataApplication(session, agent, hub));
 

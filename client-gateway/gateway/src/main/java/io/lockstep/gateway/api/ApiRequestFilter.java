@@ -86,6 +86,54 @@ public final class ApiRequestFilter implements RequestDispatcher
     {
     }
 
+    /**
+     * A request of a session that has authenticated at its logon, and takes a {@link CallResult} instead of JSON.
+     *
+     * @param identity differs from that of every other request.
+     * @param expiresAtUs the time since the epoch after which no command of it may be sent.
+     * @param waivesBinanceRule whether it is handled as if its key lacked Binance's rule.
+     */
+    public record SessionRequest(
+        String method,
+        String path,
+        Params params,
+        ApiKey key,
+        InetAddress address,
+        String identity,
+        long expiresAtUs,
+        boolean waivesBinanceRule)
+    {
+    }
+
+    /** Passes a request's result or error on, once its response is complete. */
+    private static final class ResultSink implements ReplySink
+    {
+        private final Consumer<CallResult> consumer;
+        private CallResult result;
+
+        private ResultSink(final Consumer<CallResult> consumer)
+        {
+            this.consumer = consumer;
+        }
+
+        private void result(final CallResult newResult)
+        {
+            result = newResult;
+        }
+
+        @Override
+        public void error(final ApiException reason)
+        {
+            result = new CallResult.Failed(reason);
+        }
+
+        @Override
+        public void send(final int httpStatus, final String contentType, final String body)
+        {
+            consumer.accept(result);
+        }
+    }
+
     /** Creates a gate without rate limits or a cluster. */
     public ApiRequestFilter(final Router router, final ApiKeyStore keys, final LongSupplier epochMicros)
     {
@@ -189,6 +237,31 @@ public final class ApiRequestFilter implements RequestDispatcher
         });
     }
 
+    /**
+     * Dispatches a FIX request to an order route. The consumer is called once, on any thread; with an applied command,
+     * on the cluster agent's. The interceptor is left out, because it works on JSON.
+     */
+    public void dispatch(final SessionRequest request, final Consumer<CallResult> consumer)
+    {
+        final ResultSink sink = new ResultSink(consumer);
+        final RequestMetrics.Measured measured = counts.begin(sink);
+        final HttpCall call = new HttpCall(request.method(), request.path(), request.params(), measured);
+        call.takeResults(sink::result, request.waivesBinanceRule());
+        call.cameFrom(request.address());
+        call.names(request.key());
+        call.run(() ->
+        {
+            meter.begin(call, request.address(), true);
+            final Router.Route route = router.find(request.method(), request.path());
+            measured.route(route);
+            require(current(request.key()), route.permission());
+            call.signedBytes(() -> request.identity().getBytes(StandardCharsets.UTF_8));
+            call.signedBy(request.key(), epochMicros.getAsLong() * 1_000, request.expiresAtUs());
+            charge(call, route);
+            call.handle(route.handler());
+        });
+    }
+
     private Router.Handler verified(final Router.Handler handler)
     {
         return (call) -> verifier.verify(call).thenCompose((ignore) -> handler.handle(call));
@@ -197,13 +270,19 @@ public final class ApiRequestFilter implements RequestDispatcher
     private void handle(
         final HttpCall call, final Router.Route route, final String apiKey, final Router.Handler handler)
     {
+        charge(call, route);
+        call.handle(interceptor.intercept(call, apiKey, handler));
+    }
+
+    /** Applies the rate limits, and assigns the request its lane. */
+    private void charge(final HttpCall call, final Router.Route route)
+    {
         meter.weigh(call, call.address());
         final long clientId = null == call.key() ? -AddressRateLimiter.keyOf(call.address()) : call.accountId();
         final Lane lane = route.lane();
         call.admitted(
             new Requester(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
         call.whenSized((httpStatus, bytes) -> meter.chargeAnswer(call, httpStatus, bytes));
-        call.handle(interceptor.intercept(call, apiKey, handler));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lockstep.gateway.api;
 
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -45,6 +47,7 @@ public final class HttpCall
     private static final String JSON = "application/json;charset=UTF-8";
     private static final int MASKED_KEY_LENGTH = 8;
     private static final String TEXT = "text/plain;charset=UTF-8";
+    private static final Consumer<CallResult> IGNORES_RESULTS = (result) -> {};
 
     private final String method;
     private final String path;
@@ -72,6 +75,9 @@ public final class HttpCall
     private FillRateLimiter fillLimits;
     private volatile boolean isDuplicate;
     private int reservedRows;
+    /** Null unless the client takes results instead of JSON. */
+    private Consumer<CallResult> resultConsumer;
+    private boolean isBinanceRuleWaived;
 
     /** The JSON format of an error. */
     public enum ErrorStyle
@@ -145,6 +151,9 @@ public final class HttpCall
         part.expiresAtUs = expiresAtUs;
         part.answerTimes = answerTimes;
         part.fillLimits = fillLimits;
+        part.isBinanceRuleWaived = isBinanceRuleWaived;
+        // A part's error reaches the caller through its sink.
+        part.resultConsumer = takesResults() ? IGNORES_RESULTS : null;
         part.admitted(requester, renderQueue, readTimeLimits);
         part.start(handler);
         return partSink.response;
@@ -250,7 +259,7 @@ public final class HttpCall
     public boolean hasBinanceRule()
     {
         final ApiKey known = null == key ? namedKey : key;
-        return null != known && known.hasBinanceRule();
+        return null != known && known.hasBinanceRule() && !isBinanceRuleWaived;
     }
 
     public boolean permits(final Permission permission)
@@ -496,6 +505,46 @@ public final class HttpCall
     void errorStyle(final ErrorStyle style)
     {
         errorStyle = style;
+    }
+
+    /** Makes the handler pass its result to the consumer, just before an empty response is sent. */
+    void takeResults(final Consumer<CallResult> consumer, final boolean waivesBinanceRule)
+    {
+        resultConsumer = consumer;
+        isBinanceRuleWaived = waivesBinanceRule;
+    }
+
+    /** Whether the client takes a {@link CallResult}, and no JSON. */
+    public boolean takesResults()
+    {
+        return null != resultConsumer;
+    }
+
+    /** Replies with the result if the client {@link #takesResults}. Otherwise the caller must reply with JSON. */
+    public boolean tryReply(final CallResult result)
+    {
+        if (takesResults())
+        {
+            resultConsumer.accept(result);
+            // The rate limiter tells an empty result by the body's length.
+            send(200, JSON, result.isEmpty() ? "[]" : "[{}]");
+        }
+        return takesResults();
+    }
+
+    /**
+     * As {@link #tryReply(CallResult)}, for an applied command. Such a client learns the effect from the events. A
+     * redundant command has none, so it throws.
+     */
+    public boolean tryReply(final Outcome outcome)
+    {
+        if (takesResults() && outcome.isRedundant())
+        {
+            throw RejectCodeMapper.errorOf(
+                RejectCode.DUPLICATE_CLIENT_ORDER_ID, RejectCodeMapper.Request.COMMAND,
+                "an earlier request placed order " + outcome.order().orderId());
+        }
+        return takesResults() && tryReply(new CallResult.Applied(outcome));
     }
 
     public void reply(final JsonWriter json)

@@ -213,9 +213,9 @@ public final class RequestRateLimiter
         RateUsage.ofOrdersInDay(limits.ordersPerDay(), 0).or(exchange.perDay(), 0).write(json, false);
     }
 
-    /** Writes the order rate limits and the account's counts. */
-    public void writeOrderCounts(final JsonWriter json, final long accountId)
+    /** The order rate limits and the account's counts. */
+    public List<RateUsage> orderCounts(final long accountId)
     {
-        counts(accountId, 0).forEach((usage) -> usage.write(json, true));
+        return counts(accountId, 0);
     }
 }

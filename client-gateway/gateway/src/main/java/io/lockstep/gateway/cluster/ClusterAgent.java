@@ -105,7 +105,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         feed.attach(eventFeed);
     }
 
-    /** Sets the read model's observer, which is called on the agent's thread. Call this before the agent runs. */
+    /** Adds an observer of the read model, which is called on the agent's thread. Call this before the agent runs. */
     public void observe(final ModelObserver observer)
     {
         feed.observe(observer);

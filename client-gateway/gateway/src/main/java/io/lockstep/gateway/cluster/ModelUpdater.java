@@ -47,7 +47,7 @@ final class ModelUpdater implements EventHandler
 
     void observe(final ModelObserver modelObserver)
     {
-        observer = modelObserver;
+        observer = ModelObserver.NONE == observer ? modelObserver : new ModelObserverPair(observer, modelObserver);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.lockstep.sbe.common.RejectCode;
 public final class ApiException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
+    private static final int BUSY_CODE = -1001;
     private static final int KEPT_CHARS = 300;
     private static final long MS_PER_SECOND = 1_000;
 
@@ -48,6 +49,12 @@ public final class ApiException extends RuntimeException
     public int code()
     {
         return code;
+    }
+
+    /** Whether the request may have had an effect all the same. */
+    public boolean isOutcomeUnknown()
+    {
+        return httpStatus >= 500 && BUSY_CODE != code;
     }
 
     /** The field and the rule that it broke, or null. */

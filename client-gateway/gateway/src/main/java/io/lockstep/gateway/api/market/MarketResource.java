@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api.market;
 
+import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
@@ -9,6 +10,7 @@ import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.ReferenceData;
@@ -124,9 +126,11 @@ public final class MarketResource
     private void orderCounts(final HttpCall call)
     {
         call.params().requireAllRead();
-        final JsonWriter json = new JsonWriter().beginArray();
-        meter.writeOrderCounts(json, call.accountId());
-        call.reply(json.endArray());
+        final List<RateUsage> counts = meter.orderCounts(call.accountId());
+        if (!call.tryReply(new CallResult.OrderCounts(counts)))
+        {
+            call.replyList(counts, (json, usage) -> usage.write(json, true));
+        }
     }
 
     private static void symbol(

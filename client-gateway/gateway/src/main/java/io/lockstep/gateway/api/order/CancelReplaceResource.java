@@ -247,7 +247,7 @@ public final class CancelReplaceResource
     /** A reject leaves the old order unchanged. Binance's format reports which half of the replacement failed. */
     private static void failed(final HttpCall call, final ApiException error, final boolean isOldOrder)
     {
-        if (BAD_REQUEST != error.httpStatus() || RejectCode.STALE_REQUEST == error.reject())
+        if (call.takesResults() || BAD_REQUEST != error.httpStatus() || RejectCode.STALE_REQUEST == error.reject())
         {
             throw error;
         }
@@ -289,6 +289,10 @@ public final class CancelReplaceResource
     /** The outcome describes the new order. The old one is read from the model, if that is available in time. */
     private CompletableFuture<Void> replaced(final HttpCall call, final Replacement wanted, final Outcome outcome)
     {
+        if (call.tryReply(outcome))
+        {
+            return completedFuture(null);
+        }
         final long orderId = outcome.order().orderId();
         return fillLookup.withFills(call, wanted.detail(), outcome).thenCompose((placed) -> cluster
             .readOrElse(call, (model) -> OrderView.snapshotOf(call.accountIn(model).replacedBy(orderId)), () -> null)

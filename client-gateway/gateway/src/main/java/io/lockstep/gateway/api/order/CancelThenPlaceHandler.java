@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api.order;
 
+import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
@@ -19,7 +20,6 @@ final class CancelThenPlaceHandler
     private static final int BAD_REQUEST = 400;
     private static final int CONFLICT = 409;
     private static final int TOO_MANY_REQUESTS = 429;
-    private static final int BUSY = -1001;
     private static final int OUTSIDE_OF_WINDOW = -1021;
 
     private final OrderResource orders;
@@ -50,7 +50,7 @@ final class CancelThenPlaceHandler
         /** Whether the command's outcome is unknown. */
         boolean isUnknown()
         {
-            return null != error && error.httpStatus() >= 500 && BUSY != error.code();
+            return null != error && error.isOutcomeUnknown();
         }
 
         String result()
@@ -139,6 +139,10 @@ final class CancelThenPlaceHandler
     /** The response to two definite results. It has the status 429 if {@code tooMany} is not null. */
     private static void reply(final HttpCall call, final Half cancelled, final Half placed, final ApiException tooMany)
     {
+        if (call.tryReply(new CallResult.Replaced(cancelled.error(), placed.error(), placed.isDone())))
+        {
+            return;
+        }
         if (cancelled.isDone() && placed.isDone())
         {
             call.reply(write(new JsonWriter(), cancelled, placed));

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api.order;
 
+import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
@@ -61,8 +62,12 @@ public final class OpenOrdersResource
                 throw tooMany(rows, "orders", "send symbol, or page with limit and fromOrderId");
             }
             call.reserve(rows);
-            call.replyList(open.subList(0, rows).stream().map(OrderView::snapshotOf).toList(), (json, order) ->
-                OrderJsonWriter.queried(call, json, order, data.instrument(order.instrumentId())));
+            final List<OrderState> copies = open.subList(0, rows).stream().map(OrderView::snapshotOf).toList();
+            if (!call.tryReply(new CallResult.Orders(copies)))
+            {
+                call.replyList(copies, (json, order) ->
+                    OrderJsonWriter.queried(call, json, order, data.instrument(order.instrumentId())));
+            }
         });
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api.order;
 
+import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.OrderIdentifier;
@@ -106,18 +107,28 @@ public final class OrderChangeResource
         return preconditions.require(call, command, instrument.instrumentId(), name, CancelRestriction.NONE)
             .thenCompose((ignored) -> cluster.execute(call, command))
             .thenApply((outcome) -> requireChange(call, outcome))
-            .thenCompose((outcome) -> outcome.isDuplicate() || OrderState.NO_LIST != outcome.order().orderListId() ?
-                cluster.readOrElse(
-                    call,
-                    (model) -> amended(call, model, outcome, instrument, quantity, oldClientOrderId),
-                    ClusterFacade::outcomeUnknown) :
-                completedFuture(OrderJsonWriter.amended(call, outcome, instrument, oldClientOrderId, null)))
-            .thenAccept(call::reply);
+            .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) :
+                amended(call, outcome, instrument, quantity, oldClientOrderId).thenAccept(call::reply));
+    }
+
+    private CompletableFuture<JsonWriter> amended(
+        final HttpCall call,
+        final Outcome outcome,
+        final Instrument instrument,
+        final long quantity,
+        final String oldClientOrderId)
+    {
+        return outcome.isDuplicate() || OrderState.NO_LIST != outcome.order().orderListId() ?
+            cluster.readOrElse(
+                call,
+                (model) -> amended(call, model, outcome, instrument, quantity, oldClientOrderId),
+                ClusterFacade::outcomeUnknown) :
+            completedFuture(OrderJsonWriter.amended(call, outcome, instrument, oldClientOrderId, null));
     }
 
     private static Outcome requireChange(final HttpCall call, final Outcome outcome)
     {
-        if (outcome.isRedundant() && call.hasBinanceRule())
+        if (outcome.isRedundant() && (call.hasBinanceRule() || call.takesResults()))
         {
             throw ApiErrors.badRequest(
                 -2038, "The requested action would change no state; rejecting", "newQty: is the order's quantity");
@@ -168,8 +179,22 @@ public final class OrderChangeResource
         });
     }
 
+    /** A result lists no orders, so it can cover all instruments. */
+    private CompletableFuture<Void> cancelAllAndCount(final HttpCall call)
+    {
+        final Instrument instrument = symbols.optionalInstrument(call);
+        call.params().requireAllRead();
+        final int instrumentId = null == instrument ? EVERYWHERE : instrument.instrumentId();
+        return cluster.execute(call, new MassCancel(call.accountId(), instrumentId))
+            .thenAccept((outcome) -> call.tryReply(new CallResult.MassCancelled(outcome.affectedOrders())));
+    }
+
     private CompletableFuture<Void> cancelAll(final HttpCall call)
     {
+        if (call.takesResults())
+        {
+            return cancelAllAndCount(call);
+        }
         final Instrument instrument = symbols.mandatoryInstrument(call);
         call.params().requireAllRead();
         final MassCancel command = new MassCancel(call.accountId(), instrument.instrumentId());

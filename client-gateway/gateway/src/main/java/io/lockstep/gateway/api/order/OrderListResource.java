@@ -32,6 +32,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 /** The Binance routes that place, cancel and query order lists. */
 public final class OrderListResource
 {
@@ -81,7 +83,7 @@ public final class OrderListResource
             preconditions.failUnlessPlaced(call, command, command.orders().get(0), failure)
                 .thenCompose((ignored) -> cluster.execute(call, command));
         return verdict
-            .thenCompose((outcome) -> cluster.readOrElse(
+            .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) : cluster.readOrElse(
                 call,
                 (model) ->
                 {
@@ -89,8 +91,8 @@ public final class OrderListResource
                     return null == list ? placed(call, command, outcome, instrument) :
                         placed(call, list, call.accountIn(model), outcome, instrument, given);
                 },
-                () -> placed(call, command, outcome, instrument)))
-            .thenAccept(call::reply);
+                () -> placed(call, command, outcome, instrument))
+                .thenAccept(call::reply));
     }
 
     /** A list has the id of its first order. */
@@ -192,12 +194,11 @@ public final class OrderListResource
                         RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
                         "list " + (null == clientListId ? orderListId : clientListId) + " was cancelled before");
                 }
-                return cluster.readOrElse(
+                return call.tryReply(outcome) ? completedFuture(null) : cluster.readOrElse(
                     call,
                     (model) -> cancelled(call, model, outcome, instrument, cancelId),
-                    ClusterFacade::outcomeUnknown);
-            })
-            .thenAccept(call::reply);
+                    ClusterFacade::outcomeUnknown).thenAccept(call::reply);
+            });
     }
 
     private static JsonWriter cancelled(

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.api.order;
 
 import io.lockstep.client.OrderRequest;
+import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
@@ -92,7 +93,14 @@ public final class OrderResource
         return cluster.submit(call, order)
             .thenCompose((outcome) -> isIdTaken(outcome) && !order.mayReuseId() ?
                 placeAgain(call, order, outcome) : cluster.requireApplied(call, order, outcome))
-            .thenCompose((outcome) -> fillLookup.withFills(call, detail, outcome))
+            .thenCompose((outcome) ->
+                call.tryReply(outcome) ? completedFuture(null) : replyPlaced(call, instrument, detail, outcome));
+    }
+
+    private CompletableFuture<Void> replyPlaced(
+        final HttpCall call, final Instrument instrument, final OrderJsonWriter.Detail detail, final Outcome outcome)
+    {
+        return fillLookup.withFills(call, detail, outcome)
             .thenAccept((placed) -> call.render(placed.rows(), () -> call.reply(
                 OrderJsonWriter.placed(call, new JsonWriter(), placed, instrument, detail, symbols.referenceData()))));
     }
@@ -183,9 +191,9 @@ public final class OrderResource
         return preconditions.require(call, command, instrument.instrumentId(), name, wanted.restriction())
             .thenCompose((ignored) -> cluster.execute(call, command))
             .thenApply(OrderResource::requireNotCancelledBefore)
-            .thenCompose((outcome) -> withTerms(call, outcome.order())
-                .thenCompose((order) -> cancelled(call, wanted, outcome, order)))
-            .thenAccept(call::reply);
+            .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) : withTerms(call, outcome.order())
+                .thenCompose((order) -> cancelled(call, wanted, outcome, order))
+                .thenAccept(call::reply));
     }
 
     private static Outcome requireNotCancelledBefore(final Outcome outcome)
@@ -248,18 +256,18 @@ public final class OrderResource
         final OrderIdentifier name = OrderParams.orderName(call.params(), "orderId", "origClientOrderId");
         call.params().requireAllRead();
         return cluster.read(call, (model) -> lookUp(call, model, name, instrument))
-            .thenCompose((lookup) -> null == lookup.json() ?
+            .thenCompose((lookup) -> null == lookup.order() ?
                 queryCluster(call, name, instrument, lookup.chainId()) :
-                completedFuture(lookup.json()).thenAccept(call::reply));
+                completedFuture(lookup.order()).thenAccept((order) -> replyQueried(call, name, order, instrument)));
     }
 
     /**
      * The result of looking up an order in the model.
      *
-     * @param json the response, or null if the model lacks the order.
+     * @param order a copy, or null if the model lacks the order.
      * @param chainId identifies the exchange in a later query of the CQL store.
      */
-    private record Lookup(JsonWriter json, long chainId)
+    private record Lookup(OrderState order, long chainId)
     {
     }
 
@@ -268,7 +276,7 @@ public final class OrderResource
     {
         final OrderState order = name.find(call.accountIn(model));
         final boolean isFound = null != order && order.instrumentId() == instrument.instrumentId();
-        return new Lookup(isFound ? queried(call, name, order, instrument) : null, model.chainId());
+        return new Lookup(isFound ? OrderView.snapshotOf(order) : null, model.chainId());
     }
 
     /** Falls back to the cluster, which remembers more closed orders than the model keeps. */
@@ -288,7 +296,7 @@ public final class OrderResource
                 return cluster.explain(call, command, outcome, RejectCodeMapper.Request.QUERY).thenAccept(call::fail);
             }
             history.withStoredTerms(
-                call, chainId, outcome.order(), (closed) -> call.reply(queried(call, name, closed, instrument)));
+                call, chainId, outcome.order(), (closed) -> replyQueried(call, name, closed, instrument));
             return completedFuture(null);
         });
     }
@@ -301,7 +309,7 @@ public final class OrderResource
         {
             return cluster.withModel(call, (model) -> history.order(
                 call, model, instrument, name.clientOrderId(),
-                (order) -> call.reply(queried(call, name, order, instrument))));
+                (order) -> replyQueried(call, name, order, instrument)));
         }
         final HistoryQuery query = new HistoryQuery(
             instrument.instrumentId(), HistoryQuery.ANY_ORDER, name.orderId(), 0, Long.MAX_VALUE, false, true, 1);
@@ -313,16 +321,19 @@ public final class OrderResource
                     RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
                     "orderId: " + name.orderId() + " is no order of this account in " + instrument.compactSymbol());
             }
-            call.reply(queried(call, name, orders.get(0), instrument));
+            replyQueried(call, name, orders.get(0), instrument);
         }));
     }
 
-    private static JsonWriter queried(
+    private static void replyQueried(
         final HttpCall call, final OrderIdentifier name, final OrderState order, final Instrument instrument)
     {
         name.requireNames(order, RejectCodeMapper.Request.QUERY);
-        final JsonWriter json = new JsonWriter();
-        OrderJsonWriter.queried(call, json, order, instrument);
-        return json;
+        if (!call.tryReply(new CallResult.Orders(List.of(order))))
+        {
+            final JsonWriter json = new JsonWriter();
+            OrderJsonWriter.queried(call, json, order, instrument);
+            call.reply(json);
+        }
     }
 }

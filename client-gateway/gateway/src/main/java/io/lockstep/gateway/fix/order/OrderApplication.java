@@ -1,0 +1,137 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.fix.FixApplication;
+import io.lockstep.gateway.fix.FixMessage;
+import io.lockstep.gateway.fix.FixProfile;
+import io.lockstep.gateway.fix.FixSession;
+import io.lockstep.gateway.fix.SessionKind;
+
+import java.util.concurrent.CompletableFuture;
+
+import static io.lockstep.gateway.fix.order.OrderTags.CANCEL_ON_DISCONNECT;
+import static io.lockstep.gateway.fix.order.OrderTags.MESSAGE_HANDLING;
+import static io.lockstep.gateway.fix.order.OrderTags.ORIG_SENDING_TIME;
+import static io.lockstep.gateway.fix.order.OrderTags.POSS_DUP_FLAG;
+import static io.lockstep.gateway.fix.order.OrderTags.POSS_RESEND;
+import static io.lockstep.gateway.fix.order.OrderTags.RESPONSE_MODE;
+
+/** An order entry session, or a drop copy session, which takes no orders. Confined to the session's event loop. */
+final class OrderApplication implements FixApplication
+{
+    private static final int UNORDERED = 1;
+    private static final int ONLY_ACKS = 2;
+
+    private final OrderSessions shared;
+    private final FixSession session;
+    private final long accountId;
+    private final boolean isOrderEntry;
+    private final boolean isSequential;
+    private final ReportQueue queue;
+    private final RequestScheduler scheduler;
+    private final OrderMessageHandler.Context context;
+    private DisconnectGuard guard;
+    /** When the client first sent the latest message that was handled. */
+    private long lastSendingTimeUs;
+
+    OrderApplication(final OrderSessions shared, final FixSession session)
+    {
+        this.shared = shared;
+        this.session = session;
+        accountId = session.key().accountId();
+        isOrderEntry = SessionKind.ORDER_ENTRY == session.kind();
+        isSequential = UNORDERED != session.logon().optionalLong(MESSAGE_HANDLING, 0) ||
+            FixProfile.PLAIN == session.profile();
+        queue = new ReportQueue(
+            session, shared.budget, isOrderEntry && ONLY_ACKS == session.logon().optionalLong(RESPONSE_MODE, 0));
+        scheduler = new RequestScheduler(session::resume);
+        context = new OrderMessageHandler.Context(shared, session, queue, scheduler, new RejectWriter(session));
+        lastSendingTimeUs = session.logon().sendingTimeUs();
+    }
+
+    @Override
+    public void onLogon()
+    {
+        shared.publisher.subscribe(accountId, queue);
+        if (session.logon().isSet(CANCEL_ON_DISCONNECT))
+        {
+            // No order is taken before it is protected.
+            guard = new DisconnectGuard(shared.port, shared.guardCounts, session.channel().eventLoop(), accountId);
+            scheduler.submit(true, () -> guard.arm().thenAccept((isArmed) -> queue.execute(() ->
+            {
+                if (!isArmed)
+                {
+                    session.logout("cancel on disconnect could not be armed; log on again");
+                }
+                scheduler.finish();
+            })));
+        }
+    }
+
+    @Override
+    public boolean onMessage(final FixMessage message)
+    {
+        if (!isOrderEntry && !"XLQ".equals(message.type()))
+        {
+            return false;
+        }
+        final OrderMessageHandler handler = new OrderMessageHandler(context, message);
+        final Runnable request = handler.parse();
+        if (null == request)
+        {
+            return false;
+        }
+        final boolean isPossDup = message.isSet(POSS_DUP_FLAG);
+        final long sendingTimeUs = !isPossDup ? message.sendingTimeUs() :
+            message.has(ORIG_SENDING_TIME) ? message.timeUs(ORIG_SENDING_TIME) : Long.MIN_VALUE;
+        if (handler.placesPlainOrder() && (isPossDup || message.isSet(POSS_RESEND)))
+        {
+            // Only a message that fills a gap in this session's sequence is known to be new.
+            final boolean fillsGap = !message.isSet(POSS_RESEND) && sendingTimeUs >= lastSendingTimeUs;
+            scheduler.submit(true, () -> handler.checkResent(fillsGap ? request : null));
+        }
+        else
+        {
+            scheduler.submit(isSequential && handler.hasSeveralSteps(), request);
+        }
+        lastSendingTimeUs = Math.max(lastSendingTimeUs, sendingTimeUs);
+        return true;
+    }
+
+    @Override
+    public boolean hasRoom()
+    {
+        return scheduler.hasRoom();
+    }
+
+    @Override
+    public void onWritable()
+    {
+        queue.drain();
+    }
+
+    @Override
+    public void onClose()
+    {
+        shared.publisher.unsubscribe(accountId, queue);
+        queue.close();
+        if (null == guard)
+        {
+            scheduler.close(() -> {});
+        }
+        else if (scheduler.close(guard::fire))
+        {
+            // A request in flight may yet place an order, so the guard fires after it. Resting orders must not wait.
+            guard.cancelOrders();
+        }
+        else
+        {
+            guard.fire();
+        }
+    }
+
+    @Override
+    public CompletableFuture<?> closingWork()
+    {
+        return null == guard ? FixApplication.super.closingWork() : guard.released();
+    }
+}

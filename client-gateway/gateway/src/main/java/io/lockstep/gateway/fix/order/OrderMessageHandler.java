@@ -1,0 +1,462 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.api.ApiRequestFilter;
+import io.lockstep.gateway.api.CallResult;
+import io.lockstep.gateway.api.OrderIdentifier;
+import io.lockstep.gateway.cluster.Requester;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectCodeMapper;
+import io.lockstep.gateway.fix.FixMessage;
+import io.lockstep.gateway.fix.FixProfile;
+import io.lockstep.gateway.fix.FixSession;
+import io.lockstep.gateway.fix.FixWriter;
+import io.lockstep.gateway.fix.order.OrderTranslator.Route;
+import io.lockstep.gateway.json.Decimals;
+import io.lockstep.gateway.limits.RateLimits;
+import io.lockstep.gateway.limits.RateUsage;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.RejectCode;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static io.lockstep.gateway.fix.order.OrderTags.CL_LIST_ID;
+import static io.lockstep.gateway.fix.order.OrderTags.CL_ORD_ID;
+import static io.lockstep.gateway.fix.order.OrderTags.LAST_RPT_REQUESTED;
+import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_COUNT;
+import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_MAX;
+import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_RESET_INTERVAL;
+import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_RESET_INTERVAL_RESOLUTION;
+import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_TYPE;
+import static io.lockstep.gateway.fix.order.OrderTags.MASS_CANCEL_REQUEST_TYPE;
+import static io.lockstep.gateway.fix.order.OrderTags.MASS_STATUS_REQ_ID;
+import static io.lockstep.gateway.fix.order.OrderTags.MASS_STATUS_REQ_TYPE;
+import static io.lockstep.gateway.fix.order.OrderTags.NO_LIMIT_INDICATORS;
+import static io.lockstep.gateway.fix.order.OrderTags.ORDER_QTY;
+import static io.lockstep.gateway.fix.order.OrderTags.ORD_STATUS_REQ_ID;
+import static io.lockstep.gateway.fix.order.OrderTags.ORIG_CL_ORD_ID;
+import static io.lockstep.gateway.fix.order.OrderTags.PEG_PRICE_TYPE;
+import static io.lockstep.gateway.fix.order.OrderTags.PRICE;
+import static io.lockstep.gateway.fix.order.OrderTags.RECV_WINDOW;
+import static io.lockstep.gateway.fix.order.OrderTags.REQ_ID;
+import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
+import static io.lockstep.gateway.fix.order.OrderTags.TOTAL_AFFECTED_ORDERS;
+import static io.lockstep.gateway.fix.order.OrderTags.TOT_NUM_REPORTS;
+
+/**
+ * Handles one message: it calls the HTTP route, and answers what the event stream will not report. It starts on the
+ * session's event loop and continues on any thread. Every path ends in one call of {@link #finish}.
+ */
+final class OrderMessageHandler
+{
+    private static final int UNKNOWN_ORDER_CODE = -2013;
+    private static final int RECV_WINDOW_SCALE = 3;
+
+    private final OrderSessions shared;
+    private final FixSession session;
+    private final ReportQueue queue;
+    private final RequestScheduler scheduler;
+    private final RejectWriter rejects;
+    private final FixMessage message;
+    private final boolean isPlain;
+
+    /** What the handlers of one session share. */
+    record Context(
+        OrderSessions shared, FixSession session, ReportQueue queue, RequestScheduler scheduler, RejectWriter rejects)
+    {
+    }
+
+    OrderMessageHandler(final Context context, final FixMessage message)
+    {
+        this.shared = context.shared();
+        this.session = context.session();
+        this.queue = context.queue();
+        this.scheduler = context.scheduler();
+        this.rejects = context.rejects();
+        this.message = message;
+        this.isPlain = FixProfile.PLAIN == session.profile();
+    }
+
+    /** Returns the task that starts the request; null for a type that the profile lacks. Throws for a bad message. */
+    Runnable parse()
+    {
+        return switch (message.type())
+        {
+            case "D" -> newOrder();
+            case "F" -> command(
+                OrderTranslator.cancel(message), Report.cancelKey(message.required(CL_ORD_ID)), this::rejectCancel);
+            case "q" -> massCancel();
+            case "G" -> isPlain ? change() : null;
+            case "H" -> isPlain ? status() : null;
+            case "AF" -> isPlain ? massStatus() : null;
+            case "XCN" -> isPlain ? null : cancelAndNew();
+            case "XAK" -> isPlain ? null : command(
+                OrderTranslator.amend(message, session.profile()), orderKey(),
+                (error) -> answer(rejects.amend(message, error)));
+            case "E" -> isPlain ? null : command(
+                OrderListTranslator.newList(message), Report.listKey(message.required(CL_LIST_ID)),
+                (error) -> answer(rejects.list(message, error)));
+            case "XLQ" -> isPlain ? null : limits();
+            default -> null;
+        };
+    }
+
+    /** Only the plain profile can mark a message as resent. */
+    boolean placesPlainOrder()
+    {
+        return "D".equals(message.type()) || "G".equals(message.type());
+    }
+
+    /** Whether it reads before it sends a command, or sends several, so that a later request could overtake it. */
+    boolean hasSeveralSteps()
+    {
+        return switch (message.type())
+        {
+            case "D" -> message.has(PEG_PRICE_TYPE) && message.has(PRICE);
+            case "F" -> !OrderTranslator.isDirectCancel(message);
+            case "q", "XLQ" -> false;
+            default -> true;
+        };
+    }
+
+    private String orderKey()
+    {
+        return Report.orderKey(message.required(CL_ORD_ID));
+    }
+
+    private Runnable newOrder()
+    {
+        return command(OrderTranslator.newOrder(message, session.profile()), orderKey(), (error) ->
+        {
+            if (isPlain && RejectCode.DUPLICATE_CLIENT_ORDER_ID == error.reject())
+            {
+                lookUp(new OrderIdentifier(OrderState.NONE, message.required(CL_ORD_ID)), error, (first) -> answer(
+                    null == first ? rejects.order(message, error) :
+                    rejects.duplicate(message, error, first, shared.port.referenceData())));
+            }
+            else
+            {
+                answer(rejects.order(message, error));
+            }
+        });
+    }
+
+    /** A request whose success the event stream reports. */
+    private Runnable command(final Route route, final String ackKey, final Consumer<ApiException> onReject)
+    {
+        return () ->
+        {
+            queue.await(ackKey);
+            call(route, (result) ->
+            {
+                if (result instanceof CallResult.Failed failed)
+                {
+                    queue.forget(ackKey);
+                    fail(failed.error(), onReject);
+                    return;
+                }
+                if ("D".equals(message.type()))
+                {
+                    shared.publisher.onPlaced(((CallResult.Applied)result).outcome());
+                }
+                finish();
+            });
+        };
+    }
+
+    private void fail(final ApiException error, final Consumer<ApiException> onReject)
+    {
+        if (error.isOutcomeUnknown())
+        {
+            // FIX has no message for this, and any kind of reject would invite a second order.
+            queue.logOut(error.code() + " the outcome of MsgSeqNum " + message.seqNum() + " is unknown");
+            finish();
+        }
+        else if (!isPlain && error.code() <= -1100 && error.code() >= -1199)
+        {
+            // Binance's codes for a malformed request.
+            rejectMessage(error);
+        }
+        else
+        {
+            onReject.accept(error);
+        }
+    }
+
+    private void rejectCancel(final ApiException error)
+    {
+        if (isPlain)
+        {
+            lookUp(oldOrder(), error, (order) -> answer(rejects.change(message, error, order)));
+        }
+        else
+        {
+            answer(rejects.cancel(message, error));
+        }
+    }
+
+    private OrderIdentifier oldOrder()
+    {
+        final String text = OrderTranslator.orderIdOf(message);
+        final long orderId = null == text ? OrderState.NONE : Math.max(0, Decimals.parse(text, 0));
+        return new OrderIdentifier(orderId, message.required(ORIG_CL_ORD_ID));
+    }
+
+    private Runnable cancelAndNew()
+    {
+        final Route route = OrderTranslator.cancelAndNew(message);
+        final String cancelKey = Report.cancelKey(OrderTranslator.cancelIdOf(message));
+        return () ->
+        {
+            queue.await(cancelKey);
+            queue.await(orderKey());
+            call(route, (result) ->
+            {
+                if (result instanceof CallResult.Failed failed)
+                {
+                    queue.forget(cancelKey);
+                    queue.forget(orderKey());
+                    fail(failed.error(), (error) -> rejectHalves(error, isOfOldOrder(error) ? null : error));
+                }
+                else if (result instanceof CallResult.Replaced halves)
+                {
+                    queue.forget(null == halves.cancelError() ? null : cancelKey);
+                    queue.forget(halves.isPlaced() ? null : orderKey());
+                    rejectHalves(halves.cancelError(), halves.orderError());
+                }
+                else
+                {
+                    finish();
+                }
+            });
+        };
+    }
+
+    private static boolean isOfOldOrder(final ApiException error)
+    {
+        return -2011 == error.code();
+    }
+
+    /** An error is null for a half that has not failed. */
+    private void rejectHalves(final ApiException cancelError, final ApiException orderError)
+    {
+        if (null != cancelError)
+        {
+            queue.add(rejects.cancel(message, cancelError));
+        }
+        if (null != orderError)
+        {
+            queue.add(rejects.order(message, orderError));
+        }
+        finish();
+    }
+
+    private Runnable change()
+    {
+        // Translated once here, so that a malformed order is rejected before anything is read.
+        OrderTranslator.newOrder(message, session.profile());
+        message.required(ORDER_QTY);
+        final OrderIdentifier name = oldOrder();
+        return () -> lookUp(name, ApiErrors.busy("the read model is behind"), (old) -> queue.execute(() ->
+        {
+            final Route route;
+            try
+            {
+                route = OrderChangePlanner.routeOf(message, name, old, shared.port.referenceData());
+            }
+            catch (final ApiException error)
+            {
+                answer(rejects.change(message, error, old));
+                return;
+            }
+            command(route, orderKey(), this::rejectCancel).run();
+        }));
+    }
+
+    private Runnable massCancel()
+    {
+        final Route route = OrderTranslator.openOrders("DELETE", message, MASS_CANCEL_REQUEST_TYPE);
+        return () -> call(route, (result) ->
+        {
+            if (result instanceof CallResult.MassCancelled cancelled)
+            {
+                answer(rejects.massCancelReport(message, message.required(MASS_CANCEL_REQUEST_TYPE))
+                    .add(TOTAL_AFFECTED_ORDERS, cancelled.orderCount()));
+            }
+            else
+            {
+                fail(((CallResult.Failed)result).error(), (error) -> answer(rejects.massCancel(message, error)));
+            }
+        });
+    }
+
+    private Runnable status()
+    {
+        final String orderId = OrderTranslator.orderIdOf(message);
+        final Route route = OrderTranslator.query(
+            message.required(SYMBOL), orderId, null == orderId ? message.required(CL_ORD_ID) : null);
+        return () -> query(route, (order) -> answer((null == order ? rejects.noStatus(message) : statusOf(order))
+            .add(ORD_STATUS_REQ_ID, message.optional(ORD_STATUS_REQ_ID))));
+    }
+
+    private FixWriter statusOf(final OrderState order)
+    {
+        return new ReportWriter(session.profile()).state(order, shared.port.referenceData(), 'I', "0");
+    }
+
+    /** The consumer gets null if there is no such order. */
+    private void query(final Route route, final Consumer<OrderState> consumer)
+    {
+        call(route, (result) ->
+        {
+            if (!(result instanceof CallResult.Failed failed))
+            {
+                consumer.accept(((CallResult.Orders)result).orders().get(0));
+            }
+            else if (UNKNOWN_ORDER_CODE == failed.error().code())
+            {
+                consumer.accept(null);
+            }
+            else
+            {
+                rejectMessage(failed.error());
+            }
+        });
+    }
+
+    private Runnable massStatus()
+    {
+        final Route route = OrderTranslator.openOrders("GET", message, MASS_STATUS_REQ_TYPE);
+        return () -> call(route, (result) ->
+        {
+            if (result instanceof CallResult.Failed failed)
+            {
+                rejectMessage(failed.error());
+                return;
+            }
+            final List<OrderState> orders = ((CallResult.Orders)result).orders();
+            queue.addAll(IntStream.range(0, Math.max(1, orders.size()))
+                .<Supplier<FixWriter>>mapToObj((index) -> () ->
+                    (orders.isEmpty() ? rejects.noStatus(message) : statusOf(orders.get(index)))
+                        .add(MASS_STATUS_REQ_ID, message.required(MASS_STATUS_REQ_ID))
+                        .add(TOT_NUM_REPORTS, orders.size())
+                        .add(LAST_RPT_REQUESTED, index >= orders.size() - 1))
+                .toList());
+            finish();
+        });
+    }
+
+    private Runnable limits()
+    {
+        final RateUsage messages = new RateUsage(
+            "MESSAGES", "SECOND", FixSession.MESSAGE_WINDOW_SECONDS, session.maxMessages(), session.messageCount());
+        return () -> call(OrderTranslator.orderCounts(), (result) ->
+        {
+            if (result instanceof CallResult.Failed failed)
+            {
+                rejectMessage(failed.error());
+                return;
+            }
+            final List<RateUsage> limits =
+                Stream.concat(Stream.of(messages), ((CallResult.OrderCounts)result).counts().stream())
+                    .filter((usage) -> RateLimits.NONE != usage.limit()).toList();
+            final FixWriter response = session.message("XLR")
+                .add(REQ_ID, message.required(REQ_ID))
+                .add(NO_LIMIT_INDICATORS, limits.size());
+            limits.forEach((usage) -> response
+                .add(LIMIT_TYPE, messages == usage ? '2' : '1')
+                .add(LIMIT_COUNT, usage.count())
+                .add(LIMIT_MAX, usage.limit())
+                .add(LIMIT_RESET_INTERVAL, usage.intervalNum())
+                .add(LIMIT_RESET_INTERVAL_RESOLUTION, Character.toLowerCase(usage.interval().charAt(0))));
+            answer(response);
+        });
+    }
+
+    /**
+     * Handles an order that may have been sent before. The exchange forgets ids, and an amendment replaces one, so an
+     * unknown id does not prove that the order is new.
+     *
+     * @param ifUnknown places the order; null unless the message is known to be new.
+     */
+    void checkResent(final Runnable ifUnknown)
+    {
+        final String clientOrderId = message.required(CL_ORD_ID);
+        query(OrderTranslator.query(message.required(SYMBOL), null, clientOrderId), (order) ->
+        {
+            if (null != order)
+            {
+                answer(statusOf(order));
+            }
+            else if (null == ifUnknown)
+            {
+                rejectMessage(RejectCodeMapper.errorOf(
+                    RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
+                    "no order is known as " + clientOrderId + ", and a resent message places none"));
+            }
+            else
+            {
+                queue.execute(ifUnknown);
+            }
+        });
+    }
+
+    /** Reads an order, or null, for a reply that must state its status. Without the model it rejects the message. */
+    private void lookUp(final OrderIdentifier name, final ApiException fallback, final Consumer<OrderState> consumer)
+    {
+        final long accountId = session.key().accountId();
+        shared.port.read(
+            new Requester(Requester.Lane.CANCEL, accountId),
+            (model) ->
+            {
+                final AccountView account = model.account(accountId);
+                queue.guard(() -> consumer.accept(null == account ? null : OrderView.snapshotOf(name.find(account))));
+                return null;
+            },
+            () ->
+            {
+                rejectMessage(fallback);
+                return null;
+            },
+            Runnable::run);
+    }
+
+    private void call(final Route route, final Consumer<CallResult> consumer)
+    {
+        if (!session.isOpen())
+        {
+            finish();
+            return;
+        }
+        final long expiresAtUs = !message.has(RECV_WINDOW) ? Long.MAX_VALUE :
+            message.sendingTimeUs() + Math.max(0, Decimals.parse(message.required(RECV_WINDOW), RECV_WINDOW_SCALE));
+        shared.gate.dispatch(
+            new ApiRequestFilter.SessionRequest(
+                route.method(), route.path(), route.params(), session.key(), session.address(), rejects.idOf(message),
+                expiresAtUs, route.waivesBinanceRule()),
+            (result) -> queue.guard(() -> consumer.accept(result)));
+    }
+
+    private void rejectMessage(final ApiException error)
+    {
+        queue.execute(() -> session.reject(message, error));
+        finish();
+    }
+
+    private void answer(final FixWriter reply)
+    {
+        queue.add(reply);
+        finish();
+    }
+
+    private void finish()
+    {
+        queue.execute(scheduler::finish);
+    }
+}

@@ -1,0 +1,47 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.api.ApiRequestFilter;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.fix.FixApplication;
+import io.lockstep.gateway.fix.FixRejectException;
+import io.lockstep.gateway.fix.FixSession;
+import io.lockstep.gateway.fix.SessionKind;
+import io.lockstep.gateway.security.Permission;
+
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+import static io.lockstep.gateway.fix.order.OrderTags.CANCEL_ON_DISCONNECT;
+
+/** Creates the applications of order entry and drop copy sessions, and holds what they share. Thread-safe. */
+public final class OrderSessions
+{
+    /** A queued report retains about 400 bytes, so the backlogs take about a tenth of the heap at most. */
+    private static final long HEAP_BYTES_PER_MESSAGE = 4_096;
+
+    final AsyncClusterClient port;
+    final ApiRequestFilter gate;
+    final ReportPublisher publisher;
+    final ReportQueue.Budget budget = new ReportQueue.Budget(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);
+    final ConcurrentMap<Long, Integer> guardCounts = new ConcurrentHashMap<>();
+
+    /** @param publisher must observe the port's read model. */
+    public OrderSessions(final AsyncClusterClient port, final ApiRequestFilter gate, final ReportPublisher publisher)
+    {
+        this.port = port;
+        this.gate = gate;
+        this.publisher = publisher;
+    }
+
+    /** Either kind of session gets the reports of the whole account, so its key needs READ. */
+    public FixApplication create(final FixSession session)
+    {
+        ApiRequestFilter.require(session.key(), Permission.READ);
+        if (SessionKind.DROP_COPY == session.kind() && session.logon().isSet(CANCEL_ON_DISCONNECT))
+        {
+            throw FixRejectException.invalid(
+                CANCEL_ON_DISCONNECT, "CancelOnDisconnect (8013) is only for order entry sessions");
+        }
+        return new OrderApplication(this, session);
+    }
+}

@@ -1,0 +1,193 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.cluster.ModelObserver;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.model.AccountTrade;
+import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.OrderChange;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.OrderStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Turns the read model's order changes into reports, and passes those of each complete command to the sessions of their
+ * accounts. Sessions may subscribe on any thread; all else is confined to the model's thread.
+ */
+public final class ReportPublisher implements ModelObserver
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(ReportPublisher.class);
+
+    private final Map<Long, List<ReportQueue>> subscribers = new ConcurrentHashMap<>();
+    private final Map<Long, List<Report>> reports = new HashMap<>();
+    private final List<Report> listReports = new ArrayList<>();
+    private ReadModel model;
+    /** The event that {@link #onPlaced} has reported ahead of the model. */
+    private long reportedEventSeq;
+    private String replacedClientOrderId;
+    private long replacedEventSeq;
+
+    void subscribe(final long accountId, final ReportQueue queue)
+    {
+        subscribers.merge(accountId, List.of(queue), (old, one) -> Stream.concat(old.stream(), one.stream()).toList());
+    }
+
+    void unsubscribe(final long accountId, final ReportQueue queue)
+    {
+        subscribers.computeIfPresent(accountId, (id, old) ->
+        {
+            final List<ReportQueue> others = old.stream().filter((other) -> other != queue).toList();
+            return others.isEmpty() ? null : others;
+        });
+    }
+
+    private boolean isWanted(final long accountId)
+    {
+        return !subscribers.isEmpty() && subscribers.containsKey(accountId);
+    }
+
+    /**
+     * The cluster's reply arrives before its event. If the order only rests, and its acceptance is the model's very
+     * next event, no earlier report can be missing. So it is reported at once.
+     */
+    void onPlaced(final Outcome outcome)
+    {
+        final OrderState order = outcome.order();
+        if (null != model && model.isAtCommandBoundary() && model.eventSeq() + 1 == outcome.eventSeq() &&
+            OrderStatus.NEW == order.status() && order.createTimeNs() == order.updateTimeNs() &&
+            isWanted(order.accountId()))
+        {
+            reportedEventSeq = outcome.eventSeq();
+            publish(order.accountId(), List.of(new Report.OfOrder(
+                order, OrderChange.ACCEPTED, null, null, null, reportedEventSeq, order.createTimeNs(),
+                model.referenceData())));
+        }
+    }
+
+    @Override
+    public void onOrder(final OrderState order, final OrderChange change)
+    {
+        if (!isWanted(order.accountId()) || reportedEventSeq == model.eventSeq())
+        {
+            return;
+        }
+        if (OrderChange.COMPLETED == change)
+        {
+            completeLastFill(order);
+            return;
+        }
+        final boolean isPrevention = OrderChange.DECREMENTED == change || CloseReason.SELF_TRADE == order.closeReason();
+        add(new Report.OfOrder(
+            OrderView.snapshotOf(order), change, null, isPrevention ? model.preventedMatchOf(order) : null,
+            replacedEventSeq == model.eventSeq() ? replacedClientOrderId : null, model.eventSeq(),
+            model.clusterTimeNs(), model.referenceData()));
+        if (CloseReason.REPLACED == order.closeReason())
+        {
+            replacedClientOrderId = order.clientOrderId();
+            replacedEventSeq = model.eventSeq();
+        }
+        if (OrderChange.AMENDED == change && OrderState.NO_LIST != order.orderListId())
+        {
+            addList(model.orderLists().find(order.accountId(), order.orderListId()), true);
+        }
+    }
+
+    private void completeLastFill(final OrderState order)
+    {
+        final List<Report> own = reports.getOrDefault(order.accountId(), List.of());
+        for (int i = own.size() - 1; i >= 0; i--)
+        {
+            if (own.get(i) instanceof Report.OfOrder report && null != report.fill() &&
+                report.order().orderId() == order.orderId())
+            {
+                own.set(i, report.completed());
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void onFill(final OrderState order, final AccountTrade fill)
+    {
+        if (isWanted(order.accountId()))
+        {
+            add(new Report.OfOrder(
+                OrderView.snapshotOf(order), null, fill, null, null, model.eventSeq(), model.clusterTimeNs(),
+                model.referenceData()));
+        }
+    }
+
+    @Override
+    public void onOrderList(final OrderListView list)
+    {
+        addList(list, false);
+    }
+
+    private void addList(final OrderListView list, final boolean isUpdate)
+    {
+        if (null != list && isWanted(list.accountId()))
+        {
+            listReports.add(new Report.OfList(
+                list.copy(OrderView::snapshotOf), isUpdate, model.clusterTimeNs(), model.referenceData()));
+        }
+    }
+
+    private void add(final Report report)
+    {
+        reports.computeIfAbsent(report.accountId(), (id) -> new ArrayList<>()).add(report);
+    }
+
+    @Override
+    public void onCommandEnd()
+    {
+        listReports.forEach(this::add);
+        listReports.clear();
+        if (!reports.isEmpty())
+        {
+            reports.forEach(this::publish);
+            reports.clear();
+        }
+    }
+
+    private void publish(final long accountId, final List<Report> ofCommand)
+    {
+        subscribers.getOrDefault(accountId, List.of()).forEach((queue) -> queue.addReports(ofCommand));
+    }
+
+    @Override
+    public void onReady(final ReadModel readModel, final long nowNs)
+    {
+        model = readModel;
+        logOutAll("the gateway has caught up with events that it has not reported");
+    }
+
+    /** A silent session would look like an account without fills. */
+    @Override
+    public void onStopped(final long nowNs)
+    {
+        logOutAll("the gateway no longer follows the exchange");
+    }
+
+    private void logOutAll(final String reason)
+    {
+        for (final Long accountId : subscribers.keySet())
+        {
+            final List<ReportQueue> queues = subscribers.remove(accountId);
+            if (null != queues)
+            {
+                LOGGER.warn("logging out the FIX sessions of account {}: {}", accountId, reason);
+                queues.forEach((queue) -> queue.logOut(reason));
+            }
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.fix.FixSession;
+import io.lockstep.gateway.fix.FixWriter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * A session's outgoing application messages, in the order of their submission from any thread. One command can cause
+ * more reports than the socket takes, so they are encoded only while it is writable. None is ever skipped: a session
+ * that falls too far behind is logged out.
+ */
+final class ReportQueue
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(ReportQueue.class);
+    private static final String ADVICE = "; reports may be missing, so query your orders";
+
+    private final FixSession session;
+    private final ReportWriter writer;
+    private final Budget budget;
+    private final Deque<Supplier<FixWriter>> backlog = new ArrayDeque<>();
+    /** The acknowledgements to come, with their counts; null if the session gets every report. */
+    private final Map<String, Integer> awaited;
+    private boolean isClosed;
+    private boolean isDraining;
+
+    /**
+     * Bounds the backlogs of all sessions. Above {@code maxMessages}, no session may hold more than a hundredth of it.
+     */
+    record Budget(long maxMessages, AtomicLong usedMessages)
+    {
+        Budget(final long maxMessages)
+        {
+            this(maxMessages, new AtomicLong());
+        }
+
+        boolean tryAdd(final int backlogMessages)
+        {
+            return usedMessages.incrementAndGet() <= maxMessages || backlogMessages <= maxMessages / 100;
+        }
+    }
+
+    ReportQueue(final FixSession session, final Budget budget, final boolean hasOnlyAcks)
+    {
+        this.session = session;
+        this.writer = new ReportWriter(session.profile());
+        this.budget = budget;
+        this.awaited = hasOnlyAcks ? new HashMap<>() : null;
+    }
+
+    /** Lets the first report with this key through to a session that wants only acknowledgements. On the event loop. */
+    void await(final String ackKey)
+    {
+        if (null != awaited)
+        {
+            awaited.merge(ackKey, 1, Integer::sum);
+        }
+    }
+
+    /** Undoes {@link #await} for a request that has failed. Ignores null. */
+    void forget(final String ackKey)
+    {
+        execute(() -> isWanted(ackKey));
+    }
+
+    private boolean isWanted(final String ackKey)
+    {
+        if (null == awaited)
+        {
+            return true;
+        }
+        final boolean isAwaited = awaited.containsKey(ackKey);
+        awaited.computeIfPresent(ackKey, (key, count) -> 1 == count ? null : count - 1);
+        return isAwaited;
+    }
+
+    void addReports(final List<Report> reports)
+    {
+        execute(() ->
+        {
+            for (final Report report : reports)
+            {
+                if (writer.isSent(report) && (null == awaited || isWanted(report.ackKey())))
+                {
+                    offer(() -> writer.write(report));
+                }
+            }
+        });
+    }
+
+    void add(final FixWriter message)
+    {
+        execute(() -> offer(() -> message));
+    }
+
+    /** The suppliers run later, on the event loop. */
+    void addAll(final List<Supplier<FixWriter>> messages)
+    {
+        execute(() -> messages.forEach(this::offer));
+    }
+
+    /** Runs a task on the event loop, after those submitted before. A failure logs the session out. */
+    void execute(final Runnable task)
+    {
+        try
+        {
+            session.channel().eventLoop().execute(() -> guard(task));
+        }
+        catch (final RejectedExecutionException ex)
+        {
+            LOGGER.debug("the event loop has stopped, and has closed the session", ex);
+        }
+    }
+
+    /** Runs a task on this thread. If it fails, the client may never get a message, so it is logged out. */
+    void guard(final Runnable task)
+    {
+        try
+        {
+            task.run();
+        }
+        catch (final RuntimeException ex)
+        {
+            LOGGER.error("FIX session {} failed", session.id(), ex);
+            session.logout("the gateway has failed" + ADVICE);
+        }
+    }
+
+    void logOut(final String reason)
+    {
+        execute(() -> end(reason));
+    }
+
+    private void end(final String reason)
+    {
+        if (!isClosed)
+        {
+            close();
+            session.logout(reason + ADVICE);
+        }
+    }
+
+    private void offer(final Supplier<FixWriter> message)
+    {
+        if (isClosed)
+        {
+            return;
+        }
+        if (backlog.isEmpty() && session.isWritable())
+        {
+            session.send(message.get());
+            return;
+        }
+        backlog.addLast(message);
+        if (!budget.tryAdd(backlog.size()))
+        {
+            end(backlog.size() + " messages are unread");
+        }
+    }
+
+    /** On the event loop. A send may flush, and so call this again. */
+    void drain()
+    {
+        if (!isDraining)
+        {
+            isDraining = true;
+            guard(() ->
+            {
+                while (!backlog.isEmpty() && session.isWritable())
+                {
+                    budget.usedMessages().decrementAndGet();
+                    session.send(backlog.removeFirst().get());
+                }
+            });
+            isDraining = false;
+        }
+    }
+
+    /** On the event loop. */
+    void close()
+    {
+        isClosed = true;
+        budget.usedMessages().addAndGet(-backlog.size());
+        backlog.clear();
+    }
+}

@@ -1,0 +1,399 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.fix.FixClient;
+import io.lockstep.gateway.fix.FixExchange;
+import io.lockstep.gateway.fix.FixKey;
+import io.lockstep.gateway.fix.RawFixClient;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quickfix.Message;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static io.lockstep.gateway.fix.FixClient.get;
+import static io.lockstep.gateway.fix.FixExchange.BOB;
+import static io.lockstep.gateway.fix.FixProfile.BINANCE;
+import static io.lockstep.gateway.fix.FixProfile.PLAIN;
+import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
+import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * QuickFIX/J trades on a real cluster, with validation on: in the plain profile by its stock FIX 4.4 dictionary. Each
+ * test has an account of its own, and leaves the book empty.
+ */
+@Tag("system")
+class FixOrdersTest
+{
+    private static final int ACCOUNTS = 12;
+    private static final String BUY = "55=BTCUSDT|54=1|60=20260101-00:00:00";
+    private static final List<FixKey> HMAC_KEYS =
+        IntStream.range(0, ACCOUNTS).mapToObj((i) -> FixKey.hmac("hmac" + i, 2000 + i, "READ,TRADE")).toList();
+    private static final List<FixKey> ED_KEYS =
+        IntStream.range(0, ACCOUNTS).mapToObj((i) -> FixKey.ed25519("ed" + i, 2000 + i, "READ,TRADE")).toList();
+    private static final FixKey BLIND = FixKey.hmac("blind", 1001, "TRADE");
+    private static FixExchange exchange;
+    private static int testCount;
+
+    private FixKey key;
+    private FixKey edKey;
+
+    @BeforeAll
+    static void launch(@TempDir final Path directory)
+    {
+        exchange = new FixExchange(directory, Map.of(),
+            Stream.of(HMAC_KEYS, ED_KEYS, List.of(BLIND)).flatMap(List::stream).toArray(FixKey[]::new));
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        exchange.close();
+    }
+
+    @BeforeEach
+    void addAccount()
+    {
+        key = HMAC_KEYS.get(testCount);
+        edKey = ED_KEYS.get(testCount++);
+        exchange.admin("accounts", "accountId=" + key.accountId());
+        Reports.FUNDS.forEach((asset, amount) -> exchange.ok(FixExchange.CASHIER, "POST", "/api/v1/transfer_in",
+            "request_id=" + asset + "&user_id=" + key.accountId() + "&asset=" + asset + "&amount=" + amount));
+    }
+
+    @AfterEach
+    void emptyTheBook()
+    {
+        exchange.signed(key, "DELETE", "/api/v3/openOrders", "symbol=BTCUSDT");
+        exchange.signed(BOB, "DELETE", "/api/v3/openOrders", "symbol=BTCUSDT");
+    }
+
+    private static void bob(final String side, final String quantity, final String price)
+    {
+        exchange.ok(BOB, "POST", "/api/v3/order",
+            "symbol=BTCUSDT&type=LIMIT&timeInForce=GTC&side=" + side + "&quantity=" + quantity + "&price=" + price);
+    }
+
+    /** Sets the last price by a trade of Bob's with himself. */
+    private static void tradeAt(final String price)
+    {
+        bob("SELL", "1", price);
+        exchange.ok(BOB, "POST", "/api/v3/order",
+            "symbol=BTCUSDT&type=MARKET&side=BUY&quantity=1&selfTradePreventionMode=NONE");
+    }
+
+    private static void assertText(final Message message, final String start)
+    {
+        assertTrue(get(message, 58).startsWith(start), get(message, 58));
+    }
+
+    @Test
+    void shouldTradeInPlainFixWithBalancesEqualToTheFills()
+    {
+        try (FixClient copy = exchange.logOn(DROP_COPY, PLAIN, key))
+        {
+            final Reports reports;
+            try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key, "8013=Y"))
+            {
+                reports = new Reports(client);
+                client.send("D", "11=a", BUY, "21=1|40=2|38=10|44=100");
+                final String id = get(reports.next("11=a", "150=0", "39=0", "151=10.000000", "6=0"), 37);
+                bob("SELL", "3", "100");
+                reports.next("150=F", "39=1", "32=3.000000", "31=100.00", "151=7.000000", "6=100", "851=1");
+                client.send("G", "11=b|41=a", BUY, "40=2|38=8|44=100");
+                reports.next("150=5", "11=b", "41=a", "37=" + id, "39=1", "38=8.000000", "14=3.000000");
+                client.send("G", "11=c|41=b|37=" + id, BUY, "40=2|38=9|44=101");
+                assertNotEquals(id, get(reports.next("150=5", "11=c", "41=b", "44=101.00", "151=6.000000"), 37));
+                client.send("F", "11=d|41=c", BUY);
+                reports.next("150=4", "39=4", "11=d", "41=c", "151=0.000000");
+
+                bob("SELL", "1", "102");
+                bob("SELL", "3", "103");
+                client.send("D", "11=e", BUY, "40=1|152=308.0001|59=0");
+                reports.next("11=e", "150=0");
+                reports.next("150=F", "39=1", "31=102.00", "851=2");
+                reports.next("150=F", "39=2", "14=3.000000", "6=102.66666667");
+                client.send("D", "11=f", BUY, "40=4|99=110|44=111|38=1");
+                reports.next("11=f", "150=0", "99=110.00", "636=N");
+                client.send("D", "11=g", BUY, "40=2|38=2|44=103|59=3");
+                reports.next("11=g", "150=0");
+                reports.next("150=F", "14=1.000000");
+                reports.next("150=4", "58=IOC_REMAINDER");
+                tradeAt("110");
+                reports.next("11=f", "150=D", "636=Y");
+                client.assertQuiet();
+            }
+            reports.assertCopiedTo(copy);
+            copy.next("8", "11=f", "150=4", "58=MASS_CANCEL");
+            copy.assertQuiet();
+            assertEquals("[]", exchange.ok(key, "GET", "/api/v3/openOrders", ""));
+            reports.assertBalances(exchange, key);
+        }
+    }
+
+    @Test
+    void shouldReportStatusesAndCancelAllInPlainFix()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            client.send("AF", "584=none|585=7");
+            client.next("8", "150=I", "39=8", "584=none", "911=0", "912=Y");
+            final String expiry = RawFixClient.time(Instant.now().plus(Duration.ofHours(1)));
+            client.send("D", "11=a", BUY, "40=2|38=1|44=90|59=6|126=" + expiry);
+            client.send("D", "11=b", BUY, "40=2|38=4|44=91|18=6|111=1");
+            client.send("H", "11=a|55=BTCUSDT|54=1|790=h");
+            client.send("H", "11=z|55=BTCUSDT|54=1");
+            client.send("AF", "584=all|585=1|55=BTCUSDT");
+            client.send("q", "11=m|530=7|60=20260101-00:00:00");
+            client.next("8", "11=a", "150=0", "59=6", "126=" + expiry);
+            client.next("8", "11=b", "150=0", "18=6", "111=1.000000");
+            client.next("8", "11=a", "150=I", "17=0", "39=0", "790=h");
+            client.next("8", "11=z", "150=I", "39=8", "103=5");
+            client.next("8", "11=a", "150=I", "911=2", "912=N");
+            client.next("8", "11=b", "150=I", "911=2", "912=Y");
+            client.next("8", "11=a", "150=4");
+            client.next("8", "11=b", "150=4");
+            client.next("r", "11=m", "531=7", "533=2");
+            client.send("q", "11=n|530=1|55=NONE");
+            client.next("r", "11=n", "531=0", "532=1");
+        }
+    }
+
+    @Test
+    void shouldRejectWithTheOrdersTrueStatusInPlainFix()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key);
+            FixClient copy = exchange.logOn(DROP_COPY, PLAIN, key))
+        {
+            client.send("D", "11=a|55=NONE|54=1|40=2|38=1|44=1");
+            assertText(client.next("8", "150=8", "39=8", "103=1", "37=NONE"), "-1121");
+            client.send("D", "11=a", BUY, "40=2|38=1|44=1.001");
+            assertText(client.next("8", "150=8", "44=1.001"), "-1013 Filter failure: PRICE_FILTER");
+            client.send("F", "11=x|41=a", BUY);
+            client.next("9", "11=x", "41=a", "39=8", "102=1", "434=1");
+            client.send("G", "11=x|41=a", BUY, "40=2|38=1|44=1");
+            client.next("9", "39=8", "102=1", "434=2");
+            copy.send("D", "11=a", BUY, "40=2|38=2|44=100");
+            copy.next("j", "372=D");
+
+            client.send("D", "11=a", BUY, "40=2|38=2|44=100");
+            final String id = get(client.next("8", "150=0"), 37);
+            bob("SELL", "1", "100");
+            client.next("8", "150=F");
+            client.send("D", "11=a", BUY, "40=2|38=2|44=100");
+            client.next("8", "150=8", "103=6", "39=1", "37=" + id);
+            client.send("G", "11=x|41=a", BUY, "40=2|38=1|44=100");
+            client.next("9", "39=1", "102=99", "37=" + id);
+            client.send("G", "11=x|41=a", BUY, "40=2|38=900000|44=100");
+            assertText(client.next("9", "39=1", "434=2"), "-1013");
+            bob("SELL", "1", "100");
+            client.next("8", "150=F", "39=2", "37=" + id);
+            client.send("F", "11=x|41=a", BUY);
+            client.next("9", "39=2", "102=0");
+        }
+    }
+
+    @Test
+    void shouldNeverPlaceAResentOrderTwice() throws IOException
+    {
+        // This key has Binance's rule, so the id of a filled order is free.
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(edKey))
+        {
+            final String order = "11=a|55=BTCUSDT|54=1|40=2|38=1|44=100";
+            final String possDup = "43=Y|122=" + RawFixClient.time(Instant.now().minusSeconds(1));
+            client.send("D", order).next("8", "150=0");
+            bob("SELL", "1", "100");
+            client.next("8", "150=F", "39=2");
+            client.send("D", "97=Y", order).next("8", "150=I", "39=2");
+            client.send("D", possDup, order).next("8", "150=I", "39=2");
+
+            final String renamed = "11=b|55=BTCUSDT|54=1|40=2|38=2|44=100";
+            client.send("D", renamed).next("8", "150=0");
+            client.send("G", "11=c|41=b|55=BTCUSDT|54=1|40=2|38=1|44=100").next("8", "150=5");
+            assertText(client.send("D", "97=Y", renamed).next("j"), "-2013");
+            assertText(client.send("D", possDup, renamed).next("j"), "-2013");
+
+            final String now = RawFixClient.time(Instant.now());
+            client.write(RawFixClient.frame(
+                client.fieldsAt(now, "D", "43=Y|122=" + now, "11=lost|55=BTCUSDT|54=1|40=2|38=1|44=99")));
+            client.next("8", "11=lost", "150=0");
+            client.send("q", "11=m|530=7").next("8", "11=c");
+            client.next("8", "11=lost");
+            client.next("r", "533=2");
+        }
+    }
+
+    @Test
+    void shouldKeepPipelinedMessagesInOrder()
+    {
+        final int orders = 200;
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key);
+            FixClient copy = exchange.logOn(DROP_COPY, PLAIN, key))
+        {
+            for (int i = 0; i < orders; i++)
+            {
+                client.send("D", "11=a" + i, BUY, "40=2|38=2|44=100");
+                if (i % 100 == 99)
+                {
+                    client.send("G", "11=b" + i + "|41=a" + i, BUY, "40=2|38=2|44=99");
+                }
+                client.send("F", "11=c" + i + (i % 100 == 99 ? "|41=b" : "|41=a") + i, BUY);
+            }
+            final Reports reports = new Reports(client);
+            for (int i = 0; i < orders; i++)
+            {
+                reports.next("11=a" + i, "150=0");
+                if (i % 100 == 99)
+                {
+                    reports.next("11=b" + i, "150=5");
+                }
+                reports.next("11=c" + i, "150=4");
+            }
+            reports.assertCopiedTo(copy);
+            client.assertQuiet();
+        }
+    }
+
+    @Test
+    void shouldTradeInBinancesProfileWithBalancesEqualToTheFills()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, BINANCE, edKey);
+            FixClient copy = exchange.logOn(DROP_COPY, BINANCE, edKey))
+        {
+            final Reports reports = new Reports(client);
+            final String buy = "55=BTCUSDT|54=1|40=2|59=1";
+            client.send("D", "11=a", buy, "38=10|44=100|7940=7|847=1000000");
+            final String id = get(reports.next("11=a", "150=0", "32=0.000000", "7940=7", "847=1000000"), 37);
+            bob("SELL", "3", "100");
+            reports.next("150=F", "1057=N", "25017=300.00000000");
+            client.send("XAK", "11=b|55=BTCUSDT|38=8|37=" + id);
+            reports.next("150=5", "11=b", "41=a", "151=5.000000");
+            client.send("XAK", "11=x|55=BTCUSDT|38=9|41=b");
+            client.next("XAR", "11=x", "25016=-2038");
+            client.send("XCN", "25033=1|25034=c|41=b|11=d", buy, "38=1|44=99");
+            reports.next("150=4", "11=c", "41=b");
+            reports.next("150=0", "11=d");
+            client.send("XCN", "25033=1|25034=x|41=b|11=y", buy, "38=1|44=99");
+            client.next("9", "11=x", "25016=-2011", "58=Unknown order sent.");
+            client.send("XCN", "25033=1|41=d|11=y", buy, "38=100000|44=1000000");
+            client.next("9", "25016=-1013");
+            client.next("8", "11=y", "150=8");
+            client.send("D", "11=d", buy, "38=1|44=99");
+            client.next("8", "150=8", "25016=-2010");
+            client.send("D", "11=x|55=NONE|54=1|40=1|38=1");
+            client.next("3", "25016=-1121");
+
+            client.send("D", "11=e|55=BTCUSDT|54=2|40=2|59=3|38=1|44=99|25001=2");
+            reports.next("11=e", "150=0");
+            assertNotNull(get(reports.next("150=C", "39=C", "25030=1.000000"), 25024));
+            client.send("D", "11=f|55=BTCUSDT|54=1|40=P|59=1|38=1|1094=5|835=1");
+            reports.next("11=f", "40=P", "839=99.00");
+            client.send("D", "11=g|55=BTCUSDT|54=2|40=3|38=1|1100=4|1101=1|1107=2|25009=100");
+            reports.next("11=g", "40=3", "1109=U", "25009=100", "636=N");
+            client.send("D", "11=h|55=BTCUSDT|54=2|40=2|59=4|38=1|44=200");
+            reports.next("11=h", "150=0");
+            reports.next("150=C", "25056=6");
+            client.send("F", "11=i|41=g|55=BTCUSDT|25002=1");
+            reports.next("150=4", "11=i", "41=g");
+            client.send("q", "11=m|55=BTCUSDT|530=1");
+            reports.next("150=4", "41=d");
+            reports.next("150=4", "41=f");
+            client.next("r", "531=1", "533=2");
+            client.send("XLQ", "6136=l");
+            FixClient.assertFields(client.next("XLR", "6136=l", "25003=3").getGroups(25003).get(2), "25008=d");
+            reports.assertCopiedTo(copy);
+            copy.assertQuiet();
+            reports.assertBalances(exchange, key);
+        }
+    }
+
+    @Test
+    void shouldPlaceAndCancelOrderLists()
+    {
+        tradeAt("100");
+        final String below = "11=low|55=BTCUSDT|54=2|38=1|40=3|1100=4|1101=1|1107=2|1109=D|1102=90";
+        final String above = "11=high|55=BTCUSDT|54=2|38=1|40=2|18=6|44=110";
+        final String working = "11=work|55=BTCUSDT|54=1|38=1|40=2|59=1|44=99";
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, BINANCE, edKey))
+        {
+            client.send("E", "25014=oco|1385=1|73=2", below, "25010=1|25011=2|25012=1|25013=2", above);
+            final String listId = get(client.next("8", "11=high", "150=0"), 66);
+            client.next("8", "11=low", "1102=90.00", "1109=D");
+            client.next("N", "66=" + listId, "25014=oco", "1385=1", "429=4", "431=3", "73=2");
+            client.send("F", "11=x|55=BTCUSDT|25015=oco");
+            client.next("8", "150=4");
+            client.next("8", "150=4");
+            client.next("N", "429=5", "431=6");
+
+            client.send("E", "25014=otoco|1385=2|73=3", working, below, above);
+            client.next("8", "11=work", "39=0");
+            client.next("8", "11=high", "39=A");
+            client.next("8", "11=low", "39=A");
+            client.next("N", "1385=2", "73=3");
+            client.send("E", "25014=again|1385=2|73=2", working, above);
+            client.next("N", "25014=again", "431=7", "25016=-2010");
+            client.send("E", "25014=bad|1385=1|73=2", below, above.replace("38=1", "38=2"));
+            client.next("3", "371=38");
+            bob("SELL", "1", "99");
+            client.next("8", "11=work", "39=2");
+            client.next("8", "11=high", "39=0");
+        }
+    }
+
+    @Test
+    void shouldSendOnlyAcknowledgementsIfAsked()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, BINANCE, edKey, "25036=2"))
+        {
+            exchange.ok(key, "POST", "/api/v3/order",
+                "symbol=BTCUSDT&type=LIMIT&timeInForce=GTC&side=BUY&quantity=1&price=1");
+            client.send("D", "11=a|55=BTCUSDT|54=1|40=2|59=1|38=2|44=100");
+            client.next("8", "11=a", "150=0");
+            bob("SELL", "1", "100");
+            client.send("F", "11=b|41=a|55=BTCUSDT");
+            client.next("8", "11=b", "150=4", "14=1.000000");
+            client.send("q", "11=m|55=BTCUSDT|530=1");
+            client.next("r", "533=1");
+        }
+    }
+
+    @Test
+    void shouldKeepTheOrdersOfASessionWithoutCancelOnDisconnect()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            client.send("D", "11=a", BUY, "40=2|38=1|44=90");
+            client.next("8", "150=0");
+            client.logOut();
+        }
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            client.send("F", "11=b|41=a", BUY);
+            client.next("8", "150=4", "58=USER_REQUEST");
+        }
+    }
+
+    @Test
+    void shouldShowNoReportsToAKeyThatMayNotRead() throws IOException
+    {
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN))
+        {
+            assertTrue(client.sendLogon(BLIND).awaitLogout().contains("READ"));
+        }
+    }
+}
