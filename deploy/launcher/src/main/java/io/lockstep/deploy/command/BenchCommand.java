@@ -33,6 +33,7 @@ import java.util.function.Function;
         "against a bare HTTP server. capacity: gateway restarts with many open orders. isolation: one user's latency " +
         "while another floods the gateway. idle: CPU time of the running exchange. latency: JMH percentiles of each " +
         "command. keys: the time to make an API key, among few and among many. " +
+        "feed: the time to an order's public message, and the rate to many readers. " +
         "regression: core and cluster against another checkout. Each has its own --help.")
 public final class BenchCommand implements Callable<Integer>
 {
@@ -43,6 +44,7 @@ public final class BenchCommand implements Callable<Integer>
     private static final String CAPACITY = "capacity";
     private static final String ISOLATION = "isolation";
     private static final String KEYS = "keys";
+    private static final String FEED = "feed";
     private static final String IDLE = "idle";
     private static final String LATENCY = "latency";
     private static final String REGRESSION = "regression";
@@ -54,7 +56,8 @@ public final class BenchCommand implements Callable<Integer>
     private InstanceOption instanceOption;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT",
-        description = "core, cluster, gateway, settlement, capacity, isolation, idle, keys, latency or regression.")
+        description =
+            "core, cluster, gateway, settlement, capacity, isolation, idle, keys, feed, latency or regression.")
     private String what;
 
     @Unmatched
@@ -86,12 +89,13 @@ public final class BenchCommand implements Callable<Integer>
             case ISOLATION -> isolation(sources);
             case CAPACITY -> execute(new CapacityBench(sources));
             case KEYS -> execute(new KeysBench(sources));
+            case FEED -> execute(new FeedBench(sources));
             case IDLE -> execute(new IdleBench(sources, instanceOption.instance()));
             case LATENCY -> run(ToolCommandFactory.latency(sources, arguments));
             case REGRESSION -> execute(new RegressionBench(sources, BenchCommand::run));
             default -> throw new ParameterException(spec.commandLine(),
                 "WHAT: must be one of " + String.join(
-                ", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY, ISOLATION, IDLE, KEYS, LATENCY, REGRESSION));
+                ", ", CORE, CLUSTER, GATEWAY, SETTLEMENT, CAPACITY, ISOLATION, IDLE, KEYS, FEED, LATENCY, REGRESSION));
         };
     }
 
