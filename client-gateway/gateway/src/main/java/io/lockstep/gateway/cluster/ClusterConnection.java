@@ -70,9 +70,10 @@ public final class ClusterConnection implements AutoCloseable
                 .maxInFlight(Math.min(
                     AdmissionControl.totalCapacity(settings.maxInFlight()) + 1, MAX_CLIENT_IN_FLIGHT)));
             final ExchangeClient session = client;
-            final ModelLoader loader = new ModelLoader(
-                settings.modelFile(), new SnapshotFetcher(settings, driver.aeronDirectoryName(), key)::newest,
-                ModelLoader.MAX_EVENTS_TO_READ);
+            final SnapshotFetcher snapshots =
+                new SnapshotFetcher(settings.archives(), settings.egressHost(), driver.aeronDirectoryName(), key);
+            final ModelLoader loader =
+                new ModelLoader(settings.modelFile(), snapshots::newest, ModelLoader.MAX_EVENTS_TO_READ);
             events = new RestoringEventFeed(
                 agent.feed(), loader, new ModelSaver(settings.modelFile()),
                 (checkpoint, handler) -> new EventTailFeed(EventTail.launch(new EventTail.Context()

@@ -16,18 +16,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Fetches the nodes' latest snapshot from their Aeron Archives. Calls block. Not thread-safe. */
-final class SnapshotFetcher
+public final class SnapshotFetcher
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotFetcher.class);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final ClusterConnection.Settings settings;
+    private final String archives;
+    private final String egressHost;
     private final String aeronDirectory;
     private final PrincipalKey key;
 
-    SnapshotFetcher(final ClusterConnection.Settings settings, final String aeronDirectory, final PrincipalKey key)
+    public SnapshotFetcher(
+        final String archives, final String egressHost, final String aeronDirectory, final PrincipalKey key)
     {
-        this.settings = settings;
+        this.archives = archives;
+        this.egressHost = egressHost;
         this.aeronDirectory = aeronDirectory;
         this.key = key;
     }
@@ -40,11 +43,11 @@ final class SnapshotFetcher
      * @return null if there is no such snapshot.
      * @throws IllegalArgumentException if no model can be built from the snapshot.
      */
-    SnapshotModelBuilder newest(final long minEventSeq, final BooleanSupplier isStopped)
+    public SnapshotModelBuilder newest(final long minEventSeq, final BooleanSupplier isStopped)
     {
         while (!isStopped.getAsBoolean())
         {
-            for (final String endpoint : settings.archives().split(","))
+            for (final String endpoint : archives.split(","))
             {
                 try (AeronArchive archive = connect(endpoint))
                 {
@@ -71,7 +74,7 @@ final class SnapshotFetcher
             .aeron(aeron)
             .ownsAeronClient(true)
             .controlRequestChannel("aeron:udp?endpoint=" + endpoint)
-            .controlResponseChannel("aeron:udp?endpoint=" + settings.egressHost() + ":0")
+            .controlResponseChannel("aeron:udp?endpoint=" + egressHost + ":0")
             .credentialsSupplier(key));
     }
 
@@ -82,7 +85,7 @@ final class SnapshotFetcher
         {
             final SnapshotModelBuilder snapshot = new SnapshotModelBuilder();
             final BooleanSupplier isTooOld = () -> snapshot.hasBegun() && snapshot.eventSeq() < minEventSeq;
-            recording.replay(settings.egressHost(), snapshot::onRecord, isTooOld);
+            recording.replay(egressHost, snapshot::onRecord, isTooOld);
             if (isTooOld.getAsBoolean())
             {
                 return null;

@@ -8,8 +8,10 @@ import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.clock.SlewedClock;
+import io.lockstep.gateway.cluster.SnapshotFetcher;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
+import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.idle.AgentIdleStrategy;
 import io.lockstep.idle.WakeupGroup;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** The feed process. Exit codes: 0 after a signal, 1 on failure, 2 for a bad configuration. */
 public final class FeedServer implements AutoCloseable
@@ -149,12 +152,17 @@ public final class FeedServer implements AutoCloseable
             .aeronDirectoryName(aeronDir)
             .key(key)
             .errorHandler(errorHandler));
+        final SnapshotFetcher fetcher = new SnapshotFetcher(
+            String.join(",", configuration.archives()), configuration.egressHost(), aeronDir, key);
+        // With an event archive, the first event is missing only by a fault, which a new session must not hide.
+        final Supplier<SnapshotModelBuilder> snapshots = () ->
+            null == configuration.eventArchive() ? fetcher.newest(1, Thread.currentThread()::isInterrupted) : null;
         return new FeedSource(leader, configuration.archives(), () -> new EventTail.Context()
             .eventArchive(configuration.eventArchive())
             .responseHost(configuration.egressHost())
             .aeronDirectoryName(aeronDir)
             .key(key)
-            .errorHandler(errorHandler), checkpoints, increments);
+            .errorHandler(errorHandler), snapshots, checkpoints, increments);
     }
 
     public int statusPort()

@@ -5,6 +5,7 @@ import io.lockstep.client.EventHandler;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventView;
+import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.projection.feed.FeedTranslator;
 import io.lockstep.projection.feed.PacketSink;
 import org.agrona.CloseHelper;
@@ -19,18 +20,20 @@ import java.util.stream.IntStream;
 
 /**
  * Drives a translator with the events of the leader, which has them a network hop before the followers. It begins with
- * the newest checkpoint that belongs to the cluster's history, or else with the first event. Not thread-safe.
+ * the newest checkpoint that belongs to the cluster's history, or else with the first event, or else with a snapshot of
+ * the nodes. Only the last changes the session. Not thread-safe.
  */
 final class FeedSource implements EventHandler, AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(FeedSource.class);
     private static final int EVENT_LIMIT = 64;
-    /** How long the leader may lack a checkpoint's event. A wrong verdict only costs a longer replay. */
+    /** How long the nodes may lack the event at which a start point continues, before the next one is tried. */
     private static final long PROOF_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final LeaderTracker leader;
     private final List<String> archives;
     private final Supplier<EventTail.Context> tailContexts;
+    private final Supplier<SnapshotModelBuilder> snapshots;
     private final CheckpointStore checkpoints;
     private final PacketSink increments;
     private final EventView event = new EventView();
@@ -41,23 +44,29 @@ final class FeedSource implements EventHandler, AutoCloseable
     private FeedCheckpoint unproven;
     private boolean isOtherHistory;
     private boolean hasCaughtUp;
+    private long startEventSeq;
     private long eventSeq;
     private long position;
     private long chainHash;
     private long previousPosition;
     private long previousHash;
 
-    /** @param increments gets no packet of the catch-up after the start, which readers would take for current. */
+    /**
+     * @param snapshots fetches the nodes' snapshot, or returns null if the feed may not begin with one.
+     * @param increments gets no packet of the catch-up after the start, which readers would take for current.
+     */
     FeedSource(
         final LeaderTracker leader,
         final List<String> archives,
         final Supplier<EventTail.Context> tailContexts,
+        final Supplier<SnapshotModelBuilder> snapshots,
         final CheckpointStore checkpoints,
         final PacketSink increments)
     {
         this.leader = leader;
         this.archives = archives;
         this.tailContexts = tailContexts;
+        this.snapshots = snapshots;
         this.checkpoints = checkpoints;
         this.increments = (buffer, offset, length) ->
         {
@@ -76,7 +85,12 @@ final class FeedSource implements EventHandler, AutoCloseable
         unproven = null;
         unproven = checkpoints.loadNext(increments);
         translator = null == unproven ? new FeedTranslator(increments) : unproven.translator();
-        final Checkpoint start = null == unproven ? Checkpoint.START : unproven.before();
+        beginAt(null == unproven ? Checkpoint.START : unproven.before());
+    }
+
+    private void beginAt(final Checkpoint start)
+    {
+        startEventSeq = start.eventSeq();
         eventSeq = start.eventSeq();
         position = start.position();
         chainHash = start.chainHash();
@@ -100,13 +114,34 @@ final class FeedSource implements EventHandler, AutoCloseable
         {
             return sessionWork + pollProof();
         }
-        final int eventWork = tail.poll(EVENT_LIMIT);
+        final int eventWork = 0 == eventSeq ? pollFirstEvent() : tail.poll(EVENT_LIMIT);
         if (!hasCaughtUp && 0 == eventWork && tail.isCaughtUp() && translator.isBetweenCommands())
         {
             hasCaughtUp = true;
             LOGGER.info("caught up at event {}, sequence {}", eventSeq, translator.sequence());
         }
         return sessionWork + eventWork;
+    }
+
+    private int pollFirstEvent()
+    {
+        try
+        {
+            return tail.poll(1);
+        }
+        catch (final TailHaltedException ex)
+        {
+            final SnapshotModelBuilder snapshot = snapshots.get();
+            if (null == snapshot)
+            {
+                throw ex;
+            }
+            LOGGER.warn("a new session begins with the nodes' snapshot at event {}, because {}",
+                snapshot.eventSeq(), ex.getMessage());
+            translator = snapshot.feedTranslator(increments);
+            beginAt(new Checkpoint(snapshot.eventSeq(), snapshot.eventPosition(), snapshot.chainHash()));
+            return 1;
+        }
     }
 
     private int pollProof()
@@ -136,6 +171,10 @@ final class FeedSource implements EventHandler, AutoCloseable
             .checkpoint(new Checkpoint(eventSeq, position, chainHash))
             .leaderPresent(leader::isConnected)
             .handler(this);
+        if (null != unproven || 0 == eventSeq)
+        {
+            context.behindTimeoutNs(PROOF_TIMEOUT_NS);
+        }
         if (null == unproven)
         {
             context.archives(String.join(",", archives)).nodeOrder(
@@ -144,7 +183,7 @@ final class FeedSource implements EventHandler, AutoCloseable
         else
         {
             // The leader decides alone. A tail of all nodes would wait for ever while one of them is down.
-            context.archives(archives.get(tailLeaderId)).behindTimeoutNs(PROOF_TIMEOUT_NS);
+            context.archives(archives.get(tailLeaderId));
         }
         tail = EventTail.launch(context);
     }
@@ -161,12 +200,15 @@ final class FeedSource implements EventHandler, AutoCloseable
         if (null == unproven)
         {
             translator.onEvent(event.wrap(buffer, offset));
+            if (0 == eventSeq)
+            {
+                endTrial();
+            }
         }
         else if (unproven.lastHash() == nextChainHash)
         {
             unproven = null;
-            // The next poll launches a tail that can fail over.
-            tailLeaderId = LeaderTracker.NONE;
+            endTrial();
         }
         else
         {
@@ -178,6 +220,12 @@ final class FeedSource implements EventHandler, AutoCloseable
         eventSeq = nextEventSeq;
         position = endPosition;
         chainHash = nextChainHash;
+    }
+
+    /** Has the next poll launch a tail of all nodes, with the usual patience. */
+    private void endTrial()
+    {
+        tailLeaderId = LeaderTracker.NONE;
     }
 
     FeedTranslator translator()
@@ -207,7 +255,7 @@ final class FeedSource implements EventHandler, AutoCloseable
     /** Writes a checkpoint if the state has changed, and if it is at the end of a command. */
     void saveCheckpoint()
     {
-        if (null == unproven && eventSeq > checkpoints.savedEventSeq() && translator.isBetweenCommands())
+        if (eventSeq > Math.max(startEventSeq, checkpoints.savedEventSeq()) && translator.isBetweenCommands())
         {
             checkpoints.save(new FeedCheckpoint(
                 new Checkpoint(eventSeq - 1, previousPosition, previousHash), chainHash, translator));

@@ -3,10 +3,15 @@ package io.lockstep.gateway.feed;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.aeron.Aeron;
+import io.aeron.cluster.ClusterTool;
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventTail;
+import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
 import io.lockstep.gateway.api.HttpFixture;
+import io.lockstep.gateway.cluster.SnapshotFetcher;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.metrics.testing.Scraped;
@@ -48,6 +53,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -134,12 +140,20 @@ class FeedServerTest
         launchFeed("lost", portA).close();
         final Path lost = checkpoint("lost");
 
-        // The same events at the same positions, and no later one: only the chain hash differs.
+        // Events of the same kinds at the same positions, and no later one.
         launchCluster(1);
         launchFeed("a", portA).close();
         final Path earlier = checkpoint("a");
         trading.limit(1001, Side.SELL, PRICE + 1, QUANTITY, "kept");
         Files.copy(lost, earlier.resolveSibling("feed-9999999999999.checkpoint"));
+        launchFeed("b", portB).close();
+        try (CheckpointStore store = new CheckpointStore(earlier.getParent(), () -> 0))
+        {
+            // Histories that differ only in the last event, and in the lengths of their events.
+            final FeedCheckpoint last = FeedCheckpoint.decode(Files.readAllBytes(checkpoint("b")), new PacketBuffer());
+            store.save(new FeedCheckpoint(last.before(), last.lastHash() + 1, last.translator()));
+            store.save(new FeedCheckpoint(new Checkpoint(1, 32, 0), 0, last.translator()));
+        }
         launchFeed("a", portA);
         launchFeed("b", portB);
 
@@ -147,6 +161,38 @@ class FeedServerTest
         assertEquals(1, status(portA).get("orders").asInt());
         final long continued = status(portA).get("checkpointEventSeq").asLong();
         assertTrue(0 < continued && continued < status(portA).get("eventSeq").asLong(), "" + continued);
+    }
+
+    /** A tail that expects another chain halts at the first event, as one does whose first event is deleted. */
+    @Test
+    void shouldBeginWithASnapshotOfTheNodesIfTheFirstEventIsMissing() throws IOException
+    {
+        launchCluster(1);
+        trading.limit(1001, Side.SELL, PRICE, QUANTITY, "before");
+        Await.until("a snapshot is taken",
+            () -> ClusterTool.snapshot(cluster.dataDir(0).resolve("cluster").toFile(), System.out));
+        trading.limit(1001, Side.SELL, PRICE, QUANTITY, "after");
+        final PrincipalKey key = PrincipalKey.read(cluster.keyFile(TestPrincipals.FEED));
+        final String aeronDir = cluster.clientAeronDirectoryName();
+        final SnapshotFetcher fetcher = new SnapshotFetcher(cluster.archiveEndpoints(), "127.0.0.1", aeronDir, key);
+        final AtomicLong chainId = new AtomicLong(1);
+        final PacketBuffer sent = new PacketBuffer();
+        try (CheckpointStore checkpoints = new CheckpointStore(directory.resolve("a"), () -> 0);
+            FeedSource source = new FeedSource(
+                new LeaderTracker(new ExchangeClient.Context()
+                    .ingressEndpoints(cluster.ingressEndpoints()).aeronDirectoryName(aeronDir).key(key)),
+                List.of(cluster.archiveEndpoints()),
+                () -> new EventTail.Context().aeronDirectoryName(aeronDir).key(key).chainId(chainId.getAndSet(0)),
+                () -> fetcher.newest(1, () -> false), checkpoints, sent))
+        {
+            Await.until("the feed is live", () -> 0 == source.poll() && FeedState.LIVE == source.state());
+            source.saveCheckpoint();
+        }
+        launchFeed("a", portA);
+
+        assertEquals(0, sent.limit());
+        assertEquals(2, status(portA).get("orders").asInt());
+        assertEquals(1, status(portA).get("sequence").asInt());
     }
 
     @Test
@@ -328,6 +374,7 @@ class FeedServerTest
     private HttpResponse<String> get(final int port, final String path, final String apiKey)
     {
         final HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
-        return http.sendAsync(request.header("X-MBX-APIKEY", apiKey).build(), HttpResponse.BodyHandlers.ofString()).join();
+        return http.sendAsync(request.header("X-MBX-APIKEY", apiKey).build(), HttpResponse.BodyHandlers.ofString())
+            .join();
     }
 }
