@@ -98,7 +98,7 @@ class ChartTest
     }
 
     @Test
-    void shouldOpenOnlyTheFixPortsThatAreSet()
+    void shouldOpenOnlyTheFixPortsThatAreSet() throws IOException
     {
         final Chart fix = new Chart("venue", "gateway: {settings: {fix.drop.copy.port: 9001}}");
         final Map<?, ?> service = (Map<?, ?>)Chart.at(fix.object("Service venue-gateway"), "spec");
