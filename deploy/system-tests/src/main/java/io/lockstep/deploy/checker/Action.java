@@ -2,6 +2,7 @@ package io.lockstep.deploy.checker;
 
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.ContingencyType;
+
 import java.util.List;
 
 /**
@@ -38,6 +39,11 @@ sealed interface Action
     }
 
     record Move(long accountId, int instrumentId, String firstId, long price) implements InMarket
+    {
+    }
+
+    /** @param levels the quotes that are open afterwards, without ids, by rising price. */
+    record Quotes(long accountId, int instrumentId, List<OrderTerms> levels) implements InMarket
     {
     }
 

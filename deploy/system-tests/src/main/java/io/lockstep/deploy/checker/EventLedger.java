@@ -5,7 +5,9 @@ import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderStatus;
+
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,8 @@ final class EventLedger
      */
     private final List<Supplier<Effect>> effectsOfCommand = new ArrayList<>();
     private final List<RecordedOrder> massCancelled = new ArrayList<>();
+    /** A quote that the current command has placed, reduced or withdrawn; null for none. */
+    private RecordedOrder changedQuote;
     private RecordedCommand command;
     private long eventSeq;
     private long newListId;
@@ -61,10 +65,26 @@ final class EventLedger
             effects.add(new Effect(
                 new Action.CancelAll(first.accountId, first.instrumentId), command, List.copyOf(massCancelled)));
         }
+        if (null != changedQuote)
+        {
+            effects.add(quotesEffect(changedQuote.accountId, changedQuote.instrumentId));
+        }
+        changedQuote = null;
         effectsOfCommand.clear();
         massCancelled.clear();
         cancelledListId = 0;
         command = null;
+    }
+
+    /** All changes of quotes in one command are one effect, which is known by the quotes that it leaves open. */
+    private Effect quotesEffect(final long accountId, final int instrumentId)
+    {
+        final List<RecordedOrder> open = orders(accountId).stream()
+            .filter((order) -> order.isQuote && order.instrumentId == instrumentId && !order.facts().isFinal())
+            .sorted(Comparator.comparingLong((order) -> order.terms.price())).toList();
+        final List<OrderTerms> levels = open.stream().map((order) -> OrderTerms.quote(
+            order.terms.side(), order.terms.price(), order.facts().quantity() - order.facts().filled())).toList();
+        return new Effect(new Action.Quotes(accountId, instrumentId, levels), command, open);
     }
 
     void onList(
@@ -100,6 +120,11 @@ final class EventLedger
         ordersByAccount.computeIfAbsent(order.accountId, (id) -> new ArrayList<>()).add(order);
         report(order, "NEW",
             new OrderSnapshot(order.orderId, status, order.terms.price(), order.terms.quantity(), 0, 0), null);
+        if (order.isQuote)
+        {
+            changedQuote = order;
+            return;
+        }
         if (order.orderId < newListId + newListSize)
         {
             order.listId = newListId;
@@ -161,6 +186,11 @@ final class EventLedger
         final OrderSnapshot before = order.facts();
         report(order, "REPLACED", new OrderSnapshot(
             order.orderId, before.status(), price, quantity, before.filled(), before.filledQuote()), null);
+        if (order.isQuote)
+        {
+            changedQuote = order;
+            return;
+        }
         effects.add(new Effect(action, command, List.of(order)));
     }
 
@@ -181,6 +211,10 @@ final class EventLedger
         if (CloseReason.MASS_CANCEL == reason || CloseReason.ORDER_LIST == reason && !massCancelled.isEmpty())
         {
             massCancelled.add(order);
+        }
+        else if (CloseReason.USER_REQUEST == reason && order.isQuote)
+        {
+            changedQuote = order;
         }
         else if (CloseReason.USER_REQUEST == reason && (0 == order.listId || cancelledListId != order.listId))
         {

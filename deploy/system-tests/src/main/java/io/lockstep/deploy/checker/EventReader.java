@@ -23,6 +23,7 @@ import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -114,11 +115,14 @@ final class EventReader
     {
         final long price = orZero(order.price());
         final String id = order.clientOrderId();
-        ledger.onPlaced(new RecordedOrder(order.orderId(), order.accountId(), order.instrumentId(), new OrderTerms(
+        final OrderTerms terms = new OrderTerms(
             id.startsWith(OrderTerms.ID_PREFIX) ? id : "", order.side(), order.orderType(),
             0 == price ? TimeInForce.GTC : order.timeInForce(), price, orZero(order.quantity()),
             orZero(order.quoteQuantity()), orZero(order.stopPrice()), orZero(order.displayQuantity()),
-            TimeUnit.NANOSECONDS.toMillis(orZero(order.expireTimeNs())), 0)), OrderStatus.NEW, 0);
+            TimeUnit.NANOSECONDS.toMillis(orZero(order.expireTimeNs())), 0);
+        final RecordedOrder placed = new RecordedOrder(order.orderId(), order.accountId(), order.instrumentId(), terms);
+        placed.isQuote = id.equals("q:" + order.orderId());
+        ledger.onPlaced(placed, OrderStatus.NEW, 0);
     }
 
     private void onPending(final OrderPendingDecoder order)

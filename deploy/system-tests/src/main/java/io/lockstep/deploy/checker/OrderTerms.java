@@ -38,6 +38,11 @@ record OrderTerms(
         return new OrderTerms(id, side, type, TimeInForce.GTC, price, quantity, 0, stopPrice, 0, 0, 0);
     }
 
+    static OrderTerms quote(final Side side, final long price, final long quantity)
+    {
+        return of("", side, OrderType.LIMIT_MAKER, price, quantity, 0);
+    }
+
     static OrderTerms marketByQuote(final String id, final Side side, final long quoteQuantity)
     {
         return new OrderTerms(id, side, OrderType.MARKET, TimeInForce.GTC, 0, 0, quoteQuantity, 0, 0, 0, 0);

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.checker;
 
 import io.lockstep.sbe.common.OrderStatus;
+
 import java.util.List;
 import java.util.Objects;
 
@@ -18,6 +19,7 @@ final class RecordedOrder
     String firstId;
     /** 0 if the order is not in a list. */
     long listId;
+    boolean isQuote;
     /**
      * The eventSeq at which the owner cancelled, replaced or renamed the order. After that event, both client order id
      * rules allow reuse of the id.

@@ -15,6 +15,7 @@ enum RequestKind
     CANCEL, REPLACE, AMEND, AMEND_AND_RENAME, CANCEL_LIST, CANCEL_ALL,
     CANCEL_THEN_PLACE(Protocol.HTTP, Protocol.WEBSOCKET),
     MOVE(Protocol.SBE),
+    QUOTES(Protocol.SBE),
     BATCH_PLACE(Protocol.HTTP),
     BATCH_CANCEL(Protocol.HTTP),
     DEPOSIT(Protocol.HTTP, Protocol.SBE, Protocol.KAFKA),

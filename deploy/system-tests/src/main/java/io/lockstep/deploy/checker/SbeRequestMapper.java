@@ -3,8 +3,11 @@ package io.lockstep.deploy.checker;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.OrderListRequest;
 import io.lockstep.client.OrderRequest;
+import io.lockstep.client.QuoteRequest;
 import io.lockstep.client.ReplaceRequest;
 import io.lockstep.client.TransferRequest;
+import io.lockstep.sbe.common.Side;
+
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -37,6 +40,7 @@ final class SbeRequestMapper
             case AMEND_AND_RENAME -> client.amendAndRenameOrder(accountId, market, orderId, clientId,
                 ((Action.Amend)action).quantity(), ((Action.Amend)action).newId());
             case MOVE -> client.moveOrder(accountId, market, orderId, clientId, ((Action.Move)action).price());
+            case QUOTES -> client.replaceQuotes(quotes((Action.Quotes)action));
             case REPLACE -> client.replaceOrder(new ReplaceRequest().order(order((Action.Place)action))
                 .orderId(orNull(orderId)).origClientOrderId(null == clientId ? "" : clientId));
             case OCO, OTO, OTOCO -> client.newOrderList(list((Action.PlaceList)action));
@@ -52,6 +56,24 @@ final class SbeRequestMapper
     {
         return terms(place.terms(), new OrderRequest()).accountId(place.accountId()).instrumentId(place.instrumentId())
             .selfTradePrevention(AccountClient.selfTradePrevention(place.accountId()));
+    }
+
+    private static QuoteRequest quotes(final Action.Quotes quotes)
+    {
+        final QuoteRequest request =
+            new QuoteRequest().accountId(quotes.accountId()).instrumentId(quotes.instrumentId());
+        for (final OrderTerms level : quotes.levels())
+        {
+            if (Side.BUY == level.side())
+            {
+                request.bid(level.price(), level.quantity());
+            }
+            else
+            {
+                request.ask(level.price(), level.quantity());
+            }
+        }
+        return request;
     }
 
     private static OrderListRequest list(final Action.PlaceList list)

@@ -11,9 +11,15 @@ import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.RejectCode;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,8 +30,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * Sends requests over {@link ExchangeClient} sessions, one session per clock skew. The sessions keep the default
@@ -119,6 +123,8 @@ final class SbeTransport implements Transport, AutoCloseable
         private final ExchangeClient client;
         /** By correlation id. A command stays here after an unknown outcome, because its response may still arrive. */
         private final Map<Long, Pending> sent = new HashMap<>();
+        /** From the latest CopyReport, which directly precedes the reply to a copy. */
+        private long firstEventSeq;
 
         Session(final Instance instance, final long clockErrorMs)
         {
@@ -173,6 +179,35 @@ final class SbeTransport implements Transport, AutoCloseable
                 answer(pending, new ActionResult(ActionResult.Outcome.SUCCESS, "", Bool.TRUE == report.duplicate(),
                     orders.get(0).orderId(), report.eventSeq(), 0, 0, orders, null, List.of()));
             }
+        }
+
+        @Override
+        public void onCopyReport(final CopyReportDecoder report)
+        {
+            firstEventSeq = report.firstEventSeq();
+        }
+
+        @Override
+        public void onQuoteReport(final QuoteReportDecoder report)
+        {
+            final Pending pending = sent.remove(report.correlationId());
+            if (null == pending)
+            {
+                return;
+            }
+            final boolean isDuplicate = Bool.TRUE == report.duplicate();
+            final List<OrderSnapshot> orders = new ArrayList<>();
+            for (final QuoteReportDecoder.LevelsDecoder level : report.levels())
+            {
+                // The clients' quotes never cross or trade. So only a copy may find a level empty.
+                if (!isDuplicate || ExchangeClient.NULL_ID != level.orderId())
+                {
+                    orders.add(new OrderSnapshot(
+                        level.orderId(), OrderStatus.NEW, level.price(), level.leavesQuantity(), 0, 0));
+                }
+            }
+            answer(pending, new ActionResult(ActionResult.Outcome.SUCCESS, "", isDuplicate, 0,
+                isDuplicate ? firstEventSeq : report.eventSeq(), 0, 0, orders, null, List.of()));
         }
 
         @Override

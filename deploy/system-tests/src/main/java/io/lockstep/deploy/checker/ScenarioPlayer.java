@@ -5,6 +5,7 @@ import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +37,7 @@ final class ScenarioPlayer
     private final Random random;
     private final List<Runnable> deck = new ArrayList<>();
     private int nextCard;
+    private long lastAskPrice = SCARCE_PRICE;
     /**
      * The amount of the scarce asset in the next request that must be rejected. It increases with each use, so that
      * funds left over after an unknown outcome cannot cover that request.
@@ -62,6 +64,7 @@ final class ScenarioPlayer
         }
         deck.addAll(List.of(this::batch, this::cancelAll, this::reuseId, this::replaceUnderOwnId, this::spendBudget,
             this::moveMoney, this::withdrawInTwoPhases, this::askTooEarly, this::pipeline));
+        deck.add(this::quote);
     }
 
     void begin()
@@ -290,6 +293,25 @@ final class ScenarioPlayer
         place(RequestKind.LIMIT, market, OrderTerms.limit(trader.newId(), Side.SELL, 5, 3));
         place(RequestKind.LIMIT, market, OrderTerms.limit(trader.newId(), Side.SELL, 6, 3));
         place(RequestKind.MARKET_BY_QUOTE, market, OrderTerms.marketByQuote(trader.newId(), Side.BUY, 20));
+        clear(market);
+    }
+
+    /**
+     * Sends several replacements of quotes at once, far from the prices that trade. One bid stays, one shrinks, and the
+     * ask has a price of its own, which tells the commands apart. Only the client library sends copies of them.
+     */
+    private void quote()
+    {
+        final int market = markets.own(client);
+        final List<CompletableFuture<ActionResult>> answers = new ArrayList<>();
+        for (long quantity = 4; quantity > 0; quantity--)
+        {
+            final List<OrderTerms> levels = List.of(OrderTerms.quote(Side.BUY, 1, 5),
+                OrderTerms.quote(Side.BUY, 2, quantity), OrderTerms.quote(Side.SELL, ++lastAskPrice, 5));
+            answers.add(trader.send(
+                trader.request(RequestKind.QUOTES, Request.Target.NONE, new Action.Quotes(accountId, market, levels))));
+        }
+        answers.forEach(trader::await);
         clear(market);
     }
 

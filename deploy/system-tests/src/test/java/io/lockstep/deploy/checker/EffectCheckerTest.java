@@ -3,10 +3,12 @@ package io.lockstep.deploy.checker;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
-import java.util.List;
+import io.lockstep.sbe.common.Side;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
 
 class EffectCheckerTest
 {
@@ -30,6 +32,39 @@ class EffectCheckerTest
         story.answer(story.request(RequestKind.LIMIT, ORDER), Story.success(true, story.facts(1)));
         story.answer(story.request(RequestKind.WITHDRAWAL, WITHDRAWAL), UNKNOWN);
         story.assertFindings();
+    }
+
+    @Test
+    void shouldTakeAllChangesOfQuotesAsOneEffectAndFindAHalfAppliedOne()
+    {
+        final OrderTerms bid = OrderTerms.quote(Side.BUY, 1, 5);
+        final OrderTerms smallerBid = OrderTerms.quote(Side.BUY, 1, 3);
+        final OrderTerms ask = OrderTerms.quote(Side.SELL, 9, 5);
+        final OrderTerms nextAsk = OrderTerms.quote(Side.SELL, 8, 5);
+        story.command(quoted(1, ask), quoted(2, bid));
+        answerQuotes(2, List.of(bid, ask), story.facts(2), story.facts(1));
+        story.command(
+            story.cancelled(1, CloseReason.USER_REQUEST), () -> story.ledger.onAmended(2, 3), quoted(3, nextAsk));
+        answerQuotes(5, List.of(smallerBid, nextAsk), story.facts(2), story.facts(3));
+        story.assertFindings();
+
+        story.command(quoted(4, ask));
+        answerQuotes(6, List.of(smallerBid, ask), story.facts(2), story.facts(4));
+        story.assertFindings(Finding.Rule.EFFECT_WITHOUT_REQUEST, Finding.Rule.SUCCESS_WITHOUT_EFFECT);
+    }
+
+    private Runnable quoted(final long orderId, final OrderTerms terms)
+    {
+        final RecordedOrder order = new RecordedOrder(orderId, Story.ACCOUNT, Story.MARKET, terms);
+        order.isQuote = true;
+        return () -> story.ledger.onPlaced(order, OrderStatus.NEW, 0);
+    }
+
+    private void answerQuotes(final long eventSeq, final List<OrderTerms> levels, final OrderSnapshot... orders)
+    {
+        final Action quotes = new Action.Quotes(Story.ACCOUNT, Story.MARKET, levels);
+        story.answer(story.request(Protocol.SBE, RequestKind.QUOTES, false, 0, quotes), new ActionResult(
+            ActionResult.Outcome.SUCCESS, "", false, 0, eventSeq, 0, 0, List.of(orders), null, List.of()));
     }
 
     @Test
