@@ -4,6 +4,8 @@ import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.GenesisEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
+import io.lockstep.sbe.client.ReplaceQuotesEncoder;
+import io.lockstep.sbe.common.GroupSizeEncodingEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderType;
@@ -45,7 +47,13 @@ class FeatureLevelTest
     /** Zeros in place of its fields: what matters is whether anybody looks at them. */
     private RejectCode sendEmpty(final CommandKind kind)
     {
-        final UnsafeBuffer message = new UnsafeBuffer(new byte[HEADER + kind.blockLength]);
+        final int length = HEADER + kind.blockLength;
+        final UnsafeBuffer message = new UnsafeBuffer(
+            new byte[length + (CommandKind.REPLACE_QUOTES == kind ? GroupSizeEncodingEncoder.ENCODED_LENGTH : 0)]);
+        if (CommandKind.REPLACE_QUOTES == kind)
+        {
+            new ReplaceQuotesEncoder().wrap(message, HEADER).levelsCount(0);
+        }
         new MessageHeaderEncoder().wrap(message, 0)
             .blockLength(kind.blockLength).templateId(kind.templateId).schemaId(GenesisEncoder.SCHEMA_ID).version(0);
         service.egress.forget();

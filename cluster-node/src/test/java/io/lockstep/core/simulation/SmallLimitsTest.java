@@ -18,6 +18,8 @@ class SmallLimitsTest
 {
     private static final String LIMITS = "types/ExchangeLimits.java";
     private static final String ORACLE = "io.lockstep.core.reference.OracleRun";
+    /** Few seeds fill the table of fee rates. Seed 9 does. */
+    private static final int FIRST_SEED = 7;
     private static final int SEEDS = 4;
     private static final int COMMANDS = 6_000;
     private static final List<Patch> SMALL = List.of(
@@ -47,8 +49,8 @@ class SmallLimitsTest
     void shouldRefuseAtEveryBoundAndGoOn()
     {
         assertEquals(
-            "[ACCOUNT, ADJUST, DEPOSIT, FEES, HOLD, PLACE, PLACE_LIST, PLACE_TRAILING, PUT_KEY, REVOKE_KEY, " +
-            "TRANSFER, WITHDRAW]",
+            "[ACCOUNT, ADJUST, DEPOSIT, FEES, HOLD, PLACE, PLACE_LIST, PLACE_TRAILING, PUT_KEY, QUOTES, " +
+            "REVOKE_KEY, TRANSFER, WITHDRAW]",
             busyCommands("small-limits", SMALL), "commands that were answered BUSY");
     }
 
@@ -57,7 +59,8 @@ class SmallLimitsTest
     void shouldRefuseWhatMayNeedABalanceWhenThereIsNoRoomForOne()
     {
         assertEquals(
-            "[ACCOUNT, ADJUST, DEPOSIT, HOLD, INSTRUMENT, PLACE, PLACE_LIST, PLACE_TRAILING, TRANSFER, WITHDRAW]",
+            "[ACCOUNT, ADJUST, DEPOSIT, HOLD, INSTRUMENT, PLACE, PLACE_LIST, PLACE_TRAILING, QUOTES, TRANSFER, " +
+            "WITHDRAW]",
             busyCommands("few-balances", FEW_BALANCES), "commands that were answered BUSY");
     }
 
@@ -65,7 +68,7 @@ class SmallLimitsTest
     {
         final CoreBuild core = CoreBuild.of(name, limits, true);
         final Map<String, Long> busy = new TreeMap<>();
-        for (long seed = 1; seed <= SEEDS; seed++)
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++)
         {
             count(core.call(ORACLE, "counts", seed, COMMANDS), busy);
         }
