@@ -190,6 +190,9 @@ class RollingUpgradeTest
     {
         try (TestCluster cluster = TestCluster.prepare(NODES))
         {
+            // An earlier release does not know the feed's role.
+            final Path principals = Path.of(cluster.properties(0).getProperty("principals.file"));
+            Files.writeString(principals, Files.readString(principals).replaceAll("(?m)^principal\\.feed\\..*\n", ""));
             for (int i = 0; i < NODES; i++)
             {
                 start(cluster, i, classPathOf(release));
