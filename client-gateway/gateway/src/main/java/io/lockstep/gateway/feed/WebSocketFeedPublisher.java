@@ -10,7 +10,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -18,16 +17,16 @@ import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import io.netty.util.concurrent.PromiseCombiner;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,21 +41,20 @@ final class WebSocketFeedPublisher implements ConnectionUpgrade
     static final String PATH = "/feed";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(WebSocketFeedPublisher.class);
-    private static final int FINAL_BINARY = 0x82;
     private static final int MAX_CONTROL_BYTES = 125;
-    private static final int TWO_BYTE_LENGTH = 126;
     /** Bounds the increments that wait for the event loop, and separately the snapshots that wait for readers. */
     private static final long MAX_QUEUED_BYTES = 64L << 20;
+    /** This many snapshots are kept whatever their size, so that no admission ends the one before it. */
+    private static final int MIN_SNAPSHOTS = 2;
     private static final long SNAPSHOT_TIMEOUT_S = 30;
 
     private final int maxPendingBytes;
     private final Set<Channel> joining = ConcurrentHashMap.newKeySet();
     private final AtomicInteger readerCount = new AtomicInteger();
     private final AtomicLong incrementBytes = new AtomicLong();
-    private final AtomicLong snapshotBytes = new AtomicLong();
     private final AtomicLong slowCount = new AtomicLong();
-    /** Confined to the event loop. */
-    private final Set<Channel> readers = new HashSet<>();
+    /** Newest first. Confined to the event loop. */
+    private final Deque<WebSocketFeedConnection> readers = new ArrayDeque<>();
     /** Confined to the agent's thread, as are the two fields below. */
     private final PacketBuffer batch = new PacketBuffer();
     private EventLoop eventLoop;
@@ -126,13 +124,13 @@ final class WebSocketFeedPublisher implements ConnectionUpgrade
         if (hasAdmitted)
         {
             hasAdmitted = false;
-            eventLoop.execute(() -> List.copyOf(readers).forEach(WebSocketFeedPublisher::disconnect));
+            eventLoop.execute(() -> List.copyOf(readers).forEach((reader) -> disconnect(reader.channel())));
         }
     }
 
     boolean wantsSnapshot()
     {
-        return !joining.isEmpty() && snapshotBytes.get() < MAX_QUEUED_BYTES;
+        return !joining.isEmpty();
     }
 
     /** Admits the waiting readers. The snapshot must include every packet so far, and must not change any more. */
@@ -144,7 +142,6 @@ final class WebSocketFeedPublisher implements ConnectionUpgrade
         {
             hasAdmitted = true;
             readerCount.addAndGet(admitted.size());
-            snapshotBytes.addAndGet(snapshot.limit());
             eventLoop = admitted.get(0).eventLoop();
             eventLoop.execute(() -> admit(admitted, snapshot));
         }
@@ -152,48 +149,58 @@ final class WebSocketFeedPublisher implements ConnectionUpgrade
 
     private void admit(final List<Channel> admitted, final PacketBuffer snapshot)
     {
-        final ByteBuf frames = framesOf(snapshot);
-        final PromiseCombiner writes = new PromiseCombiner(admitted.get(0).eventLoop());
         for (final Channel channel : admitted)
         {
-            readers.add(channel);
+            final WebSocketFeedConnection reader = new WebSocketFeedConnection(channel, maxPendingBytes, snapshot,
+                channel.eventLoop().schedule(() -> dropSlow(channel), SNAPSHOT_TIMEOUT_S, TimeUnit.SECONDS));
+            readers.addFirst(reader);
             channel.closeFuture().addListener((closed) ->
             {
-                readers.remove(channel);
+                readers.remove(reader);
                 readerCount.decrementAndGet();
             });
-            allowBacklog(channel, (long)maxPendingBytes + frames.readableBytes());
-            final ScheduledFuture<?> timeout =
-                channel.eventLoop().schedule(() -> dropSlow(channel), SNAPSHOT_TIMEOUT_S, TimeUnit.SECONDS);
-            writes.add(channel.writeAndFlush(frames.retainedDuplicate()).addListener((written) ->
-            {
-                timeout.cancel(false);
-                channel.eventLoop().execute(() -> allowBacklog(channel, maxPendingBytes));
-            }));
+            reader.start();
         }
-        frames.release();
-        writes.finish(admitted.get(0).eventLoop().<Void>newPromise()
-            .addListener((written) -> snapshotBytes.addAndGet(-snapshot.limit())));
+        dropOldSnapshots();
     }
 
-    private static void allowBacklog(final Channel channel, final long bytes)
+    /** The readers of the oldest snapshots give way. If new readers waited instead, stalled ones would hold them up. */
+    private void dropOldSnapshots()
     {
-        final int limit = (int)Math.min(bytes, Integer.MAX_VALUE);
-        channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(limit, limit));
+        final Set<PacketBuffer> kept = new HashSet<>();
+        long totalBytes = 0;
+        for (final WebSocketFeedConnection reader : List.copyOf(readers))
+        {
+            final PacketBuffer snapshot = reader.snapshot();
+            if (null != snapshot && !kept.contains(snapshot))
+            {
+                totalBytes += snapshot.limit();
+                if (kept.size() < MIN_SNAPSHOTS || totalBytes <= MAX_QUEUED_BYTES)
+                {
+                    kept.add(snapshot);
+                }
+                else
+                {
+                    dropSlow(reader.channel());
+                }
+            }
+        }
     }
 
     private void broadcast(final PacketBuffer packets)
     {
-        final ByteBuf frames = framesOf(packets);
-        for (final Channel channel : readers.toArray(Channel[]::new))
+        final ByteBuf frames = ByteBufAllocator.DEFAULT.directBuffer(packets.limit());
+        final PacketSink framer = WebSocketFeedConnection.framerInto(frames);
+        int cursor = 0;
+        while (cursor < packets.limit())
         {
-            if (channel.isWritable())
+            cursor = packets.read(cursor, framer);
+        }
+        for (final WebSocketFeedConnection reader : readers.toArray(WebSocketFeedConnection[]::new))
+        {
+            if (!reader.offer(frames))
             {
-                channel.writeAndFlush(frames.retainedDuplicate(), channel.voidPromise());
-            }
-            else
-            {
-                dropSlow(channel);
+                dropSlow(reader.channel());
             }
         }
         frames.release();
@@ -214,31 +221,6 @@ final class WebSocketFeedPublisher implements ConnectionUpgrade
     private static void disconnect(final Channel channel)
     {
         channel.unsafe().close(channel.voidPromise());
-    }
-
-    /** A server's frames are not masked, so all readers can share the bytes. */
-    private static ByteBuf framesOf(final PacketBuffer packets)
-    {
-        final ByteBuf frames = ByteBufAllocator.DEFAULT.directBuffer(packets.limit());
-        final PacketSink framer = (buffer, offset, length) ->
-        {
-            frames.writeByte(FINAL_BINARY);
-            if (length < TWO_BYTE_LENGTH)
-            {
-                frames.writeByte(length);
-            }
-            else
-            {
-                frames.writeByte(TWO_BYTE_LENGTH).writeShort(length);
-            }
-            frames.writeBytes(buffer.byteArray(), offset, length);
-        };
-        int cursor = 0;
-        while (cursor < packets.limit())
-        {
-            cursor = packets.read(cursor, framer);
-        }
-        return frames;
     }
 
     /** Thread-safe. */

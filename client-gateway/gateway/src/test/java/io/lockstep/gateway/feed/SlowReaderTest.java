@@ -4,11 +4,13 @@ import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.gateway.http.ConnectionLimits;
+import io.lockstep.gateway.http.ConnectionUpgrade;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.sbe.FeedProtocol;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestPorts;
+import io.netty.channel.Channel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +18,10 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -63,7 +68,7 @@ class SlowReaderTest
                 }
             }
             assertTrue(stalled.isConnected());
-            assertInOrder(fast.packets);
+            assertInOrder(PACKETS, fast.packets);
             assertEquals(0, feed.droppedCount());
 
             for (int i = 0; i < PACKETS; i++)
@@ -78,14 +83,11 @@ class SlowReaderTest
     void shouldDisconnectAStalledWebSocketAndSendEverythingToTheOther() throws IOException
     {
         final WebSocketFeedPublisher feed = new WebSocketFeedPublisher(1 << 20);
-        try (HttpServer server = new HttpServer(
-            "127.0.0.1", 0, 1, new ConnectionLimits(8, 0, 1_024), new FeedDispatcher(Map.of(), ""), null, feed);
+        try (HttpServer server = serve(feed);
             Socket stalled = new Socket("127.0.0.1", server.port());
             WebSocketReader fast = new WebSocketReader(server.port()))
         {
-            stalled.getOutputStream().write(("GET /feed HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\n" +
-                "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: " + "A".repeat(22) +
-                "==\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            upgrade(stalled);
             Await.until("both wait for a snapshot", () -> 2 == feed.connectionCount());
             feed.send(numbered(PACKETS), 0, PACKET_LENGTH);
             final PacketBuffer snapshot = new PacketBuffer();
@@ -104,11 +106,97 @@ class SlowReaderTest
             }
 
             assertEquals(-1, numberOf(fast.packets.peek()));
-            assertInOrder(fast.packets);
+            assertInOrder(PACKETS, fast.packets);
             assertEquals(1, feed.slowCount());
             assertEquals(1, feed.connectionCount());
             assertTrue(stalled.getInputStream().readAllBytes().length < PACKETS * PACKET_LENGTH);
         }
+    }
+
+    /** TLS copies all that is written to a connection, so a whole snapshot there would cost its size per reader. */
+    @Test
+    void shouldHandAStalledWebSocketOnlyAPartOfItsSnapshotAndBoundTheIncrementsBehindIt() throws IOException
+    {
+        final WebSocketFeedPublisher feed = new WebSocketFeedPublisher(1 << 20);
+        final Queue<Channel> channels = new ConcurrentLinkedQueue<>();
+        final ConnectionUpgrade recorder = (context, request, roomCheck) ->
+        {
+            channels.add(context.channel());
+            return feed.take(context, request, roomCheck);
+        };
+        try (HttpServer server = serve(recorder);
+            Socket stalled = new Socket("127.0.0.1", server.port()))
+        {
+            upgrade(stalled);
+            Await.until("it waits for a snapshot", feed::wantsSnapshot);
+            feed.beginSnapshot(snapshotOf(PACKETS));
+            final Channel channel = channels.remove();
+            final long heldBytes = channel.eventLoop().submit(channel.unsafe().outboundBuffer()::totalPendingWriteBytes)
+                .syncUninterruptibly().getNow();
+            assertTrue(heldBytes < 100_000, "the connection holds " + heldBytes);
+
+            for (int i = 0; i < 4 * BATCH; i++)
+            {
+                feed.send(packet, 0, PACKET_LENGTH);
+                feed.flush();
+            }
+            Await.until("it is disconnected", () -> 0 == feed.connectionCount());
+            assertEquals(1, feed.slowCount());
+        }
+    }
+
+    @Test
+    void shouldServeALargeSnapshotOverWebSocketAfterReadersThatStalledInTheirs() throws IOException
+    {
+        final WebSocketFeedPublisher feed = new WebSocketFeedPublisher(1 << 20);
+        try (HttpServer server = serve(feed);
+            Socket first = new Socket("127.0.0.1", server.port());
+            Socket second = new Socket("127.0.0.1", server.port()))
+        {
+            for (final Socket stalled : List.of(first, second))
+            {
+                upgrade(stalled);
+                Await.until("it waits for a snapshot", feed::wantsSnapshot);
+                // The size of a million orders.
+                feed.beginSnapshot(snapshotOf(2 * PACKETS));
+            }
+            try (WebSocketReader fast = new WebSocketReader(server.port()))
+            {
+                Await.until("the third is connected", () -> 3 == feed.connectionCount());
+                assertTrue(feed.wantsSnapshot());
+                feed.beginSnapshot(snapshotOf(PACKETS));
+                feed.send(numbered(PACKETS), 0, PACKET_LENGTH);
+                feed.flush();
+
+                Await.until("it has the snapshot and the increment", () -> fast.packets.size() > PACKETS);
+                assertInOrder(PACKETS + 1, fast.packets);
+                assertTrue(feed.slowCount() > 0);
+                assertTrue(first.getInputStream().readAllBytes().length < 2 * PACKETS * PACKET_LENGTH);
+            }
+        }
+    }
+
+    private static HttpServer serve(final ConnectionUpgrade feed)
+    {
+        return new HttpServer(
+            "127.0.0.1", 0, 1, new ConnectionLimits(8, 0, 1_024), new FeedDispatcher(Map.of(), ""), null, feed);
+    }
+
+    private static void upgrade(final Socket socket) throws IOException
+    {
+        socket.getOutputStream().write(("GET /feed HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\n" +
+            "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: " + "A".repeat(22) +
+            "==\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private PacketBuffer snapshotOf(final int packetCount)
+    {
+        final PacketBuffer snapshot = new PacketBuffer();
+        for (int i = 0; i < packetCount; i++)
+        {
+            snapshot.onPacket(numbered(i), 0, PACKET_LENGTH);
+        }
+        return snapshot;
     }
 
     private UnsafeBuffer numbered(final int number)
@@ -122,9 +210,9 @@ class SlowReaderTest
         return new UnsafeBuffer(bytes).getInt(0);
     }
 
-    private static void assertInOrder(final Collection<byte[]> packets)
+    private static void assertInOrder(final int count, final Collection<byte[]> packets)
     {
-        assertEquals(IntStream.range(0, PACKETS).boxed().toList(),
+        assertEquals(IntStream.range(0, count).boxed().toList(),
             packets.stream().map(SlowReaderTest::numberOf).dropWhile((number) -> number < 0).toList());
     }
 }
