@@ -1,6 +1,8 @@
 package io.lockstep.client;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,15 +16,16 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The code in docs/api/java-client.md is that of the example project, which is built and run. */
+/** The Java code in java-client.md and feed.md is that of the example project, which is built and run. */
 class EmbeddingPageTest
 {
     private static final Path PAGE = Path.of("..", "..", "docs", "api", "java-client.md");
     private static final Path EXAMPLE = Path.of("..", "example");
     private static final Pattern CODE = Pattern.compile("```(?:java|xml)\n(.*?)```", Pattern.DOTALL);
 
-    @Test
-    void shouldShowCodeOfTheExample() throws IOException
+    @ParameterizedTest
+    @CsvSource({"java-client.md, 4", "feed.md, 3"})
+    void shouldShowCodeOfTheExample(final String page, final int blockCount) throws IOException
     {
         final String example;
         try (Stream<Path> files = Files.walk(EXAMPLE))
@@ -30,14 +33,14 @@ class EmbeddingPageTest
             example = files.filter((file) -> file.toString().matches(".*(src.*\\.java|example.pom\\.xml)"))
                 .map(EmbeddingPageTest::read).collect(Collectors.joining());
         }
-        final Matcher code = CODE.matcher(read(PAGE));
+        final Matcher code = CODE.matcher(read(PAGE.resolveSibling(page)));
         int count = 0;
         while (code.find())
         {
             assertTrue(example.contains(code.group(1)), () -> "not in the example: " + code.group(1));
             count++;
         }
-        assertEquals(4, count, "blocks of code");
+        assertEquals(blockCount, count, "blocks of code");
     }
 
     @Test

@@ -49,9 +49,9 @@ class BookKeeperTest implements FeedListener
         assertEquals(List.of(), keeper.books());
 
         give(snapshot);
-        assertCalls("M7", "end 2", "1 at 12", "M7", "end 3", "live");
+        assertCalls("M1", "end 2", "1 at 12", "M1", "end 3", "live");
         assertCurrent(feed);
-        assertEquals(11, keeper.book("M7").best(BUY).price());
+        assertEquals(11, keeper.book("M1").best(BUY).price());
         assertEquals(3000, keeper.timeNs());
         assertNull(keeper.book("M"));
     }
@@ -64,7 +64,7 @@ class BookKeeperTest implements FeedListener
         give(packets.subList(0, 1));
         assertNull(keeper.book(INSTRUMENT_ID).best(BUY));
         give(packets.subList(1, 2));
-        assertCalls("M7", "end 2");
+        assertCalls("M1", "end 2");
         assertCurrent(feed);
     }
 
@@ -79,7 +79,7 @@ class BookKeeperTest implements FeedListener
         give(first);
         give(second);
         assertFalse(give(first));
-        assertCalls("M7", "end 1", "2 at 10", "M7", "end 2", "live");
+        assertCalls("M1", "end 1", "2 at 10", "M1", "end 2", "live");
         assertCurrent(feed);
     }
 
@@ -95,7 +95,7 @@ class BookKeeperTest implements FeedListener
         give(old);
         assertCalls("stale");
         give(feed.snapshot());
-        assertCalls("M7", "end 1", "live");
+        assertCalls("M1", "end 1", "live");
         assertCurrent(feed);
     }
 
@@ -126,7 +126,7 @@ class BookKeeperTest implements FeedListener
         give(feed.snapshot());
         assertCalls("stale");
         give(restored.snapshot());
-        assertCalls("M7", "M8", "end 1", "live");
+        assertCalls("M1", "M8", "end 1", "live");
         assertCurrent(restored);
         assertEquals(List.of(kept), keeper.books());
         assertNull(keeper.book(8));
@@ -165,7 +165,7 @@ class BookKeeperTest implements FeedListener
             .message(FeedScript.encode((buffer) -> new FeedAuctionTradeEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(INSTRUMENT_ID).price(10).quantity(9).limit()))
             .message(FeedScript.exchangeStatus(Bool.FALSE)).command());
-        assertCalls("auction 9 at 10", "M7", "end 2");
+        assertCalls("auction 9 at 10", "M1", "end 2");
         assertCurrent(feed);
         assertEquals(1, keeper.books().size());
         assertEquals(5, keeper.book(INSTRUMENT_ID).definition().tickSize());
@@ -195,7 +195,7 @@ class BookKeeperTest implements FeedListener
     void shouldRecoverFromAContradictionAndFromAFailedListener()
     {
         join();
-        assertEquals("the feed deletes quantity 4 of order 1, but the book of M7 has 5 of it", assertThrows(
+        assertEquals("the feed deletes quantity 4 of order 1, but the book of M1 has 5 of it", assertThrows(
             IllegalStateException.class,
             () -> give(feed.add(BUY, 10, 5).message(FeedScript.deleted(1, 4)).command())).getMessage());
         give(feed.add(BUY, 10, 1).command());
@@ -306,7 +306,7 @@ class BookKeeperTest implements FeedListener
     private void join()
     {
         give(feed.snapshot());
-        assertCalls("M7", "end 0", "live");
+        assertCalls("M1", "end 0", "live");
     }
 
     private boolean give(final List<UnsafeBuffer> packets)

@@ -24,7 +24,7 @@ import java.util.function.ToIntFunction;
 /** A made-up feed of one instrument. Its book is a plain list in time priority, to compare a keeper with. */
 public final class FeedScript
 {
-    public static final int INSTRUMENT_ID = 7;
+    public static final int INSTRUMENT_ID = 1;
     private static final int MESSAGES_PER_PACKET = 3;
     private static final MessageHeaderEncoder HEADER = new MessageHeaderEncoder();
 
