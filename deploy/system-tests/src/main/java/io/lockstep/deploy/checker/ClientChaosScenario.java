@@ -99,9 +99,10 @@ public final class ClientChaosScenario
             "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
         exchange.startGatewayWith(QUICK_COMPILER);
         exchange.setGatewayCount(2);
+        exchange.setFeed(true);
         exchange.start(Instance.KAFKA);
         exchange.up(instance.processNames().stream().filter((name) -> name.startsWith(Instance.NODE) ||
-            Instance.gatewayNumber(name) > 0).collect(Collectors.toSet()));
+            Instance.gatewayNumber(name) > 0 || Instance.FEEDS.contains(name)).collect(Collectors.toSet()));
         final SinkControlClient sinks = new SinkControlClient(instance);
         sinks.give("cql", "pause", "chaos clients");
         exchange.startBridge(QUICK_COMPILER);
@@ -122,8 +123,12 @@ public final class ClientChaosScenario
         final Path file = instance.log("history-" + seed);
         final List<String> failures = new ArrayList<>();
         markets.create(instance);
-        try (ClientHistory history = new ClientHistory(file))
+        try (ClientHistory history = new ClientHistory(file);
+            LossyFeedReader reliable = new LossyFeedReader(instance, true, history, seed);
+            LossyFeedReader unreliable = new LossyFeedReader(instance, false, history, seed))
         {
+            reliable.start();
+            unreliable.start();
             final List<Finding> ofKeys;
             try (ClientPool clients = new ClientPool(instance, webSockets, markets, history, random);
                 KeyRevoker revoker = new KeyRevoker(instance, markets.accountId(0), history))
@@ -137,7 +142,7 @@ public final class ClientChaosScenario
             final RunCounters tally = history.tally();
             history.streams().forEach((stream) -> tally.add(RunCounters.Note.STREAM_MESSAGES,
                 stream.reports.size() + stream.positions.size() + stream.updates.size() + stream.lists.size()));
-            final boolean isTrue = judge(history, ofKeys);
+            final boolean isTrue = judge(history, ofKeys, List.of(reliable, unreliable));
             history.failures().stream().limit(FINDINGS_SHOWN_BY_RULE).forEach(failures::add);
             tally.missing().forEach((what) -> failures.add("never happened: " + what));
             failures.forEach(progress::say);
@@ -191,11 +196,12 @@ public final class ClientChaosScenario
         }
     }
 
-    private boolean judge(final ClientHistory history, final List<Finding> ofKeys)
+    private boolean judge(final ClientHistory history, final List<Finding> ofKeys, final List<LossyFeedReader> readers)
     {
         final long lastSeq = Json.number(new NodeStatus(instance).of(faults.awaitCluster()).get("eventSeq"));
         final List<Finding> findings = new ArrayList<>(ofKeys);
         findings.addAll(HistoryChecker.findings(history.attempts(), history.streams(), events.read(lastSeq)));
+        readers.forEach((reader) -> findings.addAll(reader.findings(events.feedChecker())));
         for (final Finding finding : findings)
         {
             history.write("finding: " + finding);

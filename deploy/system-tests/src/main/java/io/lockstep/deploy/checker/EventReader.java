@@ -36,6 +36,7 @@ final class EventReader
 
     private final Instance instance;
     private final EventView event = new EventView();
+    private final EventBookModel books = new EventBookModel();
     private Checkpoint checkpoint = Checkpoint.START;
     private EventLedger ledger;
     private boolean isBetweenCommands = true;
@@ -49,6 +50,7 @@ final class EventReader
     EventLedger read(final long toSeq)
     {
         ledger = new EventLedger();
+        books.forgetHistory();
         final PortLayout ports = instance.settings().ports();
         try (EventTail tail = EventTail.launch(new EventTail.Context()
             .archives(ports.clusterArchives())
@@ -67,6 +69,12 @@ final class EventReader
         final EventLedger complete = ledger;
         ledger = null;
         return complete;
+    }
+
+    /** Returns a checker for the events of the last {@link #read}. */
+    FeedChecker feedChecker()
+    {
+        return new FeedChecker(books.states, books.trades);
     }
 
     private boolean pollTo(final EventTail tail, final long toSeq)
@@ -102,6 +110,7 @@ final class EventReader
                 ledger.onClosed(view.closed().orderId(), view.closed().orderStatus(), view.closed().closeReason());
             default -> view.requireKnown();
         }
+        books.onEvent(view);
         LedgerLegs.forEach(view,
             (leg) -> ledger.onBalance(leg.accountId(), new Balance(leg.assetId(), leg.available(), leg.held())));
         isBetweenCommands = 0 != view.header().lastOfCommand();

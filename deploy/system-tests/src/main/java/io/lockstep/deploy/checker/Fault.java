@@ -10,5 +10,9 @@ enum Fault
     LEADER_KILLED,
     GATEWAY_KILLED,
     SECOND_GATEWAY_KILLED,
-    CONNECTIONS_CUT
+    CONNECTIONS_CUT,
+    /** The readers follow its twin. */
+    FEED_KILLED,
+    /** The readers miss packets, and need a snapshot. */
+    BOTH_FEEDS_KILLED
 }

@@ -54,9 +54,11 @@ final class FaultInjector
             {
                 case FOLLOWERS_PAUSED, LEADER_PAUSED -> hold(Fault.LEADER_PAUSED == fault, pauseMs, clients, history);
                 case LEADER_KILLED -> killLeader();
-                case GATEWAY_KILLED -> killGateway(Instance.gateway(1));
-                case SECOND_GATEWAY_KILLED -> killGateway(Instance.gateway(2));
+                case GATEWAY_KILLED -> restart(Set.of(Instance.gateway(1)));
+                case SECOND_GATEWAY_KILLED -> restart(Set.of(Instance.gateway(2)));
                 case CONNECTIONS_CUT -> cut(clients, random);
+                case FEED_KILLED -> restart(Set.of(Instance.FEEDS.get(random.nextInt(Instance.FEEDS.size()))));
+                case BOTH_FEEDS_KILLED -> restart(Set.copyOf(Instance.FEEDS));
             };
             if (null != outcome)
             {
@@ -134,10 +136,10 @@ final class FaultInjector
         return ": node " + leader;
     }
 
-    private String killGateway(final String name)
+    private String restart(final Set<String> names)
     {
-        exchange.supervisor().kill(name);
-        exchange.up(Set.of(name));
+        names.forEach(exchange.supervisor()::kill);
+        exchange.up(names);
         return "";
     }
 

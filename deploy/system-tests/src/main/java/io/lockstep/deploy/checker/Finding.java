@@ -18,6 +18,8 @@ record Finding(Rule rule, String subject, List<String> evidence)
         WRONG_READ("a read is stale, or shows a state that never existed"),
         REVOKED_KEY_ACCEPTED("a gateway accepted a revoked key"),
         VALID_KEY_REJECTED("a gateway rejected a valid key"),
+        WRONG_BOOK("a reader of the feed had a book or a trade that the events lack"),
+        BOOK_BEHIND("a reader of the feed saw no trade, or never caught up"),
         MISSING_REPORT("an unbroken stream lacks a report"),
         NOT_FINAL("the last report of a closed order is not final"),
         QUANTITY_CHANGES("the reports of an order have different quantities"),
@@ -30,7 +32,7 @@ record Finding(Rule rule, String subject, List<String> evidence)
             this.text = text;
         }
 
-        /** Returns true for a rule on stream messages, and false for a rule on responses. */
+        /** Returns true for a rule on stream messages, and false for a rule on responses or on the feed. */
         boolean isAboutStream()
         {
             return compareTo(MISSING_REPORT) >= 0;

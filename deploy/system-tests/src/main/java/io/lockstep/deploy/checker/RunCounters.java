@@ -18,6 +18,7 @@ final class RunCounters
     /** Counters for repeated requests, outcomes and stream messages. */
     enum Note
     {
+        FEED_BOOKS_CHECKED, FEED_DATAGRAMS_DROPPED, FEED_RECOVERIES,
         COPIES, RETRIES, SBE_RESENDS, REUSED_IDS, REQUESTS_UNDER_BINANCE_RULE,
         REJECTS, DUPLICATES, TURNED_AWAY, UNKNOWN_OUTCOMES, STREAM_MESSAGES, REVOKED_KEYS
     }
@@ -98,10 +99,12 @@ final class RunCounters
 
     String summary()
     {
+        final long wrongBooks = sum(Finding.Rule.WRONG_BOOK, Finding.Rule.BOOK_BEHIND);
         final Map<Boolean, Long> findings = Arrays.stream(Finding.Rule.values())
             .collect(Collectors.partitioningBy(Finding.Rule::isAboutStream, Collectors.summingLong(this::sum)));
         return "requests " + requests() + ", faults " + sum(Fault.values()) + ", unknown outcomes " +
-            sum(Note.UNKNOWN_OUTCOMES) + ", wrong answers " + findings.get(false) + ", missing reports " +
+            sum(Note.UNKNOWN_OUTCOMES) + ", wrong answers " + (findings.get(false) - wrongBooks) +
+            ", wrong books " + wrongBooks + ", missing reports " +
             sum(Finding.Rule.MISSING_REPORT, Finding.Rule.NOT_FINAL) + ", wrong reports " +
             sum(Finding.Rule.QUANTITY_CHANGES, Finding.Rule.WRONG_MESSAGE);
     }
