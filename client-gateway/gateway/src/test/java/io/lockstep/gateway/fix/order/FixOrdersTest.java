@@ -290,7 +290,7 @@ class FixOrdersTest
             reports.next("150=0", "11=d");
             client.send("XCN", "25033=1|25034=x|41=b|11=y", buy, "38=1|44=99");
             client.next("9", "11=x", "25016=-2011", "58=Unknown order sent.");
-            client.send("XCN", "25033=1|41=d|11=y", buy, "38=100000|44=1000000");
+            client.send("XCN", "25033=1|41=d|11=y", buy, "38=100001|44=1");
             client.next("9", "25016=-1013");
             client.next("8", "11=y", "150=8");
             client.send("D", "11=d", buy, "38=1|44=99");
@@ -323,13 +323,14 @@ class FixOrdersTest
     }
 
     @Test
-    void shouldPlaceAndCancelOrderLists()
+    void shouldPlaceAndCancelOrderLists() throws IOException
     {
         tradeAt("100");
         final String below = "11=low|55=BTCUSDT|54=2|38=1|40=3|1100=4|1101=1|1107=2|1109=D|1102=90";
         final String above = "11=high|55=BTCUSDT|54=2|38=1|40=2|18=6|44=110";
         final String working = "11=work|55=BTCUSDT|54=1|38=1|40=2|59=1|44=99";
-        try (FixClient client = exchange.logOn(ORDER_ENTRY, BINANCE, edKey))
+        // QuickFIX/J would insist on the dictionary's order of a group's fields, which Binance's clients do not keep.
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, BINANCE).logOn(edKey))
         {
             client.send("E", "25014=oco|1385=1|73=2", below, "25010=1|25011=2|25012=1|25013=2", above);
             final String listId = get(client.next("8", "11=high", "150=0"), 66);

@@ -1,0 +1,112 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.GatewayServer;
+import io.lockstep.gateway.fix.FixClient;
+import io.lockstep.gateway.fix.FixExchange;
+import io.lockstep.gateway.fix.RawFixClient;
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+
+import static io.lockstep.gateway.fix.FixExchange.ALICE;
+import static io.lockstep.gateway.fix.FixExchange.BOB;
+import static io.lockstep.gateway.fix.FixProfile.PLAIN;
+import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
+import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** What a FIX client is told, and what becomes of its orders, when a gateway or the cluster dies. */
+@Tag("system")
+class FixOrderFailuresTest
+{
+    private static final String ORDER = "11=a|55=BTCUSDT|54=1|40=2|38=1|44=100";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldCancelWhenTheGatewayIsKilled() throws IOException, InterruptedException
+    {
+        try (FixExchange exchange = new FixExchange(directory);
+            FixClient copy = exchange.logOn(DROP_COPY, PLAIN, ALICE))
+        {
+            final int port = exchange.cluster.freePort();
+            final Process gateway = launchGateway(exchange.cluster, port);
+            try
+            {
+                awaitLogon(gateway, port);
+                try (FixClient client = FixClient.logOn(port, PLAIN, ALICE, "8013=Y"))
+                {
+                    final Reports reports = new Reports(client);
+                    client.send("D", ORDER);
+                    reports.next("150=0");
+                    reports.assertCopiedTo(copy);
+                    gateway.destroyForcibly().waitFor();
+                }
+                copy.next("8", "11=a", "150=4", "58=COUNTDOWN");
+            }
+            finally
+            {
+                gateway.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    @Test
+    void shouldLogOutWhenAnOutcomeIsUnknown() throws IOException
+    {
+        try (FixExchange exchange = new FixExchange(directory, Map.of("cluster.reply.timeout.ms", "3000"));
+            RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(BOB))
+        {
+            // The gateway has not noticed yet, so it sends the command.
+            exchange.cluster.kill(0);
+            final String text = client.send("D", ORDER).awaitLogout();
+            assertTrue(text.startsWith("-1007 the outcome of MsgSeqNum 2 is unknown"), text);
+        }
+    }
+
+    private Process launchGateway(final TestCluster cluster, final int fixPort) throws IOException
+    {
+        final Path keys = Files.writeString(directory.resolve("second.keys"), ALICE.lines());
+        Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
+        final Path configuration = Files.write(directory.resolve("second.properties"), List.of(
+            "http.port=" + cluster.freePort(), "http.rehearsal.orders=0", "fix.order.entry.port=" + fixPort,
+            "cluster.ingress=" + cluster.ingressEndpoints(), "cluster.archives=" + cluster.archiveEndpoints(),
+            "cluster.key.file=" + cluster.keyFile(TestPrincipals.GATEWAY), "cluster.max.wait.ms=0",
+            "aeron.dir=" + directory.resolve("aeron"), "api.keys.file=" + keys, "api.keys.max.age.ms=600000"));
+        return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:TieredStopAtLevel=1",
+            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
+            "-cp", System.getProperty("java.class.path"), GatewayServer.class.getName(), configuration.toString())
+            .redirectErrorStream(true).redirectOutput(directory.resolve("second.log").toFile()).start();
+    }
+
+    private void awaitLogon(final Process gateway, final int port)
+    {
+        final Path log = directory.resolve("second.log");
+        Await.until("the second gateway takes orders", () ->
+        {
+            assertTrue(gateway.isAlive(), () -> assertDoesNotThrow(() -> Files.readString(log)));
+            try (RawFixClient probe = new RawFixClient(port, PLAIN))
+            {
+                return "A".equals(FixClient.get(probe.sendLogon(ALICE).read(), 35)) &&
+                    "8".equals(FixClient.get(probe.send("AF", "584=a|585=7").read(), 35));
+            }
+            catch (final IOException ex)
+            {
+                return false;
+            }
+        });
+    }
+}
