@@ -38,6 +38,7 @@ sealed interface Report
      * @param fill null unless the event is a trade.
      * @param preventedMatch null unless self-trade prevention caused the change.
      * @param replacedClientOrderId null unless the order is accepted as the replacement of this one.
+     * @param trailingOrder a copy with the order's trailing distance and time.
      */
     record OfOrder(
         OrderState order,
@@ -47,8 +48,22 @@ sealed interface Report
         String replacedClientOrderId,
         long eventSeq,
         long timeNs,
-        ReferenceData data) implements Report
+        ReferenceData data,
+        OrderState trailingOrder) implements Report
     {
+        OfOrder(
+            final OrderState order,
+            final OrderChange change,
+            final AccountTrade fill,
+            final PreventedMatch preventedMatch,
+            final String replacedClientOrderId,
+            final long eventSeq,
+            final long timeNs,
+            final ReferenceData data)
+        {
+            this(order, change, fill, preventedMatch, replacedClientOrderId, eventSeq, timeNs, data, order);
+        }
+
         @Override
         public long accountId()
         {
@@ -66,6 +81,12 @@ sealed interface Report
         String execId()
         {
             return eventSeq + "-" + order.orderId();
+        }
+
+        OfOrder trailingAs(final OrderState later)
+        {
+            return new OfOrder(
+                order, change, fill, preventedMatch, replacedClientOrderId, eventSeq, timeNs, data, later);
         }
 
         OfOrder completed()

@@ -154,9 +154,22 @@ public final class ReportPublisher implements ModelObserver
         listReports.clear();
         if (!reports.isEmpty())
         {
+            reports.values().forEach((ofAccount) -> ofAccount.replaceAll(this::withTrail));
             reports.forEach(this::publish);
             reports.clear();
         }
+    }
+
+    /** A stop's trailing distance comes in the event after its acceptance. */
+    private Report withTrail(final Report report)
+    {
+        if (report instanceof Report.OfOrder stop && OrderChange.ACCEPTED == stop.change() &&
+            stop.order().isConditional())
+        {
+            final OrderState later = model.order(stop.order().orderId());
+            return null == later ? stop : stop.trailingAs(OrderView.snapshotOf(later));
+        }
+        return report;
     }
 
     private void publish(final long accountId, final List<Report> ofCommand)

@@ -308,7 +308,7 @@ final class ReportWriter
         addExtras(message, order.extras());
         if (order.isConditional())
         {
-            addTrigger(message, order);
+            addTrigger(message, report.trailingOrder());
         }
         final PreventedMatch match = report.preventedMatch();
         if (null != match)
@@ -385,7 +385,7 @@ final class ReportWriter
             .addTime(TRANSACT_TIME, micros(report.timeNs()))
             .add(NO_ORDERS, list.orders().size());
         list.orders(true).forEach((order) ->
-            message.add(SYMBOL, symbol).add(ORDER_ID, order.orderId()).add(CL_ORD_ID, order.clientOrderId()));
+            message.add(CL_ORD_ID, order.clientOrderId()).add(SYMBOL, symbol).add(ORDER_ID, order.orderId()));
         return message;
     }
 
