@@ -107,6 +107,11 @@ final class AccountClient
         preferredProtocol = protocol;
     }
 
+    boolean speaks(final Protocol protocol)
+    {
+        return transports.containsKey(protocol);
+    }
+
     Protocol preferredProtocol()
     {
         return preferredProtocol;

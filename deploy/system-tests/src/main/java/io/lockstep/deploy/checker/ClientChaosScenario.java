@@ -98,6 +98,7 @@ public final class ClientChaosScenario
         exchange.writeSettings(Instance.GATEWAY,
             "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
         exchange.startGatewayWith(QUICK_COMPILER);
+        instance.setFix(true);
         exchange.setGatewayCount(2);
         exchange.setFeed(true);
         exchange.start(Instance.KAFKA);

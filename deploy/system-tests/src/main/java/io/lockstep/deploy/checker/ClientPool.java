@@ -10,9 +10,11 @@ import org.agrona.CloseHelper;
 
 import java.net.http.HttpClient;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +30,8 @@ final class ClientPool implements AutoCloseable
      * The other clients cannot send then, because they are blocked in earlier requests.
      */
     private static final List<Protocol> IDLE_CLIENT_PROTOCOLS =
-        List.of(Protocol.HTTP, Protocol.SBE, Protocol.KAFKA, Protocol.HTTP, Protocol.WEBSOCKET, Protocol.SBE);
+        List.of(
+            Protocol.HTTP, Protocol.SBE, Protocol.KAFKA, Protocol.HTTP, Protocol.WEBSOCKET, Protocol.SBE, Protocol.FIX);
     /** The first three of the idle clients withdraw; the rest place orders. */
     private static final int IDLE_CLIENT_WITHDRAWALS = 3;
 
@@ -36,6 +39,8 @@ final class ClientPool implements AutoCloseable
     private final Map<Long, ApiKey> keys = new ConcurrentHashMap<>();
     private final List<ScenarioPlayer> scenarios = new ArrayList<>();
     private final List<WebSocketTransport> sockets = new ArrayList<>();
+    /** By client, for those that use FIX. */
+    private final Map<Integer, FixTransport> fixClients = new HashMap<>();
     private final List<Thread> threads = new ArrayList<>();
     private final List<HttpTransport> gateways = new ArrayList<>();
     private final SbeTransport sbe;
@@ -76,11 +81,17 @@ final class ClientPool implements AutoCloseable
             // covers both client order id rules and every clock skew.
             sockets.add(new WebSocketTransport(
                 webSockets, ports.gateway(home), accountId, keys.get(accountId), history, i % 4 < 2));
-            scenarios.add(new ScenarioPlayer(new AccountClient(accountId, binanceAccounts.contains(accountId),
-                Map.of(
-                    Protocol.HTTP, gateways.get(home - 1), Protocol.WEBSOCKET, sockets.get(i), Protocol.SBE, sbe,
-                    Protocol.KAFKA, kafka),
-                gateways.get(2 - home), history, own),
+            final Map<Protocol, Transport> transports = new HashMap<>(Map.of(
+                Protocol.HTTP, gateways.get(home - 1), Protocol.WEBSOCKET, sockets.get(i), Protocol.SBE, sbe,
+                Protocol.KAFKA, kafka));
+            // These are the last idle client, and clients of both gateways and both client order id rules.
+            if (1 == i % 5)
+            {
+                fixClients.put(i, new FixTransport(instance, accountId, keys.get(accountId), history));
+                transports.put(Protocol.FIX, fixClients.get(i));
+            }
+            scenarios.add(new ScenarioPlayer(new AccountClient(
+                accountId, binanceAccounts.contains(accountId), transports, gateways.get(2 - home), history, own),
                 markets, i, own));
         }
     }
@@ -138,6 +149,7 @@ final class ClientPool implements AutoCloseable
         while (!isStopped)
         {
             sockets.get(client).connect();
+            Optional.ofNullable(fixClients.get(client)).ifPresent(FixTransport::connect);
             if (client >= IDLE_CLIENT_PROTOCOLS.size())
             {
                 scenarios.get(client).playNext();
@@ -160,11 +172,12 @@ final class ClientPool implements AutoCloseable
         holdCount++;
     }
 
-    /** Closes all HTTP connections, and about a third of the WebSocket connections. */
+    /** Closes all HTTP connections, and about a third of the WebSocket and FIX connections. */
     void cutConnections(final Random random)
     {
         gateways.forEach(HttpTransport::cut);
         sockets.stream().filter((socket) -> 0 == random.nextInt(3)).forEach(WebSocketTransport::cut);
+        fixClients.values().stream().filter((fix) -> 0 == random.nextInt(3)).forEach(FixTransport::cut);
     }
 
     /** Lets every client finish its scenario, cancel its orders and drain its stream. */
@@ -180,6 +193,7 @@ final class ClientPool implements AutoCloseable
             {
                 throw new CommandFailure("client " + i + " cannot subscribe to its account's stream");
             }
+            Optional.ofNullable(fixClients.get(i)).ifPresent((fix) -> fix.finish(scenarios.get(i)::markLastOrder));
             sockets.get(i).finish(scenarios.get(i).markEnd());
         });
         awaitThreads();
@@ -207,6 +221,7 @@ final class ClientPool implements AutoCloseable
         isStopped = true;
         threads.forEach(Thread::interrupt);
         sockets.forEach(WebSocketTransport::cut);
+        fixClients.values().forEach(FixTransport::cut);
         CloseHelper.closeAll(gateways);
         CloseHelper.closeAll(sbe, kafka);
         history.tally().add(RunCounters.Note.SBE_RESENDS, sbe.resendCount());

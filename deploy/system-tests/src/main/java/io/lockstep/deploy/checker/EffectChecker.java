@@ -289,7 +289,9 @@ final class EffectChecker
         for (final OrderSnapshot received : verdict.orders())
         {
             final RecordedOrder order = ledger.order(received.orderId());
-            if (null == order || !order.heldSince(effect.command().firstSeq, received))
+            // FIX answers with the report of one event, and the other protocols with the result of a whole command.
+            if (null == order || !(Protocol.FIX == claim.request().protocol() ?
+                order.heldAt(verdict.eventSeq(), received) : order.heldSince(effect.command().firstSeq, received)))
             {
                 return false;
             }

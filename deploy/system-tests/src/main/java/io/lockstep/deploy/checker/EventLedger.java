@@ -115,6 +115,8 @@ final class EventLedger
         if (null != replaced)
         {
             onClosed(replacedId, OrderStatus.CANCELED, CloseReason.REPLACED);
+            replaced.isReplaced = true;
+            order.isReplacement = true;
         }
         orders.put(order.orderId, order);
         ordersByAccount.computeIfAbsent(order.accountId, (id) -> new ArrayList<>()).add(order);

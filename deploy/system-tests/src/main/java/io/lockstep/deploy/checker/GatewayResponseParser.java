@@ -66,6 +66,12 @@ final class GatewayResponseParser
     {
         final long code = number(json.get("code"));
         final String detail = code + " " + json.getOrDefault("reject", "") + " " + json.getOrDefault("detail", "");
+        return error(status, code, detail);
+    }
+
+    /** @param status of HTTP; 0 for none. */
+    static ActionResult error(final long status, final long code, final String detail)
+    {
         if (TURNED_AWAY_CODES.contains(code))
         {
             return ActionResult.of(ActionResult.Outcome.TURNED_AWAY, detail);

@@ -25,6 +25,9 @@ final class RecordedOrder
      * rules allow reuse of the id.
      */
     long idFreedSeq = NEVER;
+    /** Whether one command closed this order and placed its successor. */
+    boolean isReplaced;
+    boolean isReplacement;
 
     RecordedOrder(final long orderId, final long accountId, final int instrumentId, final OrderTerms terms)
     {
@@ -70,6 +73,12 @@ final class RecordedOrder
     boolean heldSince(final long commandSeq, final OrderSnapshot received)
     {
         return reports.heldSince(commandSeq, (report) -> report.facts().matches(received));
+    }
+
+    boolean heldAt(final long eventSeq, final OrderSnapshot received)
+    {
+        return reports.entries.stream().map(Timeline.Entry::value)
+            .anyMatch((report) -> eventSeq == report.eventSeq() && report.facts().matches(received));
     }
 
     List<String> describe()

@@ -1,6 +1,9 @@
 package io.lockstep.deploy.checker;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The kinds of requests, each with the protocols that support it. A run must succeed with each kind over each of its
@@ -27,6 +30,9 @@ enum RequestKind
     READ_ORDER, READ_BALANCES,
     READ_OPEN_ORDERS(Protocol.HTTP, Protocol.WEBSOCKET);
 
+    /** The orders that the FIX clients place. They also cancel. */
+    static final Set<RequestKind> FIX_ORDERS = EnumSet.of(LIMIT, LIMIT_IOC, LIMIT_FOK, LIMIT_MAKER, ICEBERG, MARKET);
+
     private final List<Protocol> protocols;
 
     RequestKind()
@@ -41,7 +47,8 @@ enum RequestKind
 
     List<Protocol> protocols()
     {
-        return protocols;
+        return CANCEL == this || FIX_ORDERS.contains(this) ?
+            Stream.concat(protocols.stream(), Stream.of(Protocol.FIX)).toList() : protocols;
     }
 
     boolean isRead()

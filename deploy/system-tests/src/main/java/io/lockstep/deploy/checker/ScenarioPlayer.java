@@ -23,6 +23,7 @@ final class ScenarioPlayer
     /** Requests in flight per protocol. HTTP has few, because each takes a connection. */
     private static final Map<Protocol, Integer> PIPELINE_DEPTHS =
         Map.of(Protocol.HTTP, 4, Protocol.WEBSOCKET, 40, Protocol.SBE, 100);
+    private static final int FIX_CARDS = 8;
     private static final long HEAL_AFTER_MS = 300;
     private static final List<RequestKind> ORDER_KINDS = List.of(
         RequestKind.LIMIT, RequestKind.LIMIT, RequestKind.LIMIT, RequestKind.LIMIT_IOC, RequestKind.LIMIT_FOK,
@@ -65,6 +66,10 @@ final class ScenarioPlayer
         deck.addAll(List.of(this::batch, this::cancelAll, this::reuseId, this::replaceUnderOwnId, this::spendBudget,
             this::moveMoney, this::withdrawInTwoPhases, this::askTooEarly, this::pipeline));
         deck.add(this::quote);
+        if (trader.speaks(Protocol.FIX))
+        {
+            deck.addAll(Collections.nCopies(FIX_CARDS, this::tradeOverFix));
+        }
     }
 
     void begin()
@@ -327,6 +332,37 @@ final class ScenarioPlayer
             .limit(PIPELINE_DEPTHS.get(trader.preferredProtocol()))
             .map((kind) -> trader.send(placement(kind, markets.shared(), terms(kind)))).toList().forEach(trader::await);
         read(RequestKind.READ_BALANCES, Request.Target.NONE);
+    }
+
+    /**
+     * Places one order of each kind without waiting, and then cancels some. FIX has no copies of a message, and only a
+     * ClOrdID links a report to its request, so each request is sent once.
+     */
+    private void tradeOverFix()
+    {
+        trader.prefer(Protocol.FIX);
+        final List<Request> orders =
+            RequestKind.FIX_ORDERS.stream().map((kind) -> placement(kind, markets.shared(), terms(kind))).toList();
+        final List<ActionResult> placed =
+            orders.stream().map(trader::send).toList().stream().map(trader::await).toList();
+        for (int i = 0; i < orders.size(); i++)
+        {
+            final String id = ((Action.Place)orders.get(i).actions().get(0)).terms().clientOrderId();
+            if (random.nextBoolean())
+            {
+                final Action cancel = new Action.Cancel(accountId, markets.shared(), id);
+                trader.await(trader.send(trader.request(RequestKind.CANCEL, target(placed.get(i), id), cancel)));
+            }
+        }
+    }
+
+    /** Places an order that expires at once, and returns its client order id. FIX sessions report it last. */
+    String markLastOrder()
+    {
+        final OrderTerms terms = OrderTerms.limit(trader.newId(), Side.BUY, 1, 1).lasting(TimeInForce.IOC, 0);
+        trader.prefer(Protocol.SBE);
+        trader.insist(RequestKind.LIMIT_IOC, new Action.Place(accountId, markets.own(client), terms, ""));
+        return terms.clientOrderId();
     }
 
     private void moveMoney()

@@ -53,9 +53,12 @@ final class StreamChecker
             judgeOrder(order, Objects.requireNonNullElse(received.remove(order.orderId), List.of()));
         }
         received.values().forEach((reports) -> add(Finding.Rule.WRONG_MESSAGE, "no order of the account: " + reports));
-        judgePositions();
-        judgeUpdates();
-        judgeLists();
+        if (!stream.isFix)
+        {
+            judgePositions();
+            judgeUpdates();
+            judgeLists();
+        }
     }
 
     private void findSpan(final List<ClaimedResult> applied)
@@ -85,9 +88,9 @@ final class StreamChecker
     {
         final Set<Finding.Rule> broken = EnumSet.noneOf(Finding.Rule.class);
         int next = 0;
-        for (final Timeline.Entry<StreamRecording.Report> entry : order.reports.entries)
+        final List<StreamRecording.Report> all = order.reports.entries.stream().map(Timeline.Entry::value).toList();
+        for (final StreamRecording.Report due : stream.isFix ? FixMapper.expected(order, all) : all)
         {
-            final StreamRecording.Report due = entry.value();
             if (next < received.size() && received.get(next).eventSeq() == due.eventSeq())
             {
                 final StreamRecording.Report report = received.get(next++);

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The messages received on one subscription to a user data stream. One thread writes it; others read it after the
- * subscription ends.
+ * The messages received on one subscription to a user data stream, or on one FIX session. One thread writes it;
+ * others read it after the subscription ends.
  */
 final class StreamRecording
 {
@@ -23,6 +23,8 @@ final class StreamRecording
     }
 
     final long accountId;
+    /** A FIX session has only execution reports, in the form of {@link FixMapper#expected}. */
+    final boolean isFix;
     final List<Report> reports = new ArrayList<>();
     final List<Balance> positions = new ArrayList<>();
     final List<BalanceUpdate> updates = new ArrayList<>();
@@ -34,6 +36,12 @@ final class StreamRecording
 
     StreamRecording(final long accountId)
     {
+        this(accountId, false);
+    }
+
+    StreamRecording(final long accountId, final boolean isFix)
+    {
         this.accountId = accountId;
+        this.isFix = isFix;
     }
 }

@@ -115,7 +115,12 @@ final class Story
 
     StreamRecording subscribe()
     {
-        final StreamRecording stream = new StreamRecording(ACCOUNT);
+        return subscribe(false);
+    }
+
+    StreamRecording subscribe(final boolean isFix)
+    {
+        final StreamRecording stream = new StreamRecording(ACCOUNT, isFix);
         stream.subscribedNs = ++nowNs;
         stream.isUnbroken = true;
         streams.add(stream);

@@ -1,0 +1,87 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.ClientTls;
+
+import javax.net.ssl.SSLContext;
+import java.util.function.Supplier;
+
+/**
+ * One account's two sessions in plain FIX 4.4: order entry at one gateway, and drop copy at the other. The reports of
+ * both are recorded.
+ */
+final class FixTransport implements Transport
+{
+    private final int orderEntryPort;
+    private final int dropCopyPort;
+    private final SSLContext tls;
+    private final long accountId;
+    private final ApiKey key;
+    private final ClientHistory history;
+    private volatile FixConnection orderEntry;
+    private volatile FixConnection dropCopy;
+
+    FixTransport(final Instance instance, final long accountId, final ApiKey key, final ClientHistory history)
+    {
+        final int home = AccountClient.homeGateway(accountId);
+        this.orderEntryPort = instance.settings().ports().fixOrderEntry(home);
+        this.dropCopyPort = instance.settings().ports().fixDropCopy(3 - home);
+        this.tls = ClientTls.trusting(instance.fixCertificate());
+        this.accountId = accountId;
+        this.key = key;
+        this.history = history;
+    }
+
+    /** Logs on again where necessary, and returns true if both sessions are open. */
+    synchronized boolean connect()
+    {
+        if (null == orderEntry || !orderEntry.isOpen())
+        {
+            orderEntry = new FixConnection(accountId, false, history);
+            orderEntry.logOn(orderEntryPort, tls, key);
+        }
+        if (null == dropCopy || !dropCopy.isOpen())
+        {
+            dropCopy = new FixConnection(accountId, true, history);
+            dropCopy.logOn(dropCopyPort, tls, key);
+        }
+        return orderEntry.isOpen() && dropCopy.isOpen();
+    }
+
+    @Override
+    public synchronized void send(final Request request, final AnswerHandler handler)
+    {
+        connect();
+        orderEntry.send(request, handler);
+    }
+
+    /**
+     * Ends both sessions once they have reported a last order.
+     *
+     * @param lastOrder places that order, and returns its client order id.
+     */
+    void finish(final Supplier<String> lastOrder)
+    {
+        if (!Await.until(TIMEOUT_MS, this::connect))
+        {
+            throw new CommandFailure("account " + accountId + " cannot log on over FIX");
+        }
+        final String id = lastOrder.get();
+        orderEntry.finish(id);
+        dropCopy.finish(id);
+    }
+
+    void cut()
+    {
+        for (final FixConnection connection : new FixConnection[]{orderEntry, dropCopy})
+        {
+            if (null != connection)
+            {
+                connection.end();
+            }
+        }
+    }
+}
