@@ -17,23 +17,26 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Benchmarks the gateway in interleaved rounds: depth requests against a bare Netty server, orders over HTTP and
- * WebSocket against SBE, and trade fan-out to many subscribers. At the end, the gateway's balances must equal the
- * cluster's.
+ * Benchmarks the gateway in interleaved rounds: depth requests against a bare Netty server, orders over HTTP,
+ * WebSocket and FIX against SBE, and trade fan-out to many subscribers. At the end, the gateway's balances must equal
+ * the cluster's.
  */
 @Command(
     name = "bench gateway",
     sortOptions = false,
     description = {
-        "Measure the gateway in interleaved rounds: GET depth against a bare Netty server, orders over HTTP and " +
-        "WebSocket against SBE, and trade fan-out to many subscribers. Then compare all balances with the cluster's."},
+        "Measure the gateway in interleaved rounds: GET depth against a bare Netty server, orders over HTTP, " +
+        "WebSocket and FIX against SBE, and trade fan-out to many subscribers. Then compare all balances with the " +
+        "cluster's."},
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:all requests were answered, and the balances agree", "1:the run is void or failed",
         "2:usage error"})
@@ -60,6 +63,10 @@ public final class GatewayBench implements Callable<Integer>
         description = "New orders per second in the fan-out measurement; 100 orders make 40 trades " +
         "(default: ${DEFAULT-VALUE}).")
     private long readRate;
+
+    @Option(names = "--orders-only", split = ",", paramLabel = "TRANSPORT",
+        description = "Measure only the order latency, over SBE and these transports, such as ws,fix.")
+    private List<LoadOptions.Transport> ordersOnly;
 
     @Spec
     private CommandSpec spec;
@@ -98,13 +105,54 @@ public final class GatewayBench implements Callable<Integer>
     @Override
     public Integer call() throws IOException
     {
-        // Validate as for HTTP: two of the three transports need API keys.
-        options.transport = LoadOptions.Transport.http;
-        options.validate(spec.commandLine());
+        final Set<LoadOptions.Transport> transports = transports();
+        for (final LoadOptions.Transport transport : transports)
+        {
+            // SBE is validated as HTTP, because the set-up needs API keys and HTTP's default number of accounts.
+            options.transport = LoadOptions.Transport.sbe == transport ? LoadOptions.Transport.http : transport;
+            options.validate(spec.commandLine());
+        }
         final int readers = options.readers;
         options.readers = 0;
         final GatewaySetup accounts = options.gatewaySetup();
         accounts.create();
+        if (null == ordersOnly)
+        {
+            measureAll(transports, readers);
+        }
+        else
+        {
+            for (int round = 1; round <= rounds; round++)
+            {
+                System.err.println("round " + round + " of " + rounds);
+                measureOrders(transports);
+            }
+            printOrders();
+        }
+        final List<String> differences = BalanceChecker.differences(
+            options.clientContext(), options.gatewayUrl, accounts.keys(), options.firstAccountId);
+        differences.forEach(System.out::println);
+        System.out.println("accounts with other balances than the exchange's: " + differences.size() + " of " +
+            options.accounts);
+        faults.forEach((fault) -> System.out.println("void: " + fault));
+        return differences.isEmpty() && faults.isEmpty() ? 0 : 1;
+    }
+
+    /** SBE is the baseline, so it is always measured. */
+    private Set<LoadOptions.Transport> transports()
+    {
+        final Set<LoadOptions.Transport> transports = EnumSet.of(LoadOptions.Transport.sbe);
+        transports.addAll(null == ordersOnly ? List.of(LoadOptions.Transport.values()) : ordersOnly);
+        if (null == ordersOnly && 0 == options.fixPort)
+        {
+            System.err.println("no --fix-port, so FIX is left out");
+            transports.remove(LoadOptions.Transport.fix);
+        }
+        return transports;
+    }
+
+    private void measureAll(final Set<LoadOptions.Transport> transports, final int readers) throws IOException
+    {
         try (SbeSetup book = new SbeSetup(options.clientContext(), options.firstAccountId, options.accounts))
         {
             final String id = "book" + System.currentTimeMillis();
@@ -120,11 +168,7 @@ public final class GatewayBench implements Callable<Integer>
                 System.err.println("round " + round + " of " + rounds + ": depth for 2 * " + options.durationS + " s");
                 gatewayRate += race.gateway(seconds(options.durationS)) / rounds;
                 bareRate += race.bare(seconds(options.durationS)) / rounds;
-                for (final LoadOptions.Transport transport : LoadOptions.Transport.values())
-                {
-                    answers.computeIfAbsent(transport, (key) -> new Histogram(3))
-                        .add(place(transport, options.rate).answers());
-                }
+                measureOrders(transports);
                 if (readers > 0)
                 {
                     options.readers = readers;
@@ -141,13 +185,14 @@ public final class GatewayBench implements Callable<Integer>
                 book.clearBook();
             }
         }
-        final List<String> differences = BalanceChecker.differences(
-            options.clientContext(), options.gatewayUrl, accounts.keys(), options.firstAccountId);
-        differences.forEach(System.out::println);
-        System.out.println("accounts with other balances than the exchange's: " + differences.size() + " of " +
-            options.accounts);
-        faults.forEach((fault) -> System.out.println("void: " + fault));
-        return differences.isEmpty() && faults.isEmpty() ? 0 : 1;
+    }
+
+    private void measureOrders(final Set<LoadOptions.Transport> transports) throws IOException
+    {
+        for (final LoadOptions.Transport transport : transports)
+        {
+            answers.computeIfAbsent(transport, (key) -> new Histogram(3)).add(place(transport, options.rate).answers());
+        }
     }
 
     private static long seconds(final long seconds)
@@ -172,15 +217,7 @@ public final class GatewayBench implements Callable<Integer>
         System.out.printf(Locale.ROOT, "| GET depth, %,d bytes | answers/s |%n|---|---|%n", bodyBytes);
         System.out.printf(Locale.ROOT, "| gateway | %,.0f |%n| bare Netty | %,.0f |%n| ratio | %.2f |%n%n",
             gatewayRate, bareRate, gatewayRate / bareRate);
-
-        System.out.println("| " + options.rate + " orders/s, from due to answered | p50, ms | p99, ms | p50 to SBE |");
-        System.out.println("|---|---|---|---|");
-        final double sbeNs = answers.get(LoadOptions.Transport.sbe).getValueAtPercentile(50);
-        answers.forEach((transport, times) -> System.out.printf(Locale.ROOT, "| %s | %.1f | %.1f | %.2f |%n",
-            transport, times.getValueAtPercentile(50) / MILLI_NS, times.getValueAtPercentile(99) / MILLI_NS,
-            times.getValueAtPercentile(50) / sbeNs));
-        System.out.println();
-
+        printOrders();
         if (readers > 0)
         {
             System.out.println("| readers of every trade | messages/s | age p50, ms | p99, ms |\n|---|---|---|---|");
@@ -188,5 +225,26 @@ public final class GatewayBench implements Callable<Integer>
                 ages.getTotalCount() / (rounds * options.durationS), ages.getValueAtPercentile(50) / MILLI_NS,
                 ages.getValueAtPercentile(99) / MILLI_NS);
         }
+    }
+
+    private void printOrders()
+    {
+        System.out.println("| " + options.rate + " orders/s, from due to answered | p50, ms | p99, ms | p50 to SBE |");
+        System.out.println("|---|---|---|---|");
+        answers.forEach((transport, times) -> System.out.printf(Locale.ROOT, "| %s | %.2f | %.2f | %.2f |%n",
+            transport, medianNs(transport) / MILLI_NS, times.getValueAtPercentile(99) / MILLI_NS,
+            medianNs(transport) / medianNs(LoadOptions.Transport.sbe)));
+        System.out.println();
+        if (answers.containsKey(LoadOptions.Transport.fix) && answers.containsKey(LoadOptions.Transport.ws))
+        {
+            System.out.printf(Locale.ROOT, "p50 of FIX to WebSocket, %s: %.2f%n%n",
+                null == options.fixCertificateFile ? "both without TLS" : "only FIX with TLS",
+                medianNs(LoadOptions.Transport.fix) / medianNs(LoadOptions.Transport.ws));
+        }
+    }
+
+    private double medianNs(final LoadOptions.Transport transport)
+    {
+        return answers.get(transport).getValueAtPercentile(50);
     }
 }

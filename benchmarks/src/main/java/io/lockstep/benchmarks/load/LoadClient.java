@@ -14,7 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 
 /**
- * The {@code load} command: an open-loop load generator over SBE, HTTP or WebSocket. It prints {@code name=value}
+ * The {@code load} command: an open-loop load generator over SBE, HTTP, WebSocket or FIX. It prints {@code name=value}
  * results on standard output and progress on standard error. Exit codes: 0 for a valid run, 1 for a void or failed run,
  * 2 for a usage error.
  */

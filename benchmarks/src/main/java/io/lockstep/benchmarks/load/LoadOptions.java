@@ -26,7 +26,9 @@ public final class LoadOptions
         /** Signed HTTP requests to the gateway. */
         http,
         /** Signed requests over the gateway's WebSocket API. */
-        ws
+        ws,
+        /** Plain FIX 4.4, with one session per account. */
+        fix
     }
 
     /** The sending thread's idle strategy. */
@@ -47,7 +49,7 @@ public final class LoadOptions
     /** With {@code --rows} the stores need the processor, and the latencies of interest are tens of milliseconds. */
     private static final long ROWS_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    @Option(names = "--transport", defaultValue = "sbe", paramLabel = "sbe|http|ws",
+    @Option(names = "--transport", defaultValue = "sbe", paramLabel = "sbe|http|ws|fix",
         description = "Protocol for the orders (default: ${DEFAULT-VALUE}).")
     public Transport transport;
 
@@ -109,6 +111,14 @@ public final class LoadOptions
     @Option(names = "--gateway-url", defaultValue = "http://127.0.0.1:3001", paramLabel = "URL",
         description = "Base URL of the gateway (default: ${DEFAULT-VALUE}).")
     public URI gatewayUrl;
+
+    @Option(names = "--fix-port", paramLabel = "PORT",
+        description = "The gateway's FIX order entry port, on the host of --gateway-url; for FIX.")
+    public int fixPort;
+
+    @Option(names = "--fix-certificate", paramLabel = "FILE",
+        description = "PEM certificate to trust on that port (default: no TLS).")
+    public Path fixCertificateFile;
 
     @Option(names = "--admin-key-file", paramLabel = "FILE",
         description = "API key with ADMIN, one line key:secret; for HTTP.")
@@ -206,6 +216,10 @@ public final class LoadOptions
         {
             rules.require(null != adminKeyFile, "--admin-key-file", "must be given for HTTP and WebSocket");
             rules.require(null != cashierKeyFile, "--cashier-key-file", "must be given for HTTP and WebSocket");
+        }
+        if (Transport.fix == transport)
+        {
+            rules.range("--fix-port", fixPort, 1, 65_535);
         }
         if (Transport.sbe != transport || readers > 0)
         {

@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.load;
 
+import io.lockstep.tools.ClientTls;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
@@ -105,9 +106,15 @@ public final class LoadSession implements AutoCloseable
             final GatewaySetup gateway = options.gatewaySetup();
             setup = gateway;
             setup.create();
-            transport = LoadOptions.Transport.ws == options.transport ?
-                new WebSocketTransport(url, gateway.keys(), options.connections, options.answerTimeoutNs()) :
-                new HttpTransport(url, gateway.keys(), options.connections, options.answerTimeoutNs());
+            transport = switch (options.transport)
+            {
+                case ws -> new WebSocketTransport(url, gateway.keys(), options.connections, options.answerTimeoutNs());
+                case fix -> new FixTransport(
+                    url.getHost(), options.fixPort,
+                    null == options.fixCertificateFile ? null : ClientTls.trusting(options.fixCertificateFile),
+                    gateway.keys(), options.answerTimeoutNs());
+                default -> new HttpTransport(url, gateway.keys(), options.connections, options.answerTimeoutNs());
+            };
         }
         if (options.readers > 0)
         {

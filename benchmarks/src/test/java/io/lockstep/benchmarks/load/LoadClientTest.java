@@ -47,7 +47,7 @@ class LoadClientTest
         "--warm-up=-1, --warm-up: must be 0 to 3600",
         "--rate=1, --cluster-key-file: must be given",
         "--transport=http, --admin-key-file: must be given for HTTP",
-        "--transport=fix, 'Invalid value for option ''--transport'''",
+        "--transport=udp, 'Invalid value for option ''--transport'''",
         "--no-such-option, 'Unknown option: ''--no-such-option'''"})
     void shouldNameTheOptionAndTheRule(final String argument, final String message)
     {

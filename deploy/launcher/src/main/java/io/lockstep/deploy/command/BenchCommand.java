@@ -4,6 +4,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.ExchangeParts;
+import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Foreground;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** The {@code bench} command: starts the named benchmark and passes it the remaining arguments. */
@@ -119,7 +121,13 @@ public final class BenchCommand implements Callable<Integer>
         {
             return run(new ExchangeParts(sources, running).gatewayBenchCommand(arguments));
         }
-        return runOnOwn(sources, GATEWAY, NODES_AND_GATEWAY, (parts) -> parts.gatewayBenchCommand(arguments));
+        return runOnOwn(sources, GATEWAY, NODES_AND_GATEWAY, (exchange, instance) ->
+        {
+            // Without TLS, like the WebSocket API that it is compared with.
+            final int fixPort = instance.settings().ports().fixOrderEntry(1);
+            exchange.writeSettings(Instance.GATEWAY, "fix.order.entry.port=" + fixPort);
+            arguments.add("--fix-port=" + fixPort);
+        }, (parts) -> parts.gatewayBenchCommand(arguments));
     }
 
     /** Always starts a temporary exchange, because the flood would disturb the users of a running one. */
@@ -146,12 +154,20 @@ public final class BenchCommand implements Callable<Integer>
         final SourceTree sources, final String what, final Set<String> processes,
         final Function<ExchangeParts, List<String>> command)
     {
+        return runOnOwn(sources, what, processes, (exchange, instance) -> {}, command);
+    }
+
+    private static int runOnOwn(
+        final SourceTree sources, final String what, final Set<String> processes,
+        final BiConsumer<LocalExchange, Instance> preparation, final Function<ExchangeParts, List<String>> command)
+    {
         final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-" + what));
         final int[] code = {1};
         new TemporaryExchange(sources, instance).use(
             InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), (exchange) ->
             {
                 System.err.println("starting a temporary exchange");
+                preparation.accept(exchange, instance);
                 exchange.up(processes);
                 code[0] = run(command.apply(new ExchangeParts(sources, instance)));
                 return true;

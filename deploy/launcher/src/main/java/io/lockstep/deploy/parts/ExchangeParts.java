@@ -231,6 +231,9 @@ public final class ExchangeParts
         if (options.stream().noneMatch(List.of("-h", "--help")::contains))
         {
             arguments.addAll(endpoints(instance.settings().ports()));
+            arguments.addAll(!instance.hasFix() ? List.of() : List.of(
+                "--fix-port", Integer.toString(instance.settings().ports().fixOrderEntry(1)),
+                "--fix-certificate", instance.fixCertificate().toString()));
         }
         arguments.addAll(options);
         return java.options("-Xms256m", "-Xmx512m")
