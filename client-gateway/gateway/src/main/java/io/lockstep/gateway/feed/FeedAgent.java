@@ -44,6 +44,7 @@ final class FeedAgent implements Agent
     private PacketBuffer snapshot;
     private long snapshotSequence;
     private long sessionId;
+    private long gapCount;
     private long lastPacketCount;
     private long heartbeatDeadlineNs = System.nanoTime();
     private long snapshotDeadlineNs = heartbeatDeadlineNs;
@@ -100,10 +101,11 @@ final class FeedAgent implements Agent
             }
             return workCount;
         }
-        catch (final RuntimeException ex)
+        catch (final RuntimeException | Error ex)
         {
+            status = new FeedStatus(
+                FeedState.FAILED, -1, status.eventSeq(), status.sessionId(), status.sequence(), status.orderCount());
             LOGGER.error("the feed cannot continue; see docs/operating/feed.md", ex);
-            publishStatus(FeedState.FAILED);
             return 0;
         }
     }
@@ -111,16 +113,17 @@ final class FeedAgent implements Agent
     private void send(final DirectBuffer buffer, final int offset, final int length)
     {
         udp.send(buffer, offset, length);
-        checkSession();
+        checkContinuity();
         webSockets.send(buffer, offset, length);
         packetCount.lazySet(packetCount.get() + 1);
     }
 
-    /** A session begins with a snapshot, and a WebSocket reader gets one only when it connects. */
-    private void checkSession()
+    /** A new session or a gap needs a snapshot, and a WebSocket reader gets one only when it connects. */
+    private void checkContinuity()
     {
-        if (sessionId != source.translator().sessionId())
+        if (sessionId != source.translator().sessionId() || gapCount != source.gapCount())
         {
+            gapCount = source.gapCount();
             sessionId = source.translator().sessionId();
             snapshot = null;
             webSockets.disconnectAll();
@@ -148,7 +151,7 @@ final class FeedAgent implements Agent
         {
             return 0;
         }
-        checkSession();
+        checkContinuity();
         final FeedTranslator translator = source.translator();
         if (null == snapshot || snapshotSequence != translator.sequence())
         {

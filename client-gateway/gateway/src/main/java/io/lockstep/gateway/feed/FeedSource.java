@@ -35,7 +35,7 @@ final class FeedSource implements EventHandler, AutoCloseable
     private final Supplier<EventTail.Context> tailContexts;
     private final Supplier<SnapshotModelBuilder> snapshots;
     private final CheckpointStore checkpoints;
-    private final PacketSink increments;
+    private final CatchUpFilter increments;
     private final EventView event = new EventView();
     private FeedTranslator translator;
     private EventTail tail;
@@ -43,7 +43,6 @@ final class FeedSource implements EventHandler, AutoCloseable
     /** The checkpoint whose last event has not been read again yet, or null. */
     private FeedCheckpoint unproven;
     private boolean isOtherHistory;
-    private boolean hasCaughtUp;
     private long startEventSeq;
     private long eventSeq;
     private long position;
@@ -53,7 +52,7 @@ final class FeedSource implements EventHandler, AutoCloseable
 
     /**
      * @param snapshots fetches the nodes' snapshot, or returns null if the feed may not begin with one.
-     * @param increments gets no packet of the catch-up after the start, which readers would take for current.
+     * @param increments gets the packets that a {@link CatchUpFilter} lets through.
      */
     FeedSource(
         final LeaderTracker leader,
@@ -68,13 +67,7 @@ final class FeedSource implements EventHandler, AutoCloseable
         this.tailContexts = tailContexts;
         this.snapshots = snapshots;
         this.checkpoints = checkpoints;
-        this.increments = (buffer, offset, length) ->
-        {
-            if (hasCaughtUp)
-            {
-                increments.onPacket(buffer, offset, length);
-            }
-        };
+        this.increments = new CatchUpFilter(increments);
         beginWithNextCheckpoint();
     }
 
@@ -114,10 +107,14 @@ final class FeedSource implements EventHandler, AutoCloseable
         {
             return sessionWork + pollProof();
         }
-        final int eventWork = 0 == eventSeq ? pollFirstEvent() : tail.poll(EVENT_LIMIT);
-        if (!hasCaughtUp && 0 == eventWork && tail.isCaughtUp() && translator.isBetweenCommands())
+        if (!tail.isCaughtUp())
         {
-            hasCaughtUp = true;
+            increments.onBehind();
+        }
+        final int eventWork = 0 == eventSeq ? pollFirstEvent() : tail.poll(EVENT_LIMIT);
+        if (!increments.isCurrent() && 0 == eventWork && tail.isCaughtUp() && translator.isBetweenCommands())
+        {
+            increments.onCaughtUp();
             LOGGER.info("caught up at event {}, sequence {}", eventSeq, translator.sequence());
         }
         return sessionWork + eventWork;
@@ -241,15 +238,18 @@ final class FeedSource implements EventHandler, AutoCloseable
 
     FeedState state()
     {
-        if (!leader.isConnected())
+        if (!leader.isConnected() || node() < 0 && null == unproven)
         {
             return FeedState.CUT_OFF;
         }
-        if (!hasCaughtUp || 0 == translator.sessionId())
-        {
-            return FeedState.CATCHING_UP;
-        }
-        return node() < 0 ? FeedState.CUT_OFF : tail.isCaughtUp() ? FeedState.LIVE : FeedState.CATCHING_UP;
+        return increments.isCurrent() && node() >= 0 && 0 != translator.sessionId() ?
+            FeedState.LIVE : FeedState.CATCHING_UP;
+    }
+
+    /** How often increments were dropped after a cut. */
+    long gapCount()
+    {
+        return increments.gapCount();
     }
 
     /** Writes a checkpoint if the state has changed, and if it is at the end of a command. */

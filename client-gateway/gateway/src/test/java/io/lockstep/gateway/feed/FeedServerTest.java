@@ -105,6 +105,14 @@ class FeedServerTest
         trade();
         cluster.kill(cluster.awaitReady());
         final int leader = cluster.awaitReady();
+        for (final int port : List.of(portA, portB))
+        {
+            Await.until("the feed follows the new leader", () ->
+            {
+                final JsonNode status = status(port);
+                return leader == status.get("sourceNode").asInt() && status.get("ready").asBoolean();
+            });
+        }
         trade();
         final long stopped = awaitSame(joined + 4 * ROUNDS, readerA, readerB);
         first.close();
@@ -127,7 +135,6 @@ class FeedServerTest
         assertEquals(joined, header(webSocket.packets.peek()).sequence());
         assertTrue(stalled.isConnected());
         assertEquals(snapshot(portA), snapshot(portB));
-        Await.until("the feed follows the new leader", () -> leader == status(portA).get("sourceNode").asInt());
         assertEquals(last,
             Scraped.from("http://127.0.0.1:" + (portB + 1) + "/metrics").value("lockstep_feed_sequence"));
     }
