@@ -10,6 +10,7 @@ import io.lockstep.sbe.common.RejectCode;
 public final class ApiException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
+    private static final int BANNED_STATUS = 418;
     private static final int BUSY_CODE = -1001;
     private static final int KEPT_CHARS = 300;
     private static final long MS_PER_SECOND = 1_000;
@@ -55,6 +56,12 @@ public final class ApiException extends RuntimeException
     public boolean isOutcomeUnknown()
     {
         return httpStatus >= 500 && BUSY_CODE != code;
+    }
+
+    /** Whether the client's address is banned. */
+    public boolean isBan()
+    {
+        return BANNED_STATUS == httpStatus;
     }
 
     /** The field and the rule that it broke, or null. */

@@ -175,7 +175,8 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
             exceptionCaught(context, ex);
         }
         isServing = false;
-        if (isInputEnded && waiting.isEmpty())
+        // An application without room may hold a request that it has not started, which the end would drop.
+        if (isInputEnded && waiting.isEmpty() && hasRoom())
         {
             context.flush();
             session.end(EndReason.DISCONNECT, null);

@@ -16,7 +16,6 @@ final class SessionRules
     private static final long MAX_CLOCK_ERROR_SECONDS = 120;
     /** The message types that FIX 4.4 defines. */
     private static final Pattern STANDARD_TYPE = Pattern.compile("[0-9A-HJ-NP-TV-Za-z]|A[A-Z]|B[A-H]");
-    private static final int BANNED = 418;
     private static final int ALREADY_LOGGED_ON = -1176;
     private static final int BAD_SEQ_NUM = -1179;
 
@@ -93,6 +92,11 @@ final class SessionRules
         {
             session.send(sender.rejectOf(seqNum, frame.type(), ex.variant(!isPlain)));
             endIfBanned(ex);
+            if (SessionKind.ORDER_ENTRY == session.kind())
+            {
+                // It has not reached the route that would have charged it.
+                chargeQuietly();
+            }
         }
         return isInSequence;
     }
@@ -112,7 +116,7 @@ final class SessionRules
 
     private void endIfBanned(final ApiException error)
     {
-        if (BANNED == error.httpStatus())
+        if (error.isBan())
         {
             session.end(EndReason.RATE_LIMIT, MessageSender.textOf(error));
         }

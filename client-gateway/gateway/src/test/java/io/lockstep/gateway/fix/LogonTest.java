@@ -241,6 +241,18 @@ class LogonTest
     }
 
     @Test
+    void shouldChargeOrderEntryForMessagesThatReachNoRoute() throws IOException
+    {
+        restart(SessionFixture.LIMITS, CONNECTIONS, 2);
+        final RawFixClient client = plain().logOn(ALICE);
+        for (int i = 0; i < 21; i++)
+        {
+            client.send("S").next("j", "380=3");
+        }
+        assertLogout("IP banned", client);
+    }
+
+    @Test
     void shouldEndOnlyTheSessionsOfARevokedKey() throws IOException
     {
         final RawFixClient orders = plain().logOn(ALICE);

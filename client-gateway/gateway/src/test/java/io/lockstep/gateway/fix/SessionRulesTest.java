@@ -351,6 +351,23 @@ class SessionRulesTest
     }
 
     @Test
+    void shouldLetTheLastRequestBeforeADisconnectFinish()
+    {
+        final FixSession session = fixture.lastSession;
+        fixture.onMessage((own, order) -> fixture.hasRoom = false);
+        client.send("D", "11=a", ORDER);
+        Await.until("the request is under way", () -> !fixture.hasRoom);
+        session.channel().close().syncUninterruptibly();
+        // The second task runs after those that the close has queued.
+        session.channel().eventLoop().submit(() -> {}).syncUninterruptibly();
+        assertTrue(session.channel().eventLoop().submit(session::isOpen).syncUninterruptibly().getNow());
+
+        fixture.hasRoom = true;
+        session.resume();
+        Await.until("the session has ended", () -> fixture.calls.contains("close"));
+    }
+
+    @Test
     void shouldDisconnectASlowReader()
     {
         final FixSession session = fixture.lastSession;

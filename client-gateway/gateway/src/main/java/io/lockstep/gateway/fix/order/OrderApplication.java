@@ -91,7 +91,7 @@ final class OrderApplication implements FixApplication
         }
         else
         {
-            scheduler.submit(isSequential && handler.hasSeveralSteps(), request);
+            scheduler.submit(isSequential && handler.isExclusive(), request);
         }
         lastSendingTimeUs = Math.max(lastSendingTimeUs, sendingTimeUs);
         return true;

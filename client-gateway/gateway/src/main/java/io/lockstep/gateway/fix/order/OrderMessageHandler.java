@@ -65,6 +65,8 @@ final class OrderMessageHandler
     private final RejectWriter rejects;
     private final FixMessage message;
     private final boolean isPlain;
+    /** The ClOrdID of the new order, once it is under way. Confined to the event loop. */
+    private String placedId;
 
     /** What the handlers of one session share. */
     record Context(
@@ -113,14 +115,18 @@ final class OrderMessageHandler
         return "D".equals(message.type()) || "G".equals(message.type());
     }
 
-    /** Whether it reads before it sends a command, or sends several, so that a later request could overtake it. */
-    boolean hasSeveralSteps()
+    /**
+     * Whether it reads before it sends a command, or sends several, so that a later request could overtake it. An order
+     * that reuses an id turns out to need a second command, so a cancel that may mean that order must wait too.
+     */
+    boolean isExclusive()
     {
         return switch (message.type())
         {
             case "D" -> message.has(PEG_PRICE_TYPE) && message.has(PRICE);
-            case "F" -> !OrderTranslator.isDirectCancel(message);
-            case "q", "XLQ" -> false;
+            case "F" -> !OrderTranslator.isDirectCancel(message) ||
+                scheduler.isPlacing(message.optional(ORIG_CL_ORD_ID));
+            case "XLQ" -> false;
             default -> true;
         };
     }
@@ -132,7 +138,7 @@ final class OrderMessageHandler
 
     private Runnable newOrder()
     {
-        return command(OrderTranslator.newOrder(message, session.profile()), orderKey(), (error) ->
+        final Runnable place = command(OrderTranslator.newOrder(message, session.profile()), orderKey(), (error) ->
         {
             if (isPlain && RejectCode.DUPLICATE_CLIENT_ORDER_ID == error.reject())
             {
@@ -145,6 +151,12 @@ final class OrderMessageHandler
                 answer(rejects.order(message, error));
             }
         });
+        return () ->
+        {
+            placedId = message.required(CL_ORD_ID);
+            scheduler.onPlacing(placedId);
+            place.run();
+        };
     }
 
     /** A request whose success the event stream reports. */
@@ -440,7 +452,14 @@ final class OrderMessageHandler
             new ApiRequestFilter.SessionRequest(
                 route.method(), route.path(), route.params(), session.key(), session.address(), rejects.idOf(message),
                 expiresAtUs, route.waivesBinanceRule()),
-            (result) -> queue.guard(() -> consumer.accept(result)));
+            (result) -> queue.guard(() ->
+            {
+                consumer.accept(result);
+                if (result instanceof CallResult.Failed failed && failed.error().isBan())
+                {
+                    queue.logOut(failed.error().getMessage());
+                }
+            }));
     }
 
     private void rejectMessage(final ApiException error)
@@ -457,6 +476,10 @@ final class OrderMessageHandler
 
     private void finish()
     {
-        queue.execute(scheduler::finish);
+        queue.execute(() ->
+        {
+            scheduler.onPlacingEnd(placedId);
+            scheduler.finish();
+        });
     }
 }

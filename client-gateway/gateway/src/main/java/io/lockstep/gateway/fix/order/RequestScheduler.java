@@ -1,5 +1,8 @@
 package io.lockstep.gateway.fix.order;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Keeps a session's commands in the order of its messages. Requests that send one command at once are pipelined. An
  * exclusive request has several steps, so it waits for all earlier requests, and later ones wait for it. Confined to
@@ -10,6 +13,8 @@ final class RequestScheduler
     /** Beyond this the session stops reading, so that a burst meets TCP's back pressure instead of busy rejects. */
     private static final int MAX_IN_FLIGHT = 64;
 
+    /** The ClOrdIDs of the new orders in flight. */
+    private final List<String> placing = new ArrayList<>();
     private final Runnable onRoom;
     private int inFlight;
     private boolean isExclusive;
@@ -24,6 +29,21 @@ final class RequestScheduler
     boolean hasRoom()
     {
         return !isExclusive && inFlight < MAX_IN_FLIGHT;
+    }
+
+    void onPlacing(final String clientOrderId)
+    {
+        placing.add(clientOrderId);
+    }
+
+    void onPlacingEnd(final String clientOrderId)
+    {
+        placing.remove(clientOrderId);
+    }
+
+    boolean isPlacing(final String clientOrderId)
+    {
+        return placing.contains(clientOrderId);
     }
 
     /** Call it only if {@link #hasRoom}. Each request must lead to one later call of {@link #finish}. */

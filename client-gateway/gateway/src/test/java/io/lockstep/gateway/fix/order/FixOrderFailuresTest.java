@@ -10,6 +10,7 @@ import io.lockstep.testing.TestPrincipals;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quickfix.Message;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.util.Map;
 import static io.lockstep.gateway.fix.FixExchange.ALICE;
 import static io.lockstep.gateway.fix.FixExchange.BOB;
 import static io.lockstep.gateway.fix.FixProfile.PLAIN;
+import static io.lockstep.gateway.fix.RawFixClient.frame;
 import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
 import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -73,6 +75,44 @@ class FixOrderFailuresTest
             exchange.cluster.kill(0);
             final String text = client.send("D", ORDER).awaitLogout();
             assertTrue(text.startsWith("-1007 the outcome of MsgSeqNum 2 is unknown"), text);
+        }
+    }
+
+    @Test
+    void shouldLetNoCancelOvertakeAnOrderThatReusesAnId() throws IOException
+    {
+        try (FixExchange exchange = new FixExchange(directory);
+            RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(BOB))
+        {
+            final String cancel = "11=c|41=a|55=BTCUSDT|54=1";
+            client.send("D", ORDER).next("8", "150=0");
+            client.send("F", cancel).next("8", "150=4");
+
+            // The id of a cancelled order takes two commands.
+            for (int i = 0; i < 30; i++)
+            {
+                client.write(frame(client.fields("D", ORDER)) + frame(client.fields("F", cancel))).next("8", "150=0");
+                client.next("8", "150=4");
+                client.write(frame(client.fields("D", ORDER)) + frame(client.fields("q", "11=q|530=7")));
+                client.next("8", "150=0");
+                client.next("8", "150=4");
+                client.next("r", "533=1");
+            }
+        }
+    }
+
+    @Test
+    void shouldLogOutABannedAddress() throws IOException
+    {
+        try (FixExchange exchange = new FixExchange(directory, Map.of("limit.weight.per.minute", "500"));
+            RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(BOB))
+        {
+            Message reply = null;
+            for (int i = 0; i < 2_000 && (null == reply || !FixClient.get(reply, 58).contains("IP banned")); i++)
+            {
+                reply = client.send("D", ORDER.replace("BTCUSDT", "NOSUCH")).next("8", "150=8");
+            }
+            assertTrue(client.awaitLogout().contains("IP banned"));
         }
     }
 
