@@ -178,7 +178,7 @@ class SessionRulesTest
         "11=a|55=X|54=1;              40;   1;  1;  OrdType(40): is required",
         "11=a|55=X|54=1|40=1|110=1;   110;  2;  2;  tag 110: is not a field of NewOrderSingle",
         "11=|55=X|54=1|40=1;          11;   4;  5;  ClOrdID(11): must not be empty",
-        "11=a|55=X|54=7|40=1;         54;   5;  5;  'Side(54): must be one of 1, 2; not 7'",
+        "11=a|55=X|54=1|40=2|18=G;    18;   5;  5;  'ExecInst(18): must be one of 6; not G'",
         "11=a|55=X|54=1|40=1|38=1e3;  38;   6;  6;  OrderQty(38): must be a decimal number, not 1e3",
         "11=a|55=X|54=1|40=1|55=Y;    55;   13; 13; Symbol(55): appears more than once",
         "11=a|55=X|54=1|40=1|-1=1;    null; 0;  0;  a tag must be a number above 0"})
