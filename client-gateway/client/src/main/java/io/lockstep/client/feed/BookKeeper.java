@@ -36,6 +36,7 @@ public final class BookKeeper
     /** The end of the gapless packets. Those after {@link #appliedSequence} wait for the end of their command. */
     private long gaplessSequence;
     private long highestSequence;
+    private long signOfLifeSequence;
     /** Whether the books are those of {@link #appliedSequence} in this session. */
     private boolean hasBooks;
     private boolean isSilent;
@@ -51,7 +52,7 @@ public final class BookKeeper
     /**
      * Takes one packet: an Aeron message, or a binary WebSocket message. The listener must not call this method.
      *
-     * @return true for a sign of life: an increment or heartbeat of the current session that the books have not passed.
+     * @return true for a sign of life: an increment or heartbeat of the current session, at its highest sequence.
      * @throws IllegalArgumentException if the packet is malformed.
      * @throws IllegalStateException    if it contradicts the books. They are then stale until the next snapshot.
      */
@@ -59,22 +60,32 @@ public final class BookKeeper
     {
         validator.wrap(packet, buffer, offset, length);
         final PacketKind kind = packet.kind();
-        final boolean isSignOfLife = PacketKind.INCREMENT == kind || PacketKind.HEARTBEAT == kind;
-        if (!isSignOfLife && PacketKind.SNAPSHOT != kind)
+        final boolean isFromStream = PacketKind.INCREMENT == kind || PacketKind.HEARTBEAT == kind;
+        if (!isFromStream && PacketKind.SNAPSHOT != kind)
         {
             return false;
         }
-        if (packet.sessionId() > sessionId || packet.sessionId() < sessionId && isSilent && isSignOfLife)
+        if (packet.sessionId() > sessionId || packet.sessionId() < sessionId && isSilent && isFromStream)
         {
             beginSession(packet.sessionId());
         }
         final long sequence = packet.sequence();
+        if (packet.sessionId() == sessionId && sequence < highestSequence && isSilent && isFromStream)
+        {
+            forgetHighestSequence();
+        }
         if (packet.sessionId() != sessionId || sequence < appliedSequence)
         {
             return false;
         }
 
-        isSilent &= !isSignOfLife;
+        // Lower sequences do not count, so a false one that no feed repeats leads to silence.
+        final boolean isSignOfLife = isFromStream && sequence >= highestSequence;
+        if (isSignOfLife)
+        {
+            isSilent = false;
+            signOfLifeSequence = sequence;
+        }
         highestSequence = Math.max(highestSequence, sequence);
         if (sequence > gaplessSequence + (PacketKind.INCREMENT == kind ? 1 : 0))
         {
@@ -100,7 +111,8 @@ public final class BookKeeper
 
     /**
      * Call it when the transport is disconnected, or has had no sign of life for some heartbeats. The books are stale
-     * until the next sign of life. That may be of an earlier session, which is otherwise ignored.
+     * until the next sign of life. That may be of an earlier session, or have a lower sequence than the packets
+     * after a gap. So one false packet does not keep the books stale.
      */
     public void onSilence()
     {
@@ -169,10 +181,26 @@ public final class BookKeeper
         appliedSequence = 0;
         gaplessSequence = 0;
         highestSequence = 0;
+        signOfLifeSequence = 0;
         hasBooks = false;
         increments.clear();
         snapshots.clear();
         setLive(false);
+    }
+
+    /** Books that increments or heartbeats have confirmed stay, so that a lagging feed cannot take them back. */
+    private void forgetHighestSequence()
+    {
+        if (appliedSequence > signOfLifeSequence)
+        {
+            beginSession(sessionId);
+        }
+        else if (highestSequence > gaplessSequence)
+        {
+            increments.clear();
+            gaplessSequence = appliedSequence;
+            highestSequence = appliedSequence;
+        }
     }
 
     private void onIncrement(final DirectBuffer buffer, final int offset, final int length)

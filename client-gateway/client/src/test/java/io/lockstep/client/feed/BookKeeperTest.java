@@ -9,8 +9,11 @@ import io.lockstep.sbe.feed.FeedAuctionTradeEncoder;
 import io.lockstep.sbe.feed.FeedInstrumentStatusEncoder;
 import io.lockstep.sbe.feed.FeedOrderExecutedDecoder;
 import io.lockstep.sbe.feed.FeedPacketEncoder;
+import io.lockstep.sbe.feed.PacketKind;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
@@ -148,6 +151,43 @@ class BookKeeperTest implements FeedListener
         assertCalls("stale");
         assertTrue(give(feed.heartbeat()));
         assertCalls("live");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INCREMENT, false", "HEARTBEAT, false", "SNAPSHOT, false", "INCREMENT, true", "SNAPSHOT, true"})
+    void shouldForgetAFalseSequenceThatNoFeedRepeats(final PacketKind kind, final boolean isAfterSilence)
+    {
+        join();
+        if (isAfterSilence)
+        {
+            keeper.onSilence();
+        }
+        final UnsafeBuffer packet = feed.snapshot().get(0);
+        new FeedPacketEncoder().wrap(packet, MessageHeaderEncoder.ENCODED_LENGTH).kind(kind).sequence(Long.MAX_VALUE);
+        final boolean isSilent = !give(List.of(packet)) && isAfterSilence;
+
+        // As a transport does, which reports each silence once.
+        if (!give(feed.add(BUY, 10, 1).command()) && !give(feed.heartbeat()) && !isSilent)
+        {
+            keeper.onSilence();
+        }
+        give(feed.heartbeat());
+        give(feed.snapshot());
+
+        assertCurrent(feed);
+    }
+
+    @Test
+    void shouldNotGoBackToALaggingFeedAfterSilence()
+    {
+        join();
+        final List<UnsafeBuffer> lagging = feed.heartbeat();
+        give(feed.add(BUY, 10, 1).command());
+        keeper.onSilence();
+
+        assertFalse(give(lagging));
+        assertTrue(give(feed.heartbeat()));
+        assertCurrent(feed);
     }
 
     @Test
