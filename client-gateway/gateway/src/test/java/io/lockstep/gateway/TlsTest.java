@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,12 +21,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.util.Base64;
 import java.util.Properties;
 import java.util.stream.IntStream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 import static io.lockstep.gateway.api.Router.sync;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -37,8 +32,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class TlsTest
 {
-    private static final char[] PASSWORD = "changeit".toCharArray();
-
     @TempDir
     private Path directory;
 
@@ -46,7 +39,7 @@ class TlsTest
     @Timeout(60)
     void shouldServeWhoTrustsTheCertificateAndNobodyInTheClear() throws Exception
     {
-        final KeyStore keys = selfSigned();
+        final TestCertificate keys = TestCertificate.create(directory);
         final Router router = new Router();
         router.open("GET", "/", sync((call) -> call.replyText(200, "secret")));
         try (HttpServer server = new HttpServer(
@@ -64,10 +57,10 @@ class TlsTest
     @Timeout(60)
     void shouldSendEachFixMessageInARecordOfItsOwn() throws Exception
     {
-        final KeyStore keys = selfSigned();
+        final TestCertificate keys = TestCertificate.create(directory);
         try (SessionFixture fix =
             new SessionFixture(directory, GatewayServer.tlsOf(new GatewayConfiguration(configuration(keys))));
-            Socket socket = contextTrusting(keys).getSocketFactory()
+            Socket socket = keys.trustingContext().getSocketFactory()
                 .createSocket("127.0.0.1", fix.port(SessionKind.ORDER_ENTRY));
             RawFixClient client = new RawFixClient(socket, FixProfile.PLAIN).logOn(FixExchange.ALICE);
             RawFixClient clear = new RawFixClient(fix.port(SessionKind.ORDER_ENTRY), FixProfile.PLAIN))
@@ -92,58 +85,20 @@ class TlsTest
             HttpResponse.BodyHandlers.ofString()).body();
     }
 
-    private KeyStore selfSigned() throws Exception
-    {
-        final Path file = directory.resolve("keys.p12");
-        final Process keytool = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-alias", "gateway",
-            "-keyalg", "EC", "-dname", "CN=gateway", "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
-            "-storepass", new String(PASSWORD), "-keystore", file.toString()).inheritIO().start();
-        assertEquals(0, keytool.waitFor());
-        final KeyStore keys = KeyStore.getInstance("PKCS12");
-        try (InputStream input = Files.newInputStream(file))
-        {
-            keys.load(input, PASSWORD);
-        }
-        return keys;
-    }
-
-    private Properties configuration(final KeyStore keys) throws Exception
+    private Properties configuration(final TestCertificate keys) throws Exception
     {
         final Properties properties = new Properties();
         properties.setProperty("cluster.ingress", "0=127.0.0.1:20002");
         properties.setProperty("cluster.archives", "127.0.0.1:20001");
         properties.setProperty("cluster.key.file", Files.createFile(directory.resolve("gateway.key")).toString());
         properties.setProperty("api.keys.file", directory.resolve("api.keys").toString());
-        properties.setProperty(
-            "http.tls.certificate.file", pem("CERTIFICATE", keys.getCertificate("gateway").getEncoded()));
-        properties.setProperty(
-            "http.tls.key.file", pem("PRIVATE KEY", keys.getKey("gateway", PASSWORD).getEncoded()));
+        properties.setProperty("http.tls.certificate.file", keys.certificateFile());
+        properties.setProperty("http.tls.key.file", keys.keyFile());
         return properties;
     }
 
-    private String pem(final String kind, final byte[] encoded) throws IOException
+    private static HttpClient trusting(final TestCertificate keys)
     {
-        return Files.writeString(
-            directory.resolve(kind.replace(' ', '-') + ".pem"),
-            "-----BEGIN " + kind + "-----\n" + Base64.getMimeEncoder().encodeToString(encoded) +
-            "\n-----END " + kind + "-----\n").toString();
-    }
-
-    private static HttpClient trusting(final KeyStore keys) throws Exception
-    {
-        return HttpClient.newBuilder().sslContext(contextTrusting(keys)).build();
-    }
-
-    private static SSLContext contextTrusting(final KeyStore keys) throws Exception
-    {
-        final KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        trusted.setCertificateEntry("gateway", keys.getCertificate("gateway"));
-        final TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
-        final SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
+        return HttpClient.newBuilder().sslContext(keys.trustingContext()).build();
     }
 }

@@ -8,6 +8,7 @@ import io.lockstep.projection.feed.PacketSink;
 import io.lockstep.projection.feed.PublicOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,14 +29,15 @@ final class FeedAgent implements Agent
     private static final long HEARTBEAT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long SNAPSHOT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** Copying the books delays the increments, so the pause after a copy is at least this many times as long. */
-    private static final int PAUSE_FACTOR = 50;
-    private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Copying the books delays the increments, so the next copy waits at least this many times as long. */
+    private static final int COPY_INTERVAL_FACTOR = 50;
+    private static final long MAX_COPY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final AeronFeedPublisher udp;
     private final WebSocketFeedPublisher webSockets;
     private final CheckpointStore checkpoints;
     private final long checkpointIntervalNs;
+    private final NanoClock clock;
     private final FeedSource source;
     private final PacketSink sender = this::send;
     private final Queue<Lookup> lookups = new ConcurrentLinkedQueue<>();
@@ -46,9 +48,9 @@ final class FeedAgent implements Agent
     private long sessionId;
     private long gapCount;
     private long lastPacketCount;
-    private long heartbeatDeadlineNs = System.nanoTime();
-    private long snapshotDeadlineNs = heartbeatDeadlineNs;
-    private long statusDeadlineNs = heartbeatDeadlineNs;
+    private long heartbeatDeadlineNs;
+    private long snapshotDeadlineNs;
+    private long statusDeadlineNs;
     private long checkpointDeadlineNs;
     private volatile FeedStatus status = FeedStatus.STARTING;
 
@@ -62,13 +64,18 @@ final class FeedAgent implements Agent
         final AeronFeedPublisher udp,
         final WebSocketFeedPublisher webSockets,
         final CheckpointStore checkpoints,
-        final long checkpointIntervalNs)
+        final long checkpointIntervalNs,
+        final NanoClock clock)
     {
         this.udp = udp;
         this.webSockets = webSockets;
         this.checkpoints = checkpoints;
         this.checkpointIntervalNs = checkpointIntervalNs;
-        checkpointDeadlineNs = System.nanoTime() + checkpointIntervalNs;
+        this.clock = clock;
+        heartbeatDeadlineNs = clock.nanoTime();
+        snapshotDeadlineNs = heartbeatDeadlineNs;
+        statusDeadlineNs = heartbeatDeadlineNs;
+        checkpointDeadlineNs = heartbeatDeadlineNs + checkpointIntervalNs;
         source = sources.apply(sender);
     }
 
@@ -83,7 +90,8 @@ final class FeedAgent implements Agent
         {
             int workCount = source.poll();
             workCount += udp.poll();
-            final long nowNs = System.nanoTime();
+            final long nowNs = clock.nanoTime();
+            source.checkForPause(nowNs);
             final FeedState state = source.state();
             if (source.translator().isBetweenCommands())
             {
@@ -175,7 +183,7 @@ final class FeedAgent implements Agent
     {
         if (nowNs - checkpointDeadlineNs >= 0 && !checkpoints.isWriting())
         {
-            final long beginNs = System.nanoTime();
+            final long beginNs = clock.nanoTime();
             source.saveCheckpoint();
             checkpointDeadlineNs = endCopy(beginNs, checkpointIntervalNs);
         }
@@ -184,10 +192,11 @@ final class FeedAgent implements Agent
     /** Returns the earliest time of the next copy. */
     private long endCopy(final long beginNs, final long intervalNs)
     {
-        final long endNs = System.nanoTime();
+        final long endNs = clock.nanoTime();
         copyDurations.record(endNs - beginNs);
+        source.onCopyEnd(endNs);
         // The cap keeps one stall of the whole process from suspending recovery for minutes.
-        return endNs + Math.max(intervalNs, Math.min(PAUSE_FACTOR * (endNs - beginNs), MAX_PAUSE_NS));
+        return endNs + Math.max(intervalNs, Math.min(COPY_INTERVAL_FACTOR * (endNs - beginNs), MAX_COPY_INTERVAL_NS));
     }
 
     /**

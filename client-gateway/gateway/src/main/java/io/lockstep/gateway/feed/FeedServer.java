@@ -79,7 +79,7 @@ public final class FeedServer implements AutoCloseable
                 wakeups, configuration.feedHost(), configuration.feedPort()));
             agent = new FeedAgent(
                 (increments) -> newSource(configuration, key, aeronDir, checkpoints, increments), udp, webSockets,
-                checkpoints, TimeUnit.MILLISECONDS.toNanos(configuration.checkpointIntervalMs()));
+                checkpoints, TimeUnit.MILLISECONDS.toNanos(configuration.checkpointIntervalMs()), System::nanoTime);
             final AgentIdleStrategy idleStrategy = wakeups.newAgent((streamId) -> true);
             AgentRunner.startOnThread(own(
                 new AgentRunner(idleStrategy, (error) -> LOGGER.error("the feed failed", error), null, agent)));
@@ -162,7 +162,7 @@ public final class FeedServer implements AutoCloseable
             .responseHost(configuration.egressHost())
             .aeronDirectoryName(aeronDir)
             .key(key)
-            .errorHandler(errorHandler), snapshots, checkpoints, increments);
+            .errorHandler(errorHandler), snapshots, checkpoints, increments, System::nanoTime);
     }
 
     public int statusPort()

@@ -10,6 +10,7 @@ import io.lockstep.projection.feed.FeedTranslator;
 import io.lockstep.projection.feed.PacketSink;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,8 @@ final class FeedSource implements EventHandler, AutoCloseable
     private static final int EVENT_LIMIT = 64;
     /** How long the nodes may lack the event at which a start point continues, before the next one is tried. */
     private static final long PROOF_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+    /** After a longer pause of the process, the events that wait in the replay are too old to pass for current. */
+    private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final LeaderTracker leader;
     private final List<String> archives;
@@ -36,6 +39,7 @@ final class FeedSource implements EventHandler, AutoCloseable
     private final Supplier<SnapshotModelBuilder> snapshots;
     private final CheckpointStore checkpoints;
     private final CatchUpFilter increments;
+    private final NanoClock clock;
     private final EventView event = new EventView();
     private FeedTranslator translator;
     private EventTail tail;
@@ -49,6 +53,7 @@ final class FeedSource implements EventHandler, AutoCloseable
     private long chainHash;
     private long previousPosition;
     private long previousHash;
+    private long runningTimeNs;
 
     /**
      * @param snapshots fetches the nodes' snapshot, or returns null if the feed may not begin with one.
@@ -60,7 +65,8 @@ final class FeedSource implements EventHandler, AutoCloseable
         final Supplier<EventTail.Context> tailContexts,
         final Supplier<SnapshotModelBuilder> snapshots,
         final CheckpointStore checkpoints,
-        final PacketSink increments)
+        final PacketSink increments,
+        final NanoClock clock)
     {
         this.leader = leader;
         this.archives = archives;
@@ -68,6 +74,7 @@ final class FeedSource implements EventHandler, AutoCloseable
         this.snapshots = snapshots;
         this.checkpoints = checkpoints;
         this.increments = new CatchUpFilter(increments);
+        this.clock = clock;
         beginWithNextCheckpoint();
     }
 
@@ -194,6 +201,7 @@ final class FeedSource implements EventHandler, AutoCloseable
         final long endPosition,
         final long nextChainHash)
     {
+        checkForPause(clock.nanoTime());
         if (null == unproven)
         {
             translator.onEvent(event.wrap(buffer, offset));
@@ -217,6 +225,28 @@ final class FeedSource implements EventHandler, AutoCloseable
         eventSeq = nextEventSeq;
         position = endPosition;
         chainHash = nextChainHash;
+    }
+
+    /**
+     * Call it in each duty cycle, before {@link #state()}. A replay may survive a pause, and does not show how far it
+     * is behind. So a pause counts as a cut: the next poll launches a tail, which asks the node for its position.
+     */
+    void checkForPause(final long nowNs)
+    {
+        final long pauseNs = nowNs - runningTimeNs;
+        runningTimeNs = nowNs;
+        if (pauseNs > MAX_PAUSE_NS && node() >= 0)
+        {
+            LOGGER.warn("paused for {} ms; silent until caught up", TimeUnit.NANOSECONDS.toMillis(pauseNs));
+            increments.onBehind();
+            tailLeaderId = LeaderTracker.NONE;
+        }
+    }
+
+    /** A copy is no pause. Otherwise each snapshot of large books would cause a gap, and so the next snapshot. */
+    void onCopyEnd(final long nowNs)
+    {
+        runningTimeNs = nowNs;
     }
 
     /** Has the next poll launch a tail of all nodes, with the usual patience. */

@@ -10,6 +10,7 @@ import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
+import io.lockstep.gateway.TestCertificate;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.cluster.SnapshotFetcher;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
@@ -53,6 +54,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -60,6 +62,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Feeds of real nodes, read over real sockets. */
@@ -190,7 +193,7 @@ class FeedServerTest
                     .ingressEndpoints(cluster.ingressEndpoints()).aeronDirectoryName(aeronDir).key(key)),
                 List.of(cluster.archiveEndpoints()),
                 () -> new EventTail.Context().aeronDirectoryName(aeronDir).key(key).chainId(chainId.getAndSet(0)),
-                () -> fetcher.newest(1, () -> false), checkpoints, sent))
+                () -> fetcher.newest(1, () -> false), checkpoints, sent, () -> 0))
         {
             Await.until("the feed is live", () -> 0 == source.poll() && FeedState.LIVE == source.state());
             source.saveCheckpoint();
@@ -234,6 +237,28 @@ class FeedServerTest
             new TestTrading(own(cluster.connect(TestPrincipals.FEED))).createAccount(1003));
     }
 
+    @Test
+    void shouldServeTheSnapshotAndTheIncrementsOverTlsOnly() throws Exception
+    {
+        launchCluster(1);
+        trade();
+        final TestCertificate certificate = TestCertificate.create(directory);
+        launchFeed("a", portA, Map.of("websocket.tls.certificate.file", certificate.certificateFile(),
+            "websocket.tls.key.file", certificate.keyFile()));
+        final UdpReader udp = join(portA);
+        final WebSocketReader secure = own(new WebSocketReader(
+            HttpClient.newBuilder().sslContext(certificate.trustingContext()).build(), "wss", portA));
+        Await.until("the snapshot arrives", () -> secure.packets.stream().anyMatch(FeedServerTest::isLast));
+
+        assertEquals(snapshot(portA), secure.packets.stream()
+            .filter((packet) -> PacketKind.SNAPSHOT == header(packet).kind()).map(HexFormat.of()::formatHex).toList());
+        trading.limit(1001, Side.SELL, PRICE, QUANTITY, "later");
+        Await.until("both have the increment",
+            () -> !increments(secure.packets).isEmpty() && !increments(udp.poll().packets).isEmpty());
+        assertEquals(increments(udp.packets), increments(secure.packets));
+        assertThrows(CompletionException.class, () -> new WebSocketReader(portA));
+    }
+
     private <T extends AutoCloseable> T own(final T resource)
     {
         resources.push(resource);
@@ -261,7 +286,14 @@ class FeedServerTest
 
     private FeedServer launchFeed(final String name, final int port) throws IOException
     {
+        return launchFeed(name, port, Map.of());
+    }
+
+    private FeedServer launchFeed(final String name, final int port, final Map<String, String> settings)
+        throws IOException
+    {
         final Properties properties = clusterProperties(TestPrincipals.FEED);
+        properties.putAll(settings);
         properties.setProperty("feed.port", "" + port);
         properties.setProperty("data.dir", directory.resolve(name).toString());
         final FeedServer feed = own(new FeedServer(new FeedConfiguration(properties)));

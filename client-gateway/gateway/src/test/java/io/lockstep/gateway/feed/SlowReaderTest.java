@@ -176,7 +176,7 @@ class SlowReaderTest
         }
     }
 
-    private static HttpServer serve(final ConnectionUpgrade feed)
+    static HttpServer serve(final ConnectionUpgrade feed)
     {
         return new HttpServer(
             "127.0.0.1", 0, 1, new ConnectionLimits(8, 0, 1_024), new FeedDispatcher(Map.of(), ""), null, feed);

@@ -18,8 +18,13 @@ final class WebSocketReader implements WebSocket.Listener, AutoCloseable
 
     WebSocketReader(final int port)
     {
-        socket = HttpClient.newHttpClient().newWebSocketBuilder()
-            .buildAsync(URI.create("ws://127.0.0.1:" + port + "/feed"), this).join();
+        this(HttpClient.newHttpClient(), "ws", port);
+    }
+
+    WebSocketReader(final HttpClient client, final String scheme, final int port)
+    {
+        socket = client.newWebSocketBuilder()
+            .buildAsync(URI.create(scheme + "://127.0.0.1:" + port + "/feed"), this).join();
     }
 
     @Override
