@@ -64,7 +64,7 @@ class RestoreClosureTest
     /** It names the exceptions, so that a new administrative command fails here until it has a rule. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = {
-        "NEW_.*", "CANCEL_.*", "AMEND_.*", "(REPLACE|MOVE)_ORDER", "MASS_CANCEL", ".*_QUERY", "GENESIS.*",
+        "NEW_.*", "CANCEL_.*", "AMEND_.*", "REPLACE_.*", "MOVE_ORDER", "MASS_CANCEL", ".*_QUERY", "GENESIS.*",
         "DEPOSIT", ".*WITHDRAW.*", "TRANSFER", "ADJUST_BALANCE", "DECIDE_APPROVAL", "CREATE_ACCOUNT",
         "HALT_TRADING", "CLOSE_EXCHANGE", "REVOKE_API_KEY", "CHANGE_LISTEN_KEY", "ORDER_OPTIONS", ".*_COMMAND",
         ".*_REQUEST", "SETTLEMENT_ACK"})

@@ -137,7 +137,7 @@ public final class ClusterBench implements Callable<Integer>
 
     private int compareProof(final ClusterSettings settings, final String heading) throws IOException
     {
-        final ProofCostBenchmark benchmark = new ProofCostBenchmark();
+        final ProofCostRunner benchmark = new ProofCostRunner();
         benchmark.run(settings, rounds, warmUpS, durationS);
         printHeading(heading, benchmark.lost());
         benchmark.print(out);

@@ -23,8 +23,11 @@ interface ClusterTransport extends AutoCloseable
         /** The session was lost. */
         void onDisconnected();
 
-        /** The number of commands that await a response. */
-        int inFlight();
+        /** The number of commands that await a response. The default makes every change of session known. */
+        default int inFlight()
+        {
+            return 1;
+        }
     }
 
     /** Advances the connection and delivers received messages. Returns the work count. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Measures the cost of proof of sender. Sessions with and without it take turns on one cluster, so both meet the same
  * compiled code and the same pages.
  */
-final class ProofCostBenchmark
+final class ProofCostRunner
 {
     private static final List<BenchLoad> LOADS = List.of(BenchLoad.ONE, BenchLoad.FAST, BenchLoad.MOST);
     private static final double MICRO_NS = 1_000;
