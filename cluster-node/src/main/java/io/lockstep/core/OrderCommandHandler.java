@@ -11,6 +11,7 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.Quantities;
@@ -32,6 +33,8 @@ final class OrderCommandHandler
 {
     /** From this feature level on, untriggered stops and the orders of a list can be amended. */
     private static final int AMENDS_CONTINGENT_ORDERS = 6;
+    /** From this feature level on, a replacement in a chain must state the chain's filled quantity. */
+    private static final int GUARDS_CHAINS = 7;
 
     private final ExchangeState state;
     private final UBSCore ubs;
@@ -303,6 +306,10 @@ final class OrderCommandHandler
         {
             return reject(RejectCode.INVALID_COMBINATION, command.target.orderId, replacement);
         }
+        if (hasMissedFill(replacement.options))
+        {
+            return reject(RejectCode.FILLED_QUANTITY_CHANGED, command.target.orderId, replacement);
+        }
         draft.instrument = target.instrument();
         code = rules.check(replacement, draft, target);
         code = RejectCode.NONE == code ? requestCancel(target, command.target.cancelId) : code;
@@ -321,6 +328,20 @@ final class OrderCommandHandler
         state.orders.discard(target);
         execute();
         return outcome;
+    }
+
+    /** Whether a replacement in a chain was sized for another filled quantity than the chain has now. */
+    private boolean hasMissedFill(final OrderOptions options)
+    {
+        if (null == options || OrderOptions.CHAIN_STRATEGY_TYPE != options.strategyType ||
+            state.featureLevel < GUARDS_CHAINS)
+        {
+            return false;
+        }
+        final long earlier =
+            OrderOptions.CHAIN_STRATEGY_TYPE == target.strategyType() ? Math.max(0, target.strategyId()) : 0;
+        return options.strategyId < earlier ||
+            options.strategyId - earlier != target.instrument().quantity(target.cumLots());
     }
 
     private static boolean isReplacement(final OrderType orderType)

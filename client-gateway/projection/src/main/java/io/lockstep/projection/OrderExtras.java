@@ -20,6 +20,8 @@ public record OrderExtras(
     long preventedMatchId,
     boolean isClosedWhilePending)
 {
+    /** The strategy type of an order in a chain of replacements. Its strategy id is what the earlier orders filled. */
+    public static final int CHAIN_STRATEGY_TYPE = -1000;
     public static final OrderExtras NONE =
         new OrderExtras(OrderState.NONE, 0, PegPriceType.NONE, 0, 0, OrderState.NONE, false);
 
@@ -28,6 +30,12 @@ public record OrderExtras(
         return new OrderExtras(
             event.strategyId(), event.strategyType(), event.pegPriceType(), event.pegOffset(), 0, OrderState.NONE,
             false);
+    }
+
+    /** The quantity that the earlier orders of this order's chain have filled, or 0. */
+    public long earlierFilledQuantity()
+    {
+        return CHAIN_STRATEGY_TYPE == strategyType ? Math.max(0, strategyId) : 0;
     }
 
     OrderExtras decrementedBy(final long quantity)

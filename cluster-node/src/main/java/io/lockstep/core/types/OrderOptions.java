@@ -3,6 +3,9 @@ package io.lockstep.core.types;
 /** The optional fields of a command's order. Mutable and reused. */
 public final class OrderOptions
 {
+    /** The strategy type of an order in a chain of replacements. Its strategy id is what the earlier orders filled. */
+    public static final int CHAIN_STRATEGY_TYPE = -1000;
+
     /** The client's own tag, NULL_VALUE for none. */
     public long strategyId = Quantities.NULL_VALUE;
 

@@ -63,7 +63,8 @@ public enum RejectCode
     SAME_PERSON(93),
     TOO_MANY_QUOTE_LEVELS(104),
     DUPLICATE_QUOTE_LEVEL(105),
-    CROSSED_QUOTES(106);
+    CROSSED_QUOTES(106),
+    FILLED_QUANTITY_CHANGED(107);
 
     private static final RejectCode[] BY_CODE = new RejectCode[128];
 

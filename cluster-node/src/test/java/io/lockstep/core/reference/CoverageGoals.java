@@ -24,10 +24,11 @@ final class CoverageGoals
     /**
      * Codes that no command to the core is answered with: of messages that are no commands or may not be given
      * (service). BUSY is at bounds that a workload does not come to: io.lockstep.core.simulation.SmallLimitsTest has a
-     * core with smaller ones.
+     * core with smaller ones. {@link ChainOracleTest} has the chains of replacements.
      */
     static final Set<RejectCode> NOT_FROM_A_WORKLOAD = EnumSet.of(
-        RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE, RejectCode.UNAUTHORISED, RejectCode.BUSY);
+        RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE, RejectCode.UNAUTHORISED, RejectCode.BUSY,
+        RejectCode.FILLED_QUANTITY_CHANGED);
 
     /**
      * Reasons that no OrderClosed has: NONE is of a fill, REPLACED is reported by OrderReplaced, DISCONNECT

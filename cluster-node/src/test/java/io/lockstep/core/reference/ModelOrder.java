@@ -232,4 +232,15 @@ final class ModelOrder
             .with("cumQuote", cumQuote).with("created", createTimeNs)
             .with("steps", (null == endRules ? instrument.definition : endRules).steps()).toString();
     }
+
+    static boolean isOfChain(final OrderOptions options)
+    {
+        return null != options && OrderOptions.CHAIN_STRATEGY_TYPE == options.strategyType;
+    }
+
+    /** What this order and the earlier ones of its chain have filled, as a mantissa. */
+    long chainFilledQuantity()
+    {
+        return (isOfChain(options) ? Math.max(0, options.strategyId) : 0) + cum * instrument.definition.lotSize();
+    }
 }

@@ -128,6 +128,9 @@ final class ModelOrderHandler
             OrderType.LIMIT != replacement.orderType && OrderType.LIMIT_MAKER != replacement.orderType,
             RejectCode.INVALID_COMBINATION);
         Refused.when(replaced.isWaiting || replaced.isLinked(), RejectCode.INVALID_COMBINATION);
+        Refused.when(
+            limits.featureLevel >= 7 && ModelOrder.isOfChain(replacement.options) &&
+            replacement.options.strategyId != replaced.chainFilledQuantity(), RejectCode.FILLED_QUANTITY_CHANGED);
         final ModelOrder order =
             order(replacement, account, replaced.instrument, replaced.side, fields, nowNs);
         Refused.when(

@@ -386,7 +386,7 @@ final class Workload
             .filter(order -> order.account.accountId == accountId).findFirst().orElseGet(this::openOrder));
     }
 
-    private Command replace(final ModelOrder order)
+    Command replace(final ModelOrder order)
     {
         final ModelInstrument instrument = null == order ? instrument() : order.instrument;
         final PlaceOrder replacement = maker.limit(

@@ -768,12 +768,13 @@ public final class Scenario
         return place;
     }
 
-    /** strategy:ID, primary-peg:OFFSET or market-peg:OFFSET. */
+    /** strategy:ID, chain:FILLED, primary-peg:OFFSET or market-peg:OFFSET. */
     private static void option(final PlaceOrder place, final String name, final long value)
     {
         place.options = null == place.options ? new OrderOptions() : place.options;
-        if ("strategy".equals(name))
+        if ("strategy".equals(name) || "chain".equals(name))
         {
+            place.options.strategyType = "chain".equals(name) ? OrderOptions.CHAIN_STRATEGY_TYPE : 0;
             place.options.strategyId = value;
             return;
         }

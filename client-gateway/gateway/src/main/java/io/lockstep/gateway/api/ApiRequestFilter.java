@@ -355,6 +355,12 @@ public final class ApiRequestFilter implements RequestDispatcher
         return router.allowedMethods(path);
     }
 
+    /** Whether the cluster is known to be at feature level 7 or above. Only then does it store API keys. */
+    public boolean isClusterAtLevel7()
+    {
+        return keys.isReplicated();
+    }
+
     /** Registers a listener for revoked or changed API keys. It gets the old key, on any thread. */
     public void whenVoid(final Consumer<ApiKey> listener)
     {

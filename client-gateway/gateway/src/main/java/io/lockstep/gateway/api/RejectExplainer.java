@@ -44,6 +44,7 @@ final class RejectExplainer
     /** The details that do not depend on the command. */
     private static final Map<RejectCode, String> DETAILS = Map.of(
         RejectCode.EXCHANGE_CLOSED, "the exchange is closed; orders can be cancelled",
+        RejectCode.FILLED_QUANTITY_CHANGED, "the order has traded while its replacement was under way",
         RejectCode.UNKNOWN_APPROVAL, "approvalId: is unknown, decided or expired",
         RejectCode.SAME_PERSON, "this key made the request, issued the key that did, or waits for approval itself");
 

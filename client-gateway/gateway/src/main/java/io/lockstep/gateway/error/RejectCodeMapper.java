@@ -90,6 +90,7 @@ public final class RejectCodeMapper
 
         row(RejectCode.UNKNOWN_ORDER, 400, -2011, "Unknown order sent.");
         row(RejectCode.ORDER_ALREADY_CLOSED, 400, -2011, "Unknown order sent.");
+        row(RejectCode.FILLED_QUANTITY_CHANGED, 400, -2011, "Order was not canceled due to cancel restrictions.");
         row(RejectCode.AMEND_NOT_SMALLER, 400, -2038, "Order amend (quantity increase) is not supported.");
 
         row(RejectCode.DUPLICATE_TRANSFER_ID, 400, -1130, "Data sent for parameter 'request_id' is not valid.");

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.fix;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.lockstep.gateway.websocket.KeyGateway;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.GenesisAtLevelEncoder;
@@ -21,6 +19,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
  * One node and one gateway that serves FIX. The market BTCUSDT has a tick of 0.01, a lot of 0.000001, and fees of 10
@@ -47,6 +47,12 @@ public final class FixExchange implements AutoCloseable
     /** {@code settings} are added to the gateway's configuration. */
     public FixExchange(final Path directory, final Map<String, String> settings, final FixKey... moreKeys)
     {
+        this(directory, FeatureLevel.LATEST, settings, moreKeys);
+    }
+
+    public FixExchange(
+        final Path directory, final int featureLevel, final Map<String, String> settings, final FixKey... moreKeys)
+    {
         final Map<String, String> all = new HashMap<>(Map.of("cluster.max.wait.ms", "0"));
         for (final SessionKind kind : SessionKind.values())
         {
@@ -62,7 +68,7 @@ public final class FixExchange implements AutoCloseable
         {
             final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
             new GenesisAtLevelEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                .correlationId(client.nextCorrelationId()).chainId(42).featureLevel(FeatureLevel.LATEST);
+                .correlationId(client.nextCorrelationId()).chainId(42).featureLevel(featureLevel);
             client.call(buffer, MessageHeaderEncoder.ENCODED_LENGTH + GenesisAtLevelEncoder.BLOCK_LENGTH);
         }
         admin("assets", "assetId=1&code=BTC&scale=8");

@@ -22,6 +22,7 @@ import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderType;
@@ -40,6 +41,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
  */
 public final class CancelReplaceResource
 {
+    /**
+     * Only for FIX: the quantity, as a mantissa, that the old order and the earlier ones of its chain have filled. From
+     * feature level 7 on, the exchange rejects the replacement if it is another.
+     */
+    public static final String CHAIN_FILLED_QUANTITY = "chainFilledQty";
+
     private static final int BAD_REQUEST = 400;
     private static final int REPLACE_FAILED = -2022;
     private static final int UNSUPPORTED_COMBINATION = -1014;
@@ -111,6 +118,11 @@ public final class CancelReplaceResource
         if (isAtomic)
         {
             requirePlain(order.terms());
+            if (call.takesResults() && params.has(CHAIN_FILLED_QUANTITY))
+            {
+                order.terms().strategyType(OrderExtras.CHAIN_STRATEGY_TYPE)
+                    .strategyId(params.mandatoryLong(CHAIN_FILLED_QUANTITY, 0, Long.MAX_VALUE));
+            }
         }
         final Replacement wanted = new Replacement(
             cancel, order, OrderParams.detail(params, isAtomic ? OrderType.LIMIT : order.terms().orderType()),

@@ -31,7 +31,8 @@ import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
 
 /**
  * Chooses the command for an OrderCancelReplaceRequest. A smaller quantity is an amendment, which keeps the order and
- * its priority. Any other change replaces the order by a new one for the unfilled rest. Stateless.
+ * its priority. Any other change replaces the order by a new one for the unfilled rest. OrderQty is the total of
+ * the whole chain of replacements. Stateless.
  */
 final class OrderChangePlanner
 {
@@ -39,9 +40,18 @@ final class OrderChangePlanner
     {
     }
 
-    /** Throws if the change is impossible. {@code old} is null if there is no such order. */
+    /**
+     * Throws if the change is impossible.
+     *
+     * @param old null if there is no such order.
+     * @param isGuarded whether the exchange rejects a replacement that has missed a fill.
+     */
     static Route routeOf(
-        final FixFields request, final OrderIdentifier name, final OrderState old, final ReferenceData data)
+        final FixFields request,
+        final OrderIdentifier name,
+        final OrderState old,
+        final ReferenceData data,
+        final boolean isGuarded)
     {
         if (null == old || CloseReason.NONE != old.closeReason() || OrderStatus.FILLED == old.status())
         {
@@ -58,23 +68,29 @@ final class OrderChangePlanner
         }
         final Params params = new Params();
         params.add("quantity", request.required(ORDER_QTY));
-        final long quantity = OrderParams.quantity(params, "quantity", instrument);
+        final long earlier = old.extras().earlierFilledQuantity();
+        final long filled = earlier + old.cumQuantity();
+        final long quantity = OrderParams.quantity(params, "quantity", instrument) - earlier;
+        final int scale = instrument.quantityScale();
         if (quantity <= old.cumQuantity())
         {
-            final String filled = Decimals.toText(old.cumQuantity(), instrument.quantityScale());
-            throw unsupported("OrderQty (38) must exceed CumQty " + filled + ", not " + request.required(ORDER_QTY));
+            throw unsupported("OrderQty (38) must exceed CumQty " + Decimals.toText(filled, scale) + ", not " +
+                request.required(ORDER_QTY));
         }
         if (quantity < old.quantity() && keepsTerms(request, old, instrument))
         {
-            return OrderTranslator.amend(request, FixProfile.PLAIN);
+            return OrderTranslator.amend(request, FixProfile.PLAIN, Decimals.toText(quantity, scale));
         }
         if (old.isConditional() || !"2".equals(request.required(ORD_TYPE)) || request.has(EXPIRE_TIME) ||
             request.has(MAX_FLOOR))
         {
             throw unsupported("a stop order, an iceberg or a GTD order can only get a smaller OrderQty (38)");
         }
-        return OrderTranslator.replace(
-            request, old, Decimals.toText(quantity - old.cumQuantity(), instrument.quantityScale()));
+        if (!isGuarded)
+        {
+            throw unsupported("below feature level 7 an order can only get a smaller OrderQty (38)");
+        }
+        return OrderTranslator.replace(request, old, Decimals.toText(quantity - old.cumQuantity(), scale), filled);
     }
 
     private static boolean keepsTerms(final FixFields request, final OrderState old, final Instrument instrument)

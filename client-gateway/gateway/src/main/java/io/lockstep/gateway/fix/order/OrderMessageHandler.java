@@ -99,7 +99,7 @@ final class OrderMessageHandler
             case "AF" -> isPlain ? massStatus() : null;
             case "XCN" -> isPlain ? null : cancelAndNew();
             case "XAK" -> isPlain ? null : command(
-                OrderTranslator.amend(message, session.profile()), orderKey(),
+                OrderTranslator.amend(message, session.profile(), message.optional(ORDER_QTY)), orderKey(),
                 (error) -> answer(rejects.amend(message, error)));
             case "E" -> isPlain ? null : command(
                 OrderListTranslator.newList(message), Report.listKey(message.required(CL_LIST_ID)),
@@ -280,7 +280,8 @@ final class OrderMessageHandler
             final Route route;
             try
             {
-                route = OrderChangePlanner.routeOf(message, name, old, shared.port.referenceData());
+                route = OrderChangePlanner.routeOf(
+                    message, name, old, shared.port.referenceData(), shared.gate.isClusterAtLevel7());
             }
             catch (final ApiException error)
             {

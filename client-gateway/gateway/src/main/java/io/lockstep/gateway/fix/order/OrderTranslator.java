@@ -1,6 +1,7 @@
 package io.lockstep.gateway.fix.order;
 
 import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.api.order.CancelReplaceResource;
 import io.lockstep.gateway.fix.FixFields;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixRejectException;
@@ -117,12 +118,18 @@ final class OrderTranslator
         return request.required(request.has(CANCEL_CL_ORD_ID) ? CANCEL_CL_ORD_ID : CL_ORD_ID);
     }
 
-    /** One atomic command, so that a rejected replacement leaves the order as it is. */
-    static Route replace(final FixFields request, final OrderState old, final String quantity)
+    /**
+     * One atomic command, so that a rejected replacement leaves the order as it is.
+     *
+     * @param filledQuantity of the whole chain, as deducted from {@code quantity}.
+     */
+    static Route replace(
+        final FixFields request, final OrderState old, final String quantity, final long filledQuantity)
     {
         final Params params = orderParams(request, FixProfile.PLAIN, quantity);
         params.add("cancelOrderId", Long.toString(old.orderId()));
         params.add("cancelReplaceMode", "STOP_ON_FAILURE");
+        params.add(CancelReplaceResource.CHAIN_FILLED_QUANTITY, Long.toString(filledQuantity));
         if (!request.has(SELF_TRADE_PREVENTION_MODE))
         {
             params.add("selfTradePreventionMode", old.selfTradePrevention().name());
@@ -130,12 +137,12 @@ final class OrderTranslator
         return new Route("POST", ORDER + "/cancelReplace", params, true);
     }
 
-    static Route amend(final FixFields request, final FixProfile profile)
+    static Route amend(final FixFields request, final FixProfile profile, final String quantity)
     {
         final Params params = withSymbol(request);
         addIds(request, params, "orderId", "origClientOrderId");
         copy(request, CL_ORD_ID, params, "newClientOrderId");
-        copy(request, ORDER_QTY, params, "newQty");
+        add(params, "newQty", quantity);
         return new Route("PUT", ORDER + "/amend/keepPriority", params, FixProfile.PLAIN == profile);
     }
 

@@ -171,7 +171,8 @@ final class ReportWriter
         }
         return switch (report.change())
         {
-            case ACCEPTED -> !isPlain ? '0' : null != report.replacedClientOrderId() ? '5' : status;
+            case ACCEPTED -> !isPlain ? '0' : null != report.replacedClientOrderId() ? '5' :
+                'A' == status ? 'A' : '0';
             case TRIGGERED -> isPlain ? 'D' : '0';
             case DECREMENTED -> isPlain ? 'D' : 'C';
             case AMENDED -> '5';
@@ -189,8 +190,14 @@ final class ReportWriter
             case FILLED -> '2';
             case CANCELED -> !isPlain && ExpiryReasonMapper.isExpired(order, true) ? 'C' : '4';
             case EXPIRED -> !isPlain || CloseReason.GTD_EXPIRED == order.closeReason() ? 'C' : '4';
-            default -> '0';
+            default -> 0 == earlierQuantityOf(order) ? '0' : '1';
         };
+    }
+
+    /** The plain profile's OrderQty and CumQty include the fills of the orders that this one has replaced. */
+    private long earlierQuantityOf(final OrderState order)
+    {
+        return isPlain && OrderState.NONE != order.quantity() ? order.extras().earlierFilledQuantity() : 0;
     }
 
     static boolean isClosed(final char status)
@@ -215,6 +222,7 @@ final class ReportWriter
         final int quantityScale = instrument.quantityScale();
         final boolean isPegged = PegPriceType.NONE != order.extras().pegPriceType();
         final boolean hasLeaves = !isClosed(status) && OrderState.NONE != order.quantity();
+        final long earlier = earlierQuantityOf(order);
         message.add(ORDER_ID, order.orderId())
             .add(ORD_STATUS, status)
             .add(SYMBOL, instrument.compactSymbol())
@@ -222,12 +230,12 @@ final class ReportWriter
             .add(ORD_TYPE, isPegged && !isPlain ? 'P' : typeOf(order.orderType()))
             .add(TIME_IN_FORCE, timeInForceOf(order.timeInForce()))
             .add(EXEC_INST, OrderType.LIMIT_MAKER == order.orderType() ? "6" : null)
-            .add(ORDER_QTY, decimal(isPlain ? order.quantity() : order.originalQuantity(), quantityScale))
+            .add(ORDER_QTY, decimal(isPlain ? earlier + order.quantity() : order.originalQuantity(), quantityScale))
             .add(CASH_ORDER_QTY, decimal(order.quoteQuantity(), instrument.quote().scale()))
             .add(isPegged && !isPlain ? PEGGED_PRICE : PRICE, decimal(order.price(), instrument.priceScale()))
             .add(isPlain ? STOP_PX : TRIGGER_PRICE, decimal(order.stopPrice(), instrument.priceScale()))
             .add(MAX_FLOOR, decimal(order.displayQuantity(), quantityScale))
-            .add(CUM_QTY, decimal(order.cumQuantity(), quantityScale))
+            .add(CUM_QTY, decimal(earlier + order.cumQuantity(), quantityScale))
             .add(LEAVES_QTY, decimal(hasLeaves ? order.quantity() - order.cumQuantity() : 0, quantityScale))
             .add(WORKING_INDICATOR, OrderState.NONE != order.workingTimeNs());
         if (OrderState.NO_LIST != order.orderListId())

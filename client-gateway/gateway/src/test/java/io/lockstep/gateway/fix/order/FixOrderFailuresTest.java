@@ -116,6 +116,19 @@ class FixOrderFailuresTest
         }
     }
 
+    @Test
+    void shouldOnlyShrinkAnOrderWhileTheClusterCannotGuardAReplacement() throws IOException
+    {
+        try (FixExchange exchange = new FixExchange(directory, 6, Map.of());
+            RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(BOB))
+        {
+            client.send("D", ORDER).next("8", "150=0");
+            client.send("G", "11=b|41=a|55=BTCUSDT|54=1|40=2|38=1|44=101");
+            assertTrue(FixClient.get(client.next("9", "39=0"), 58).contains("feature level 7"));
+            client.send("G", "11=b|41=a|55=BTCUSDT|54=1|40=2|38=0.5|44=100").next("8", "150=5", "151=0.500000");
+        }
+    }
+
     private Process launchGateway(final TestCluster cluster, final int fixPort) throws IOException
     {
         final Path keys = Files.writeString(directory.resolve("second.keys"), ALICE.lines());

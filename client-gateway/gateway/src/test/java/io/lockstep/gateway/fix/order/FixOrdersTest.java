@@ -4,6 +4,7 @@ import io.lockstep.gateway.fix.FixClient;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.fix.FixKey;
 import io.lockstep.gateway.fix.RawFixClient;
+import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,11 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 import quickfix.Message;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,7 +44,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("system")
 class FixOrdersTest
 {
-    private static final int ACCOUNTS = 12;
+    private static final int ACCOUNTS = 16;
     private static final String BUY = "55=BTCUSDT|54=1|60=20260101-00:00:00";
     private static final List<FixKey> HMAC_KEYS =
         IntStream.range(0, ACCOUNTS).mapToObj((i) -> FixKey.hmac("hmac" + i, 2000 + i, "READ,TRADE")).toList();
@@ -143,6 +147,128 @@ class FixOrdersTest
             copy.assertQuiet();
             assertEquals("[]", exchange.ok(key, "GET", "/api/v3/openOrders", ""));
             reports.assertBalances(exchange, key);
+        }
+    }
+
+    @Test
+    void shouldCountTheFillsOfAWholeChainOfReplacements()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            client.send("D", "11=a", BUY, "40=2|38=10|44=100");
+            client.next("8", "150=0");
+            bob("SELL", "3", "100");
+            client.next("8", "150=F");
+            client.send("G", "11=b|41=a", BUY, "40=2|38=10|44=101");
+            client.next("8", "150=5", "151=7.000000", "38=10.000000", "14=3.000000", "39=1", "6=0");
+            bob("SELL", "2", "101");
+            client.next("8", "150=F", "151=5.000000", "14=5.000000", "6=101");
+        }
+        // The chain is in the exchange's state, not in the session's.
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            client.send("G", "11=c|41=b", BUY, "40=2|38=10|44=102");
+            client.next("8", "150=5", "151=5.000000", "38=10.000000", "14=5.000000");
+            client.send("G", "11=x|41=c", BUY, "40=2|38=5|44=102");
+            assertTrue(get(client.next("9", "39=1"), 58).contains("must exceed CumQty 5.000000"));
+            client.send("G", "11=d|41=c", BUY, "40=2|38=7|44=102");
+            client.next("8", "150=5", "151=2.000000", "38=7.000000", "14=5.000000");
+            client.send("H", "11=d|55=BTCUSDT|54=1");
+            client.next("8", "150=I", "151=2.000000", "38=7.000000", "14=5.000000", "39=1");
+            client.send("G", "11=e|41=d", BUY, "40=2|38=8|44=102");
+            client.next("8", "150=5", "151=3.000000", "38=8.000000");
+            bob("SELL", "10", "102");
+            client.next("8", "150=F", "32=3.000000", "14=8.000000", "39=2");
+        }
+        assertTrue(exchange.signed(key, "POST", "/api/v3/order/cancelReplace",
+            "symbol=BTCUSDT&type=LIMIT_MAKER&side=BUY&quantity=1&price=1&cancelReplaceMode=STOP_ON_FAILURE" +
+            "&cancelOrderId=1&chainFilledQty=0").body().contains("-1104"));
+    }
+
+    @Test
+    void shouldNeverOverfillWhenReplacementsRaceWithFills()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key);
+            FixClient seller = exchange.logOn(ORDER_ENTRY, PLAIN, BOB))
+        {
+            client.send("D", "11=o0", BUY, "40=2|38=500|44=100");
+            client.next("8", "150=0");
+            BigDecimal bought = BigDecimal.ZERO;
+            int current = 0;
+            for (int round = 1; round <= 20; round++)
+            {
+                for (int i = 0; i < 20; i++)
+                {
+                    seller.send("D", "11=s" + round + '-' + i, "55=BTCUSDT|54=2|40=2|38=1|44=100|59=3");
+                    if (i == round % 10)
+                    {
+                        client.send("G", "11=o" + round + "|41=o" + current, BUY, "40=2|38=500|44=" + (100 + round));
+                    }
+                }
+                boolean isAnswered = false;
+                while (!isAnswered || bought.intValue() < 20 * round)
+                {
+                    final Message message = client.next();
+                    if ("F".equals(get(message, 150)))
+                    {
+                        bought = bought.add(new BigDecimal(get(message, 32)));
+                        continue;
+                    }
+                    isAnswered = true;
+                    if ("9".equals(get(message, 35)))
+                    {
+                        assertText(FixClient.assertFields(message, "39=1", "434=2", "102=99"), "-2011");
+                        continue;
+                    }
+                    final BigDecimal leaves = new BigDecimal("500.000000").subtract(bought);
+                    FixClient.assertFields(message, "150=5", "151=" + leaves);
+                    current = round;
+                }
+            }
+            bob("SELL", "500", "100");
+            client.next("8", "150=F", "32=100.000000", "14=500.000000", "39=2");
+        }
+    }
+
+    @Test
+    void shouldReportTheExpiryOfAGoodTillDateOrder()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            Await.until("an order arrives before its expiry", () ->
+            {
+                final String expiry = RawFixClient.time(Instant.now().plusSeconds(1));
+                client.send("D", "11=a", BUY, "40=2|38=1|44=90|59=6|126=" + expiry);
+                return "0".equals(get(client.next("8"), 150));
+            });
+            client.next("8", "11=a", "150=C", "39=C", "59=6", "151=0.000000", "58=GTD_EXPIRED");
+            client.send("F", "11=b|41=a", BUY);
+            client.next("9", "39=C", "102=0");
+        }
+    }
+
+    @Test
+    void shouldAnswerEachMessageOfAnUnorderedSessionOnce()
+    {
+        final int orders = 100;
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, BINANCE, edKey, "25035=1"))
+        {
+            final Set<String> expected = new HashSet<>();
+            for (int i = 0; i < orders; i++)
+            {
+                client.send("D", "11=a" + i, "55=BTCUSDT|54=1|40=2|59=1|38=2|44=100");
+                final String id = get(client.next("8", "150=0"), 37);
+                expected.add("41=a" + i + "|37=" + id);
+            }
+            // With both ids a cancel has two steps, so these overlap.
+            expected.forEach((ids) -> client.send("F", "11=c" + ids.split("37=")[1], ids, "55=BTCUSDT"));
+            for (int i = 0; i < orders; i++)
+            {
+                final Message report = client.next("8", "150=4");
+                assertTrue(expected.remove("41=" + get(report, 41) + "|37=" + get(report, 37)));
+            }
+            client.assertQuiet();
+            assertEquals("[]", exchange.ok(key, "GET", "/api/v3/openOrders", ""));
         }
     }
 
