@@ -11,6 +11,7 @@ import io.lockstep.gateway.model.SealedKeys;
 import io.lockstep.gateway.security.KeyReplica;
 import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.metrics.Histogram;
+import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.Agent;
@@ -48,7 +49,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private static final String NO_ROOM = "the cluster is not accepting commands (back pressure or no leader)";
 
     private final ModelUpdater feed = new ModelUpdater();
-    private final OutcomeAssembler answers = new OutcomeAssembler(feed.model(), this::finish);
+    private final OutcomeAssembler answers = new OutcomeAssembler(feed.model(), this::finish, this::onAcceptance);
     private final ManyToOneConcurrentArrayQueue<PendingRequest> queue;
     private final Deque<PendingRequest> unsent = new ArrayDeque<>();
     /**
@@ -509,6 +510,15 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         if (connected)
         {
             answers.probe(link, nowNs);
+        }
+    }
+
+    /** A waiting query may run on a model that lacks the order. Its answer must not follow the order's report. */
+    private void onAcceptance(final OrderState order, final long eventSeq, final long accountSeq)
+    {
+        if (!reads.hasQueryOf(order.accountId()))
+        {
+            feed.onAcceptance(order, eventSeq, accountSeq);
         }
     }
 

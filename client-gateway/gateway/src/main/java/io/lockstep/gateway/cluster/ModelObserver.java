@@ -2,6 +2,8 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.model.ModelListener;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
 
 import java.util.concurrent.TimeUnit;
 
@@ -23,6 +25,17 @@ public interface ModelObserver extends ModelListener
 
     /** The model has caught up, and every later change is reported. The model may be read between commands only. */
     default void onReady(final ReadModel model, final long nowNs)
+    {
+    }
+
+    /**
+     * The cluster's reply says that it has accepted a working order of this gateway, and the model has yet to apply
+     * that event. Called between commands, and not for every order.
+     *
+     * @param order immutable, as it was before it traded.
+     */
+    default void onEarlyAcceptance(
+        final OrderState order, final long eventSeq, final long accountSeq, final ReferenceData data)
     {
     }
 

@@ -6,6 +6,7 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderState;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.Side;
 
 /** Passes every call to two observers, in order. */
@@ -22,6 +23,14 @@ record ModelObserverPair(ModelObserver first, ModelObserver second) implements M
     {
         first.onReady(model, nowNs);
         second.onReady(model, nowNs);
+    }
+
+    @Override
+    public void onEarlyAcceptance(
+        final OrderState order, final long eventSeq, final long accountSeq, final ReferenceData data)
+    {
+        first.onEarlyAcceptance(order, eventSeq, accountSeq, data);
+        second.onEarlyAcceptance(order, eventSeq, accountSeq, data);
     }
 
     @Override
@@ -50,6 +59,13 @@ record ModelObserverPair(ModelObserver first, ModelObserver second) implements M
     {
         first.onTrade(instrumentId, trade);
         second.onTrade(instrumentId, trade);
+    }
+
+    @Override
+    public void onAccountSeq(final long accountId, final long accountSeq)
+    {
+        first.onAccountSeq(accountId, accountSeq);
+        second.onAccountSeq(accountId, accountSeq);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.OrderState;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
@@ -194,6 +195,15 @@ final class ModelUpdater implements EventHandler
             return Long.MAX_VALUE;
         }
         return feed.isSaving() ? ModelObserver.POLL_INTERVAL_NS : observer.idleTimeoutNs(nowNs);
+    }
+
+    /** The cluster's reply has accepted an order. It usually arrives before the event does. */
+    void onAcceptance(final OrderState order, final long acceptedEventSeq, final long accountSeq)
+    {
+        if (isObserved && null == fault && model.isAtCommandBoundary() && acceptedEventSeq > model.eventSeq())
+        {
+            observer.onEarlyAcceptance(order, acceptedEventSeq, accountSeq, model.referenceData());
+        }
     }
 
     private void notifyObserver(final long nowNs)

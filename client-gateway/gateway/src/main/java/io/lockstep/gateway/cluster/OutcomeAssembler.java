@@ -12,6 +12,7 @@ import io.lockstep.sbe.client.HoldWithdrawalDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
+import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.RejectCode;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.slf4j.Logger;
@@ -38,6 +39,7 @@ final class OutcomeAssembler implements ExchangeListener
     private final ConfirmationTracker confirmations = new ConfirmationTracker();
     private final ReadModel model;
     private final BiConsumer<PendingRequest, Outcome> finisher;
+    private final AcceptanceListener acceptances;
     private long probeCorrelationId = NO_PROBE;
     private long probeSentNs;
     private long probeIntervalNs = Long.MAX_VALUE;
@@ -47,9 +49,17 @@ final class OutcomeAssembler implements ExchangeListener
     private volatile long seenEventSeq;
     private volatile boolean isProbed;
 
-    OutcomeAssembler(final ReadModel model, final BiConsumer<PendingRequest, Outcome> finisher)
+    /** Gets a new working order at its first report, before the rest of the reply. */
+    interface AcceptanceListener
+    {
+        void onAcceptance(OrderState order, long eventSeq, long accountSeq);
+    }
+
+    OutcomeAssembler(
+        final ReadModel model, final BiConsumer<PendingRequest, Outcome> finisher, final AcceptanceListener acceptances)
     {
         this.model = model;
+        this.acceptances = acceptances;
         this.finisher = (request, outcome) ->
         {
             if (request.command instanceof ClusterCommand.MassCancel cancel)
@@ -198,8 +208,13 @@ final class OutcomeAssembler implements ExchangeListener
         if (null == placed || isStatus || placed.requestId().equals(report.clientOrderId()))
         {
             final boolean isNew = request.command instanceof ClusterCommand.NewOrder && !isStatus;
+            final boolean isFirst = null == request.order;
             request.order = OrderReport.of(report, placed, isNew ? null : model.order(report.orderId()));
-            if (isStatus)
+            if (isNew && isFirst && ExecType.NEW == report.execType() && OrderStatus.NEW == report.orderStatus())
+            {
+                acceptances.onAcceptance(request.order, report.eventSeq(), report.accountSeq());
+            }
+            else if (isStatus)
             {
                 // Any fills collected so far came from an earlier reply that was interrupted, so discard them.
                 request.fills.clear();

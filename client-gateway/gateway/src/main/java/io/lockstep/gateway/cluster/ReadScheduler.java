@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.cluster.Requester.Lane;
+import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.concurrent.NanoClock;
 
 import java.util.ArrayDeque;
@@ -19,6 +20,7 @@ final class ReadScheduler
     /** Reads that belong to an order or a cancel. They do not queue behind queries. */
     private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
     private final Deque<PendingRequest> queryReads = new ArrayDeque<>();
+    private final Long2LongCounterMap queryCountsByClient = new Long2LongCounterMap(0);
     private final ModelUpdater feed;
     private final AdmissionControl admission;
     private final long readTimeoutNs;
@@ -36,7 +38,20 @@ final class ReadScheduler
     void add(final PendingRequest request, final long minEventSeq)
     {
         request.seenEventSeq = minEventSeq;
-        (Lane.QUERY == request.requester.lane() ? queryReads : commandReads).addLast(request);
+        if (Lane.QUERY == request.requester.lane())
+        {
+            queryReads.addLast(request);
+            queryCountsByClient.incrementAndGet(request.requester.clientId());
+        }
+        else
+        {
+            commandReads.addLast(request);
+        }
+    }
+
+    boolean hasQueryOf(final long clientId)
+    {
+        return queryCountsByClient.containsKey(clientId);
     }
 
     int poll(final long nowNs)
@@ -74,6 +89,10 @@ final class ReadScheduler
                 break;
             }
             reads.removeFirst();
+            if (reads == queryReads)
+            {
+                queryCountsByClient.decrementAndGet(request.requester.clientId());
+            }
             done++;
             if (isReadable)
             {

@@ -255,6 +255,7 @@ final class EventApplier implements EventListener
     @Override
     public void onOrderPending(final OrderPendingDecoder event)
     {
+        state.listener.onAccountSeq(event.accountId(), event.accountSeq());
         if (isNewTo(event.accountId()))
         {
             state.orderRates.placed(event.accountId(), state.clusterTimeNs);
@@ -265,6 +266,7 @@ final class EventApplier implements EventListener
     @Override
     public void onOrderAccepted(final OrderAcceptedDecoder event)
     {
+        state.listener.onAccountSeq(event.accountId(), event.accountSeq());
         if (beginChange(event.accountId(), event.orderId()))
         {
             // A pending order of a list was already counted at its OrderPending event.
@@ -345,6 +347,7 @@ final class EventApplier implements EventListener
     @Override
     public void onOrderTriggered(final OrderTriggeredDecoder event)
     {
+        state.listener.onAccountSeq(event.accountId(), event.accountSeq());
         if (beginChange(event.accountId(), event.orderId()))
         {
             orders.projection.onOrderTriggered(event);
@@ -360,6 +363,7 @@ final class EventApplier implements EventListener
     @Override
     public void onOrderMoved(final OrderMovedDecoder event)
     {
+        state.listener.onAccountSeq(event.accountId(), event.accountSeq());
         if (beginChange(event.accountId(), event.orderId()))
         {
             if (0 != event.addedAmount())
@@ -383,6 +387,7 @@ final class EventApplier implements EventListener
     @Override
     public void onOrderReduced(final OrderReducedDecoder event)
     {
+        state.listener.onAccountSeq(event.accountId(), event.accountSeq());
         leg(event.accountId(), event.holdAssetId(), event.balance());
         final OrderView order = orders.projection.order(event.orderId());
         if (beginChange(event.accountId(), event.orderId()) && null != order)
@@ -394,6 +399,7 @@ final class EventApplier implements EventListener
     @Override
     public void onOrderReplaced(final OrderReplacedDecoder event)
     {
+        state.listener.onAccountSeq(event.accountId(), event.accountSeq());
         if (beginChange(event.accountId(), event.replacedOrderId()))
         {
             state.orderRates.placed(event.accountId(), state.clusterTimeNs);
@@ -405,6 +411,7 @@ final class EventApplier implements EventListener
     @Override
     public void onOrderClosed(final OrderClosedDecoder event)
     {
+        state.listener.onAccountSeq(event.accountId(), event.accountSeq());
         if (beginChange(event.accountId(), event.orderId()))
         {
             leg(event.accountId(), event.holdAssetId(), event.balance());
@@ -415,6 +422,8 @@ final class EventApplier implements EventListener
     @Override
     public void onTrade(final TradeDecoder event)
     {
+        state.listener.onAccountSeq(event.buyerAccountId(), event.buyerAccountSeq());
+        state.listener.onAccountSeq(event.sellerAccountId(), event.sellerAccountSeq());
         final int base = event.baseAssetId();
         final int quote = event.quoteAssetId();
         leg(event.buyerAccountId(), quote, event.buyerQuote());

@@ -23,6 +23,11 @@ public interface ModelListener
     {
     }
 
+    /** The event has this number among the events of the account's orders, which are numbered from 1 without gaps. */
+    default void onAccountSeq(final long accountId, final long accountSeq)
+    {
+    }
+
     default void onOrder(final OrderState order, final OrderChange change)
     {
     }

@@ -160,6 +160,7 @@ abstract class AgentFixture
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
         new ExecutionReportEncoder().wrap(buffer, 0).correlationId(correlationId).eventSeq(eventSeq).accountId(1001)
             .orderId(9).tradeId(eventSeq).clusterTimeNs(2_000_000).createTimeNs(1_000_000).price(5_000_000)
+            .accountSeq(7)
             .quantity(10_000).quoteQuantity(OrderState.NONE).lastPrice(5_000_000).lastQuantity(5_000)
             .cumQuantity(10_000).cumQuoteAmount(1).leavesQuantity(0).feeAmount(3).instrumentId(1).feeAssetId(2)
             .side(Side.SELL).orderType(OrderType.LIMIT).timeInForce(TimeInForce.GTC).execType(execType)

@@ -90,6 +90,14 @@ public final class FixExchange implements AutoCloseable
                 .statusCode()));
     }
 
+    /** Starts another gateway with these keys and a drop copy port. */
+    public KeyGateway addGateway(final Path keyFile, final int dropCopyPort, final FixKey... keys)
+    {
+        return new KeyGateway(
+            cluster, keyFile, Stream.of(keys).map(FixKey::lines).collect(Collectors.joining()),
+            Map.of(SessionKind.DROP_COPY.portKey(), "" + dropCopyPort)).awaitReady();
+    }
+
     public int port(final SessionKind kind)
     {
         return ports.get(kind);

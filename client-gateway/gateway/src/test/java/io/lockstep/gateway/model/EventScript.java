@@ -58,6 +58,8 @@ public final class EventScript
 
     /** Whether trades are those of feature level 6. */
     public boolean creditsOrderRates = true;
+    /** Of the next events of orders. */
+    public long accountSeq = 1;
 
     /** Receives each event's bytes. */
     public interface Consumer
@@ -284,7 +286,7 @@ public final class EventScript
             listId, accountId, Side.BUY, OrderType.LIMIT, TimeInForce.GTC, price, quantity, OrderState.NONE,
             hold(Side.BUY, price, quantity), "working-" + listId);
         header(new OrderPendingEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
-            .orderId(listId + 1).accountId(accountId).accountSeq(1).price(pendingPrice).quantity(quantity)
+            .orderId(listId + 1).accountId(accountId).accountSeq(accountSeq).price(pendingPrice).quantity(quantity)
             .stopPrice(OrderState.NONE).displayQuantity(OrderState.NONE).instrumentId(market).trailingDelta(0)
             .side(Side.SELL).orderType(OrderType.LIMIT_MAKER).timeInForce(TimeInForce.GTC)
             .selfTradePrevention(SelfTradePrevention.EXPIRE_TAKER).clientOrderId("pending-" + listId).eventHeader());
@@ -343,7 +345,7 @@ public final class EventScript
     {
         final int holdAsset = Side.BUY == side ? USDT : BTC;
         final OrderAcceptedEncoder event = new OrderAcceptedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
-            .orderId(terms[0]).accountId(terms[1]).accountSeq(1).price(terms[2]).quantity(terms[3])
+            .orderId(terms[0]).accountId(terms[1]).accountSeq(accountSeq).price(terms[2]).quantity(terms[3])
             .quoteQuantity(terms[4]).stopPrice(terms[6]).displayQuantity(terms[7]).expireTimeNs(terms[8])
             .holdAmount(terms[5]).holdAssetId(holdAsset).instrumentId(market).side(side).orderType(orderType)
             .timeInForce(timeInForce).selfTradePrevention(SelfTradePrevention.EXPIRE_TAKER)
@@ -358,7 +360,7 @@ public final class EventScript
     public EventScript triggered(final long orderId, final long accountId, final Side side, final OrderType orderType)
     {
         header(new OrderTriggeredEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
-            .orderId(orderId).accountId(accountId).accountSeq(1).stopPrice(1).lastPrice(1).instrumentId(market)
+            .orderId(orderId).accountId(accountId).accountSeq(accountSeq).stopPrice(1).lastPrice(1).instrumentId(market)
             .side(side).orderType(orderType).reserved(0).clientOrderId("unused").eventHeader());
         return emit();
     }
@@ -367,7 +369,7 @@ public final class EventScript
     {
         final int holdAsset = Side.BUY == side ? USDT : BTC;
         final OrderMovedEncoder event = new OrderMovedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
-            .orderId(orderId).accountId(accountId).accountSeq(1).price(price).addedAmount(-5)
+            .orderId(orderId).accountId(accountId).accountSeq(accountSeq).price(price).addedAmount(-5)
             .holdAssetId(holdAsset).instrumentId(market);
         leg(event.balance(), accountId, holdAsset, 5, -5);
         header(event.eventHeader());
@@ -381,7 +383,7 @@ public final class EventScript
         final long left = leaves.merge(orderId, -reducedQuantity, Long::sum);
         final long quantity = quantities.merge(orderId, -reducedQuantity, Long::sum);
         final OrderReducedEncoder event = new OrderReducedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
-            .orderId(orderId).accountId(accountId).accountSeq(1).price(1).reducedQuantity(reducedQuantity)
+            .orderId(orderId).accountId(accountId).accountSeq(accountSeq).price(1).reducedQuantity(reducedQuantity)
             .quantity(quantity).leavesQuantity(left).releasedAmount(5).holdAssetId(holdAsset)
             .instrumentId(market).side(side).closeReason(reason).reserved(0);
         leg(event.balance(), accountId, holdAsset, 5, -5);
@@ -410,7 +412,7 @@ public final class EventScript
     {
         final int holdAsset = Side.BUY == side ? USDT : BTC;
         final OrderReplacedEncoder event = new OrderReplacedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
-            .orderId(orderId).replacedOrderId(replacedOrderId).accountId(accountId).accountSeq(1).price(price)
+            .orderId(orderId).replacedOrderId(replacedOrderId).accountId(accountId).accountSeq(accountSeq).price(price)
             .quantity(quantity).replacedPrice(1).replacedLeavesQuantity(leaves.get(replacedOrderId))
             .releasedAmount(5).holdAmount(7).holdAssetId(holdAsset).instrumentId(market).side(side)
             .orderType(OrderType.LIMIT).timeInForce(timeInForce).selfTradePrevention(SelfTradePrevention.NONE)
@@ -478,7 +480,7 @@ public final class EventScript
     {
         final int holdAsset = Side.BUY == side ? USDT : BTC;
         final OrderClosedEncoder event = new OrderClosedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
-            .orderId(orderId).accountId(accountId).accountSeq(1).price(OrderState.NONE)
+            .orderId(orderId).accountId(accountId).accountSeq(accountSeq).price(OrderState.NONE)
             .cumQuantity(cumQuantity).cumQuoteAmount(cumQuoteAmount).leavesQuantity(leaves.get(orderId))
             .releasedAmount(released).holdAssetId(holdAsset).instrumentId(market).side(side).orderStatus(status)
             .closeReason(reason).reserved((short)0).clientOrderId("unused");
@@ -534,7 +536,8 @@ public final class EventScript
         final TradeEncoder event = new TradeEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
             .tradeId(ids[0]).price(price).quantity(quantity).quoteAmount(quote)
             .buyerOrderId(buyerOrderId).sellerOrderId(sellerOrderId)
-            .buyerAccountId(buyer).sellerAccountId(seller).buyerAccountSeq(1).sellerAccountSeq(1)
+            .buyerAccountId(buyer).sellerAccountId(seller)
+            .buyerAccountSeq(accountSeq).sellerAccountSeq(accountSeq)
             .buyerLeavesQuantity(null == nextBuyerLeaves ? buyerLeaves : nextBuyerLeaves)
             .sellerLeavesQuantity(sellerLeaves)
             .buyerCumQuantity(bought[0]).sellerCumQuantity(quantity)

@@ -173,10 +173,6 @@ final class OrderMessageHandler
                     fail(failed.error(), onReject);
                     return;
                 }
-                if ("D".equals(message.type()))
-                {
-                    shared.publisher.onPlaced(((CallResult.Applied)result).outcome());
-                }
                 finish();
             });
         };

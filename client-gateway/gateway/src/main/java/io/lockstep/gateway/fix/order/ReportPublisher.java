@@ -1,15 +1,16 @@
 package io.lockstep.gateway.fix.order;
 
 import io.lockstep.gateway.cluster.ModelObserver;
-import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderView;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
-import io.lockstep.sbe.common.OrderStatus;
+import org.agrona.collections.Long2LongCounterMap;
+import org.agrona.collections.LongHashSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +32,11 @@ public final class ReportPublisher implements ModelObserver
     private final Map<Long, List<ReportQueue>> subscribers = new ConcurrentHashMap<>();
     private final Map<Long, List<Report>> reports = new HashMap<>();
     private final List<Report> listReports = new ArrayList<>();
+    /** By account, the last accountSeq up to which nothing is left to report; 0 if none has been seen. */
+    private final Long2LongCounterMap accountSeqs = new Long2LongCounterMap(0);
+    /** The acceptances that have been reported ahead of the model. */
+    private final LongHashSet earlyEventSeqs = new LongHashSet();
     private ReadModel model;
-    /** The event that {@link #onPlaced} has reported ahead of the model. */
-    private long reportedEventSeq;
     private String replacedClientOrderId;
     private long replacedEventSeq;
 
@@ -57,27 +60,32 @@ public final class ReportPublisher implements ModelObserver
     }
 
     /**
-     * The cluster's reply arrives before its event. If the order only rests, and its acceptance is the model's very
-     * next event, no earlier report can be missing. So it is reported at once.
+     * The event arrives later than the reply, because it passes through the archive. If the acceptance has the
+     * account's next number, no earlier report can be missing. So it is reported at once, and only the fills wait.
      */
-    void onPlaced(final Outcome outcome)
+    @Override
+    public void onEarlyAcceptance(
+        final OrderState order, final long eventSeq, final long accountSeq, final ReferenceData data)
     {
-        final OrderState order = outcome.order();
-        if (null != model && model.isAtCommandBoundary() && model.eventSeq() + 1 == outcome.eventSeq() &&
-            OrderStatus.NEW == order.status() && order.createTimeNs() == order.updateTimeNs() &&
-            isWanted(order.accountId()))
+        if (isWanted(order.accountId()) && accountSeqs.get(order.accountId()) + 1 == accountSeq)
         {
-            reportedEventSeq = outcome.eventSeq();
+            accountSeqs.put(order.accountId(), accountSeq);
+            earlyEventSeqs.add(eventSeq);
             publish(order.accountId(), List.of(new Report.OfOrder(
-                order, OrderChange.ACCEPTED, null, null, null, reportedEventSeq, order.createTimeNs(),
-                model.referenceData())));
+                order, OrderChange.ACCEPTED, null, null, null, eventSeq, order.createTimeNs(), data)));
         }
+    }
+
+    @Override
+    public void onAccountSeq(final long accountId, final long accountSeq)
+    {
+        accountSeqs.put(accountId, Math.max(accountSeq, accountSeqs.get(accountId)));
     }
 
     @Override
     public void onOrder(final OrderState order, final OrderChange change)
     {
-        if (!isWanted(order.accountId()) || reportedEventSeq == model.eventSeq())
+        if (earlyEventSeqs.remove(model.eventSeq()) || !isWanted(order.accountId()))
         {
             return;
         }

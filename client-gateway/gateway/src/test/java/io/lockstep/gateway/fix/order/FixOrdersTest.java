@@ -5,6 +5,7 @@ import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.fix.FixKey;
 import io.lockstep.gateway.fix.RawFixClient;
 import io.lockstep.testing.Await;
+import io.lockstep.gateway.websocket.KeyGateway;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -445,6 +446,34 @@ class FixOrdersTest
             reports.assertCopiedTo(copy);
             copy.assertQuiet();
             reports.assertBalances(exchange, key);
+        }
+    }
+
+    /** The gateway that places an order acknowledges it from the cluster's reply, and any other from the event. */
+    @Test
+    void shouldAcknowledgeAsAnotherGatewayDoes(@TempDir final Path directory)
+    {
+        final int port = exchange.cluster.freePort();
+        try (KeyGateway other = exchange.addGateway(directory.resolve("other.keys"), port, edKey);
+            FixClient copy = FixClient.logOn(port, BINANCE, edKey, "9406=Y");
+            FixClient client = exchange.logOn(ORDER_ENTRY, BINANCE, edKey))
+        {
+            final Reports reports = new Reports(client);
+            bob("SELL", "100", "100");
+            final List<String> takers = List.of(
+                "40=2|59=1|38=1|44=101", "40=2|59=3|38=1|44=100|25001=5", "40=2|59=4|38=1|44=100|7940=7|847=1000000",
+                "40=1|38=1", "40=1|152=100", "40=2|59=1|38=4|111=2|44=100", "40=P|59=1|38=1|1094=4|835=1");
+            for (int i = 0; i < takers.size(); i++)
+            {
+                client.send("D", "11=t" + i, "55=BTCUSDT|54=1", takers.get(i));
+                reports.next("11=t" + i, "150=0", "39=0", "14=0.000000");
+                reports.next("11=t" + i, "150=F", "39=2");
+            }
+            client.send("D", "11=m|55=BTCUSDT|54=1|40=2|18=6|38=1|44=99");
+            reports.next("11=m", "150=0");
+            reports.assertCopiedTo(copy);
+            client.assertQuiet();
+            other.awaitReady();
         }
     }
 
