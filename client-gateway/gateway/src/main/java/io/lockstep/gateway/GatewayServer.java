@@ -84,7 +84,7 @@ public final class GatewayServer implements AutoCloseable
         final SslContext tls = tlsOf(configuration);
         final FixConfiguration fix = configuration.fix();
         final SslContext fixTls = tlsOf(fix.certificateFile(), fix.keyFile());
-        warmUp(configuration.rehearsalOrders());
+        warmUp(configuration.rehearsalOrders(), !fix.ports().isEmpty());
         final ClusterAgent agent = agentOf(configuration);
         apiKeys = new ApiKeyKeeper(configuration, keyFile, agent);
         final ApiKeyStore keys = apiKeys.store();
@@ -201,12 +201,12 @@ public final class GatewayServer implements AutoCloseable
     }
 
     /** Runs before the read model starts to catch up, because the two would compete for the CPU. */
-    private static void warmUp(final int orders)
+    private static void warmUp(final int orders, final boolean hasFix)
     {
         final long beginNs = System.nanoTime();
         try
         {
-            final int answered = GatewayWarmUp.run(orders, WARM_UP_TIMEOUT_NS, SystemNanoClock.INSTANCE);
+            final int answered = GatewayWarmUp.run(orders, hasFix, WARM_UP_TIMEOUT_NS, SystemNanoClock.INSTANCE);
             LOGGER.info("JIT warm-up served {} requests in {} ms", answered, (System.nanoTime() - beginNs) / 1_000_000);
         }
         catch (final Exception ex)

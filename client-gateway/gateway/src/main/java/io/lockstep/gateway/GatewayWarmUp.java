@@ -1,6 +1,7 @@
 package io.lockstep.gateway;
 
 import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
@@ -8,7 +9,14 @@ import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.cluster.Requester;
+import io.lockstep.gateway.fix.FixAcceptor;
+import io.lockstep.gateway.fix.FixLimits;
+import io.lockstep.gateway.fix.FixProfile;
+import io.lockstep.gateway.fix.SessionKind;
+import io.lockstep.gateway.fix.order.OrderSessions;
+import io.lockstep.gateway.fix.order.ReportPublisher;
 import io.lockstep.gateway.http.ConnectionInitializer;
+import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
@@ -18,6 +26,10 @@ import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.security.SignedPayload;
+import io.lockstep.gateway.stream.StreamHub;
+import io.lockstep.gateway.stream.StreamNameResolver;
+import io.lockstep.gateway.websocket.WebSocketAcceptor;
+import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderExtras;
@@ -38,6 +50,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -52,7 +65,16 @@ public final class GatewayWarmUp implements AsyncClusterClient
 {
     private static final long ACCOUNT_ID = 1;
     private static final int MAX_BODY_BYTES = 1_024;
-    private static final String OK = "HTTP/1.1 200 ";
+    private static final int MAX_PENDING_BYTES = 65_536;
+    private static final int CONNECTIONS = 3;
+    /** Of so many orders, one goes over FIX and one over WebSocket. They share most of their code with HTTP. */
+    private static final int ROUND = 5;
+    private static final String SECRET = "known to all";
+    private static final String HTTP_OK = "HTTP/1.1 200 ";
+    private static final String WEB_SOCKET_OK = "\"status\":200";
+    private static final String FIX_OK = "\u0001150=0\u0001";
+    private static final String UPGRADE = "GET /ws-api/v3 HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\n" +
+        "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
     private static final Instrument INSTRUMENT = new Instrument(
         1, "BTC_USDT", new Asset(1, "BTC", 8), new Asset(2, "USDT", 8), 2, 6, 1, 1, Integer.MAX_VALUE, 1, 1,
         Integer.MAX_VALUE, 1, Long.MAX_VALUE, 200, 0, 0, 0, InstrumentStatus.TRADING, null);
@@ -60,51 +82,124 @@ public final class GatewayWarmUp implements AsyncClusterClient
         ReferenceData.EMPTY.with(INSTRUMENT.base()).with(INSTRUMENT.quote()).with(INSTRUMENT);
 
     private final ApiKey key =
-        new ApiKey("rehearsal", "known to all", ACCOUNT_ID, EnumSet.of(Permission.READ, Permission.TRADE));
-    private final EmbeddedChannel channel;
+        new ApiKey("rehearsal", SECRET, ACCOUNT_ID, EnumSet.of(Permission.READ, Permission.TRADE));
     private final OrderRateTracker orderRates = new OrderRateTracker();
+    private final ReportPublisher reports = new ReportPublisher();
+    private final EmbeddedChannel http;
+    private final EmbeddedChannel webSocket;
+    private final EmbeddedChannel fix = new EmbeddedChannel();
+    private long fixSeqNum;
+    private long acceptedCount;
+    private boolean isFixTurn;
     private int answeredOk;
 
-    private GatewayWarmUp()
+    private GatewayWarmUp(final boolean hasFix)
     {
         final ApiKeyStore keys = ApiKeyStore.of(ApiKeyFile.of(key));
-        channel = new EmbeddedChannel(new ConnectionInitializer(
-            1, MAX_BODY_BYTES, GatewayRoutes.create(
-            this, keys, Runnable::run, new ListenKeyRegistry(() -> 0, keys), RateLimits.UNLIMITED,
-            HistoryPager.RECENT,
-            "XXXX", () -> 0), null));
+        final ListenKeyRegistry listenKeys = new ListenKeyRegistry(() -> 0, keys);
+        final ApiRequestFilter gate = GatewayRoutes.create(
+            this, keys, Runnable::run, listenKeys, RateLimits.UNLIMITED, HistoryPager.RECENT, "XXXX", () -> 0);
+        final StreamHub hub = new StreamHub();
+        final ConnectionInitializer initializer = new ConnectionInitializer(
+            new ConnectionLimits(CONNECTIONS, 0, MAX_BODY_BYTES), gate, null, new WebSocketAcceptor(
+            hub, new StreamNameResolver(this, hub, listenKeys), gate,
+            new WebSocketLimits(1, 1, 1, MAX_BODY_BYTES, MAX_PENDING_BYTES), () -> 0));
+        http = new EmbeddedChannel(initializer);
+        webSocket = new EmbeddedChannel(initializer);
+        exchange(webSocket, UPGRADE, WEB_SOCKET_OK);
+        if (hasFix)
+        {
+            new FixAcceptor(
+                gate, Map.of(SessionKind.ORDER_ENTRY, new OrderSessions(this, gate, reports)::create),
+                new FixLimits(1, 1, 0, MAX_BODY_BYTES, MAX_PENDING_BYTES), null, () -> 0)
+                .accept(fix, SessionKind.ORDER_ENTRY, initializer.connections());
+            sendFix("A", "98=0|108=60|553=" + key.key() + "|554=" + SECRET);
+        }
     }
 
     /**
      * Runs the warm-up on the calling thread, and stops early at the timeout.
      *
-     * @return the number of responses with status 200: two per order, unless it timed out.
+     * @return the number of successful answers: two per order over HTTP and WebSocket, and one per order over FIX.
      */
-    public static int run(final int orders, final long timeoutNs, final NanoClock clock)
+    public static int run(final int orders, final boolean hasFix, final long timeoutNs, final NanoClock clock)
     {
         final long beginNs = clock.nanoTime();
-        final GatewayWarmUp rehearsal = new GatewayWarmUp();
+        final GatewayWarmUp rehearsal = new GatewayWarmUp(hasFix);
         for (int order = 0; order < orders && clock.nanoTime() - beginNs < timeoutNs; order++)
         {
-            rehearsal.send("POST", "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=0.010000" +
-                "&price=50000.00&newClientOrderId=rehearsal-" + order + "&timestamp=0");
-            rehearsal.send("DELETE", "symbol=BTCUSDT&origClientOrderId=rehearsal-" + order + "&timestamp=0");
+            final String id = "rehearsal-" + order;
+            rehearsal.isFixTurn = hasFix && 0 == order % ROUND;
+            if (rehearsal.isFixTurn)
+            {
+                rehearsal.sendFix("D", "11=" + id + "|55=BTCUSDT|54=1|40=2|59=1|38=0.010000|44=50000.00");
+                rehearsal.sendFix("F", "11=c" + id + "|41=" + id + "|55=BTCUSDT");
+            }
+            else if (1 == order % ROUND)
+            {
+                rehearsal.sendWebSocket("order.place", placement(id));
+                rehearsal.sendWebSocket("order.cancel", cancellation(id));
+            }
+            else
+            {
+                rehearsal.sendHttp("POST", placement(id));
+                rehearsal.sendHttp("DELETE", cancellation(id));
+            }
         }
-        rehearsal.channel.finishAndReleaseAll();
+        List.of(rehearsal.http, rehearsal.webSocket, rehearsal.fix).forEach(EmbeddedChannel::finishAndReleaseAll);
         return rehearsal.answeredOk;
     }
 
-    private void send(final String method, final String query)
+    /** Sorted by name, as a WebSocket request is signed. */
+    private static String placement(final String id)
     {
-        final byte[] signature = key.sign(SignedPayload.of(method, "/api/v3/order", query, new byte[0], true));
-        channel.writeInbound(ByteBufUtil.writeAscii(
-            channel.alloc(),
-            method + " /api/v3/order?" + query + "&signature=" + HexFormat.of().formatHex(signature) +
-            " HTTP/1.1\r\nHost: localhost\r\nX-MBX-APIKEY: " + key.key() + "\r\n\r\n"));
+        return "newClientOrderId=" + id + "&price=50000.00&quantity=0.010000&side=BUY&symbol=BTCUSDT" +
+            "&timeInForce=GTC&timestamp=0&type=LIMIT";
+    }
+
+    private static String cancellation(final String id)
+    {
+        return "origClientOrderId=" + id + "&symbol=BTCUSDT&timestamp=0";
+    }
+
+    private String signed(final String method, final String query)
+    {
+        return query + "&signature=" +
+            HexFormat.of().formatHex(key.sign(SignedPayload.of(method, "/api/v3/order", query, new byte[0], true)));
+    }
+
+    private void sendHttp(final String method, final String query)
+    {
+        exchange(http, method + " /api/v3/order?" + signed(method, query) +
+            " HTTP/1.1\r\nHost: localhost\r\nX-MBX-APIKEY: " + key.key() + "\r\n\r\n", HTTP_OK);
+    }
+
+    private void sendWebSocket(final String method, final String query)
+    {
+        final String text = "{\"id\":1,\"method\":\"" + method + "\",\"params\":{\"" +
+            signed("POST", "apiKey=" + key.key() + '&' + query).replace("=", "\":\"").replace("&", "\",\"") + "\"}}";
+        // A final text frame with a length of 16 bits, and a mask that changes nothing.
+        exchange(
+            webSocket, "\u0081\u00fe" + (char)(text.length() >> 8) + (char)(text.length() & 0xFF) + "\0\0\0\0" + text,
+            WEB_SOCKET_OK);
+    }
+
+    private void sendFix(final String type, final String fields)
+    {
+        final String body = "35=" + type + "|49=REHEARSAL|56=" + FixProfile.PLAIN.compId() + "|34=" + ++fixSeqNum +
+            "|52=19700101-00:00:00.000|" + fields + '|';
+        final String message = ("8=FIX.4.4|9=" + body.length() + '|' + body).replace('|', '\u0001');
+        exchange(
+            fix, message + "10=" + Integer.toString(1_000 + message.chars().sum() % 256).substring(1) + '\u0001',
+            FIX_OK);
+    }
+
+    private void exchange(final EmbeddedChannel channel, final String request, final String markOfSuccess)
+    {
+        channel.writeInbound(ByteBufUtil.writeAscii(channel.alloc(), request));
         for (ByteBuf part = channel.readOutbound(); null != part; part = channel.readOutbound())
         {
-            if (part.readableBytes() >= OK.length() &&
-                OK.equals(part.toString(part.readerIndex(), OK.length(), StandardCharsets.US_ASCII)))
+            if (part.toString(StandardCharsets.ISO_8859_1).contains(markOfSuccess))
             {
                 answeredOk++;
             }
@@ -128,6 +223,11 @@ public final class GatewayWarmUp implements AsyncClusterClient
                 OrderType.LIMIT, TimeInForce.GTC, SelfTradePrevention.EXPIRE_TAKER, 0, 0, 0,
                 OrderReport.NO_LIST, 0, OrderExtras.NONE),
             List.of(), 1, 0, false);
+        if (isFixTurn && command instanceof ClusterCommand.NewOrder)
+        {
+            acceptedCount++;
+            reports.onEarlyAcceptance(outcome.order(), acceptedCount, acceptedCount, REFERENCE_DATA);
+        }
         final CompletableFuture<Outcome> result = new CompletableFuture<>();
         handOff.execute(() -> result.complete(outcome));
         return result;

@@ -50,7 +50,7 @@ public final class ConnectionInitializer extends ChannelInitializer<Channel>
         this.upgrade = upgrade;
     }
 
-    ConnectionLimiter connections()
+    public ConnectionLimiter connections()
     {
         return connections;
     }
