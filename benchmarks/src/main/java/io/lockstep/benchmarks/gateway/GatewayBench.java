@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -72,6 +73,7 @@ public final class GatewayBench implements Callable<Integer>
     private CommandSpec spec;
 
     private final Map<LoadOptions.Transport, Histogram> answers = new EnumMap<>(LoadOptions.Transport.class);
+    private final Map<LoadOptions.Transport, Histogram> fills = new EnumMap<>(LoadOptions.Transport.class);
     private final Histogram ages = new Histogram(3);
     private final List<String> faults = new ArrayList<>();
     private double gatewayRate;
@@ -125,7 +127,7 @@ public final class GatewayBench implements Callable<Integer>
             for (int round = 1; round <= rounds; round++)
             {
                 System.err.println("round " + round + " of " + rounds);
-                measureOrders(transports);
+                measureOrders(transports, round);
             }
             printOrders();
         }
@@ -168,7 +170,7 @@ public final class GatewayBench implements Callable<Integer>
                 System.err.println("round " + round + " of " + rounds + ": depth for 2 * " + options.durationS + " s");
                 gatewayRate += race.gateway(seconds(options.durationS)) / rounds;
                 bareRate += race.bare(seconds(options.durationS)) / rounds;
-                measureOrders(transports);
+                measureOrders(transports, round);
                 if (readers > 0)
                 {
                     options.readers = readers;
@@ -187,12 +189,25 @@ public final class GatewayBench implements Callable<Integer>
         }
     }
 
-    private void measureOrders(final Set<LoadOptions.Transport> transports) throws IOException
+    /** Each round starts with another transport, so that none always meets the coldest exchange. */
+    private void measureOrders(final Set<LoadOptions.Transport> transports, final int round) throws IOException
     {
-        for (final LoadOptions.Transport transport : transports)
+        final List<LoadOptions.Transport> turns = new ArrayList<>(transports);
+        Collections.rotate(turns, 1 - round);
+        for (final LoadOptions.Transport transport : turns)
         {
-            answers.computeIfAbsent(transport, (key) -> new Histogram(3)).add(place(transport, options.rate).answers());
+            final LoadSession.Outcome outcome = place(transport, options.rate);
+            final Histogram times = outcome.answers();
+            answers.computeIfAbsent(transport, (key) -> new Histogram(3)).add(times);
+            fills.computeIfAbsent(transport, (key) -> new Histogram(3)).add(outcome.fills());
+            System.err.printf(Locale.ROOT, "round %d, %s: p50 %.2f, p90 %.2f, p99 %.2f, first fill p50 %.2f ms%n",
+                round, transport, millis(times, 50), millis(times, 90), millis(times, 99), millis(outcome.fills(), 50));
         }
+    }
+
+    private static double millis(final Histogram timesNs, final double percentile)
+    {
+        return timesNs.getValueAtPercentile(percentile) / MILLI_NS;
     }
 
     private static long seconds(final long seconds)
@@ -229,11 +244,12 @@ public final class GatewayBench implements Callable<Integer>
 
     private void printOrders()
     {
-        System.out.println("| " + options.rate + " orders/s, from due to answered | p50, ms | p99, ms | p50 to SBE |");
-        System.out.println("|---|---|---|---|");
-        answers.forEach((transport, times) -> System.out.printf(Locale.ROOT, "| %s | %.2f | %.2f | %.2f |%n",
-            transport, medianNs(transport) / MILLI_NS, times.getValueAtPercentile(99) / MILLI_NS,
-            medianNs(transport) / medianNs(LoadOptions.Transport.sbe)));
+        System.out.println("| " + options.rate + " orders/s, from due to answered | p50, ms | p99, ms | p50 to SBE |" +
+            " first fill p50, ms |");
+        System.out.println("|---|---|---|---|---|");
+        answers.forEach((transport, times) -> System.out.printf(Locale.ROOT, "| %s | %.2f | %.2f | %.2f | %.2f |%n",
+            transport, millis(times, 50), millis(times, 99),
+            medianNs(transport) / medianNs(LoadOptions.Transport.sbe), millis(fills.get(transport), 50)));
         System.out.println();
         if (answers.containsKey(LoadOptions.Transport.fix) && answers.containsKey(LoadOptions.Transport.ws))
         {

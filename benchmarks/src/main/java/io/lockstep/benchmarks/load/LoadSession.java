@@ -40,6 +40,7 @@ public final class LoadSession implements AutoCloseable
      * @param rejectCount number of rejected orders and cancels.
      * @param catchUpNs from the last response until the bridge caught up; -1 on timeout, 0 if not measured.
      * @param answers latency from an order's scheduled time to its first response, in nanoseconds.
+     * @param fills latency from a taker's scheduled time to the report of its first fill, in nanoseconds.
      * @param ages latency from a trade to its delivery to a subscriber, in nanoseconds; null without subscribers.
      */
     public record Outcome(
@@ -48,6 +49,7 @@ public final class LoadSession implements AutoCloseable
         long rejectCount,
         long catchUpNs,
         Histogram answers,
+        Histogram fills,
         Histogram ages)
     {
         /** Returns the reason why the rate was not sustained, or null if it was. */
@@ -202,7 +204,8 @@ public final class LoadSession implements AutoCloseable
         final long rejectCount = result.rejected() +
             result.cancelRejects.values().stream().mapToLong(Long::longValue).sum();
         return new Outcome(
-            lines, voidReasons, rejectCount, catchUpNs, result.ack, null == readers ? null : readers.ages());
+            lines, voidReasons, rejectCount, catchUpNs, result.ack, result.trade,
+            null == readers ? null : readers.ages());
     }
 
     /**
