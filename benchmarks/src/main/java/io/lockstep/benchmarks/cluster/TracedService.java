@@ -9,6 +9,7 @@ import io.aeron.logbuffer.Header;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.proof.ProofEnvelope;
 import io.lockstep.service.DeferringService;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.MutableLong;
@@ -21,15 +22,17 @@ import java.util.concurrent.TimeUnit;
  * which a real node never does.
  *
  * @param lastCorrelationId of the newest traced order. The client resends after a stall, and copies are not timed.
+ * @param proof a flyweight.
  */
-record TracedService(DeferringService service, MutableLong lastCorrelationId) implements DeferringService
+record TracedService(DeferringService service, MutableLong lastCorrelationId, ProofEnvelope proof)
+    implements DeferringService
 {
     /** The first character of the client order id of a traced order. */
     static final char PREFIX = 't';
 
     TracedService(final DeferringService service)
     {
-        this(service, new MutableLong(Long.MIN_VALUE));
+        this(service, new MutableLong(Long.MIN_VALUE), new ProofEnvelope());
     }
 
     private boolean isFirstCopy(final DirectBuffer buffer, final int body)
@@ -52,9 +55,10 @@ record TracedService(DeferringService service, MutableLong lastCorrelationId) im
     {
         final long beginNs = System.nanoTime();
         service.onSessionMessage(session, timestamp, buffer, offset, length, header);
+        final int command = offset + (proof.wrap(buffer, offset, length) ? ProofEnvelope.LENGTH : 0);
         final int templateId =
-            buffer.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
-        final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+            buffer.getShort(command + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+        final int body = command + MessageHeaderDecoder.ENCODED_LENGTH;
         if (NewOrderDecoder.TEMPLATE_ID == templateId &&
             PREFIX == buffer.getByte(body + NewOrderDecoder.clientOrderIdEncodingOffset()) && isFirstCopy(buffer, body))
         {
