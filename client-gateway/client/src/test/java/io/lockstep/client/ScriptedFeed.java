@@ -66,7 +66,7 @@ final class ScriptedFeed implements AutoCloseable
         packets.forEach((packet) -> Await.until(() -> "an offer", () -> increments.offer(packet) > 0));
     }
 
-    /** Offers a heartbeat and a snapshot to whoever listens. */
+    /** Offers a heartbeat and a snapshot to the subscribers. */
     void serve(final FeedScript script)
     {
         script.heartbeat().forEach(increments::offer);

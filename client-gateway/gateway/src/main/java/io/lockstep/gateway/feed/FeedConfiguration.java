@@ -18,7 +18,7 @@ public final class FeedConfiguration
     static final Settings KEYS = new Settings();
 
     private static final Setting<String> FEED_HOST = KEYS.add("feed.host", Rule.host(), "127.0.0.1",
-        "address of the UDP ports; whoever reaches them may read the feed");
+        "address of the UDP ports; subscribers are not authenticated");
     private static final Setting<Long> FEED_PORT = KEYS.add("feed.port", Rule.number(1, 65_534, ""), "20007",
         "UDP port of the increments and TCP port of WebSocket; the snapshots use the next UDP port");
     private static final Setting<String> WEBSOCKET_HOST =

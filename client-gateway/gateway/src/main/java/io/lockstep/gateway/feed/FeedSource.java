@@ -249,7 +249,7 @@ final class FeedSource implements EventHandler, AutoCloseable
         runningTimeNs = nowNs;
     }
 
-    /** Has the next poll launch a tail of all nodes, with the usual patience. */
+    /** Makes the next poll tail any node, with the default timeout. */
     private void endTrial()
     {
         tailLeaderId = LeaderTracker.NONE;

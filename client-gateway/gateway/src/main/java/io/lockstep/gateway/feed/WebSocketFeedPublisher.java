@@ -164,7 +164,7 @@ final class WebSocketFeedPublisher implements ConnectionUpgrade
         dropOldSnapshots();
     }
 
-    /** The readers of the oldest snapshots give way. If new readers waited instead, stalled ones would hold them up. */
+    /** Evicts the readers of the oldest snapshots, so that a stalled reader cannot block a new one. */
     private void dropOldSnapshots()
     {
         final Set<PacketBuffer> kept = new HashSet<>();

@@ -22,8 +22,8 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A FIX connection. It takes the Logon, and then feeds the frames to the session in turns with the event loop's other
- * connections. It stops reading while the application has no room or the client does not read. Confined to its loop.
+ * A FIX connection. It handles the Logon, and then dispatches frames to the session, yielding to the event loop's other
+ * connections. It applies back pressure while the application is full or the client is slow. Confined to its loop.
  */
 final class FixConnection extends SimpleChannelInboundHandler<Frame>
 {
