@@ -39,22 +39,22 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.3.2</kafka.version>
     <cql-driver.version>4.19.3</cql-driver.version>
     <!-- Cassandra's own version stands in deploy/cassandra/pom.xml, which must not inherit the pins below. -->
 
     <!-- Gateway, tools, logging -->
-    <netty.version>4.2.15.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <philadelphia.version>2.0.0</philadelphia.version>
     <quickfixj.version>2.3.2</quickfixj.version>
-    <jackson.version>2.22.1</jackson.version>
+    <jackson.version>2.22.4</jackson.version>
     <fastcsv.version>4.0.0</fastcsv.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.18</logback.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.5.38</logback.version>
 
     <!-- Tests -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <simulacron.version>0.12.0</simulacron.version>
     <jcip.version>1.0-1</jcip.version>
@@ -71,7 +71,7 @@
     <cyclonedx.version>11.0.1</cyclonedx.version>
 
     <!-- Plugins -->
-    <surefire.version>3.5.4</surefire.version>
+    <surefire.version>3.5.6</surefire.version>
     <checkstyle.version>10.26.1</checkstyle.version>
 
     <!-- One line to open what Agrona, the archive's checksums and Chronicle Queue reach into. -->
@@ -185,8 +185,8 @@
         </plugin>
         <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version></plugin>
         <plugin><groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
           <configuration>

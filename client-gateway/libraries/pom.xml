@@ -16,7 +16,7 @@
 
   <dependencies>
     <dependency><groupId>org.knowm.xchange</groupId><artifactId>xchange-stream-binance</artifactId><version>5.2.4</version></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.17</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.20</version></dependency>
   </dependencies>
 
   <build>
