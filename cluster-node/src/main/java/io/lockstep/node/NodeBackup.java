@@ -74,22 +74,23 @@ public final class NodeBackup
                 throw new ConfigurationException("folder must be empty: " + folder);
             }
         }
-        try (DetachedArchive archive = new DetachedArchive(
-            asMember(node, folder), (ex) -> NodeLog.LOG.warn("error during backup: {}", ex.getMessage())))
+        try (BackupPorts ports = new BackupPorts(node.self().host(), node.udp());
+            DetachedArchive archive = new DetachedArchive(asMember(node, ports.member(), folder),
+                (ex) -> NodeLog.LOG.warn("error during backup: {}", ex.getMessage())))
         {
             NodeRebuilder.copy(archive.storage());
         }
     }
 
     /** Configures the backup as an extra member that talks to the nodes but never joins the cluster. */
-    private static NodeConfiguration asMember(final NodeConfiguration node, final Path folder)
+    private static NodeConfiguration asMember(
+        final NodeConfiguration node, final NodeConfiguration.Member self, final Path folder)
     {
         final List<NodeConfiguration.Member> members = new ArrayList<>(node.members());
-        final String host = node.self().host();
-        members.add(new NodeConfiguration.Member(host, findPorts(host)));
+        members.add(self);
         return new NodeConfiguration(
             node.members().size(), members, folder, node.aeronDirectoryName() + "-backup", node.profile(),
-            node.idleMode(), node.groupCommit(), node.datagramBytes(), node.httpHost(), 0, node.principalsFile(),
+            node.idleMode(), node.groupCommit(), node.udp(), node.httpHost(), 0, node.principalsFile(),
             NodeConfiguration.Upkeep.NONE, NodeConfiguration.Tuning.NONE, node.peers());
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import io.aeron.CommonContext;
+import io.lockstep.net.UdpSettings;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.EventPurger;
 import io.lockstep.settings.Endpoint;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
  * @param aeronDirectoryName the media driver's directory, in shared memory; exclusive to this node.
  * @param profile the durability profile.
  * @param groupCommit interval in which the leader batches overlapping commands; zero for none.
- * @param datagramBytes the MTU; an existing log keeps the MTU that it was created with.
+ * @param udp the reply ports and the MTU; an existing log keeps the MTU that it was created with.
  * @param httpPort the status server's port; 0 for an ephemeral port.
  * @param principalsFile lists the principals that may connect.
  * @param upkeep the snapshot schedule and event retention.
@@ -41,7 +42,7 @@ public record NodeConfiguration(
     Profile profile,
     IdleMode idleMode,
     Duration groupCommit,
-    int datagramBytes,
+    UdpSettings udp,
     String httpHost,
     int httpPort,
     Path principalsFile,
@@ -53,7 +54,6 @@ public record NodeConfiguration(
     static final Settings KEYS = new Settings();
 
     private static final int MAX_PORT = 65_535;
-    private static final int DATAGRAM_STEP_BYTES = 32;
     private static final int HTTP_OFFSET = 6;
 
     private static final Setting<Long> NODE_ID =
@@ -82,10 +82,7 @@ public record NodeConfiguration(
         "CPUs of the agent threads, such as consensus-module:2,exchange-service:3; needs Linux and taskset");
     private static final Setting<Long> WARM_UP = KEYS.add("warm.up.ms", Rule.number(0, 60_000, "ms"), "1000",
         "longest time for which a starting node runs every kind of command through a scratch core; 0 for none");
-    private static final Setting<Long> DATAGRAM_BYTES = KEYS.add(
-        "datagram.bytes", Rule.of("a multiple of 32 from 1408 to 65504", NodeConfiguration::datagramBytes), "1408",
-        "Aeron's MTU: 1408 fits Ethernet; 8192 fits jumbo frames and nodes that share a machine, and raises " +
-        "throughput");
+    private static final UdpSettings.Keys UDP = new UdpSettings.Keys(KEYS);
     private static final Setting<String> HTTP_HOST = KEYS.addOptional(
         "http.host", Rule.host(), "127.0.0.1", "bind address of /livez, /readyz, /status and /metrics");
     private static final Setting<Long> HTTP_PORT = KEYS.addOptional("http.port", Rule.number(0, MAX_PORT, ""),
@@ -273,7 +270,9 @@ public record NodeConfiguration(
             values.get(PROFILE),
             values.get(IDLE),
             Duration.ofMillis(values.get(GROUP_COMMIT)),
-            values.getInt(DATAGRAM_BYTES),
+            UDP.of(values)
+                .avoidingNodes(members.stream().map((node) -> new Endpoint(node.host(), node.basePort() + 1)).toList())
+                .avoiding(null == httpPort ? 0 : httpPort.intValue()),
             null == values.get(HTTP_HOST) ? "127.0.0.1" : values.get(HTTP_HOST),
             null == httpPort ? basePort + HTTP_OFFSET : httpPort.intValue(),
             values.get(PRINCIPALS_FILE).toAbsolutePath(),
@@ -282,13 +281,6 @@ public record NodeConfiguration(
             new Peers(
                 requiredPeers(values, members.size() - 1, null == httpPort || basePort + HTTP_OFFSET == httpPort),
                 Duration.ofMillis(values.get(LEADER_TIMEOUT))));
-    }
-
-    /** Returns null if the text is not a valid Aeron MTU. */
-    private static Long datagramBytes(final String text)
-    {
-        final Long bytes = Rule.number(1_408, 65_504, "bytes").parse(text);
-        return null == bytes || 0 != bytes % DATAGRAM_STEP_BYTES ? null : bytes;
     }
 
     private static int requiredPeers(final SettingValues values, final int others, final boolean isFound)

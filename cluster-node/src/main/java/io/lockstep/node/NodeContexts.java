@@ -157,7 +157,7 @@ final class NodeContexts implements StorageContext
 
     MediaDriver.Context mediaDriver()
     {
-        final MediaDriver.Context context = new MediaDriver.Context()
+        final MediaDriver.Context context = configuration.udp().configure(new MediaDriver.Context())
             .threadingMode(isDedicated() ? ThreadingMode.DEDICATED : ThreadingMode.SHARED)
             .sharedThreadFactory(watch.threadFactory("media-driver"))
             .conductorThreadFactory(watch.threadFactory("media-driver"))
@@ -177,7 +177,6 @@ final class NodeContexts implements StorageContext
             .senderIdleStrategy(setupResender.runWith(idleStrategy))
             .receiverIdleStrategy(idleStrategy)
             .sendChannelEndpointSupplier(setupResender::newEndpoint)
-            .mtuLength(configuration.datagramBytes())
             .ipcTermBufferLength(IPC_TERM_LENGTH)
             .publicationTermBufferLength(PUBLICATION_TERM_LENGTH)
             .termBufferSparseFile(true)

@@ -32,7 +32,7 @@ class NodeConfigurationTest
         assertEquals(Profile.DURABLE, configuration.profile());
         assertEquals(1, configuration.profile().fileSyncLevel());
         assertEquals(IdleMode.BACKOFF, configuration.idleMode());
-        assertEquals(1408, configuration.datagramBytes());
+        assertEquals(1408, configuration.udp().datagramBytes());
         assertEquals("127.0.0.1", configuration.httpHost());
         assertEquals(20106, configuration.httpPort());
         assertEquals(Duration.ofHours(1), configuration.upkeep().snapshotInterval());
@@ -76,7 +76,8 @@ class NodeConfigurationTest
     @CsvSource({
         "node.id, 3", "node.id, -1", "node.id, x", "node.id, ''", "cluster.members, a", "cluster.members, a:0",
         "cluster.members, 'a:70000'", "data.dir, ''", "principals.file, ' '", "profile, slow", "idle, sleep",
-        "datagram.bytes, 1407", "datagram.bytes, 65505", "datagram.bytes, 1410", "datagram.bytes, 8k",
+        "reply.ports, 20400", "reply.ports, 20400-20401", "reply.ports, 20463-20400", "reply.ports, 65530-65560",
+        "datagram.bytes, 1344", "datagram.bytes, 65505", "datagram.bytes, 1410", "datagram.bytes, 8k",
         "http.port, 65536", "snapshot.interval.minutes, -1", "snapshot.interval.minutes, 1h", "start.requires.peers, 3",
         "nodeid, 1", "threading, dedicated", "cpu.pins, sender:1", "cpu.pins, archive", "cpu.pins, archive:-1",
         "cpu.pins, 'archive:1,archive:2'", "warm.up.ms, 60001"})

@@ -161,7 +161,7 @@ public final class TestCluster implements AutoCloseable
         final NodeConfiguration read = NodeConfiguration.of(properties(nodeId));
         return new NodeConfiguration(
             read.nodeId(), read.members(), read.dataDir(), read.aeronDirectoryName(), read.profile(),
-            read.idleMode(), read.groupCommit(), read.datagramBytes(), read.httpHost(), read.httpPort(),
+            read.idleMode(), read.groupCommit(), read.udp(), read.httpHost(), read.httpPort(),
             read.principalsFile(), upkeep, read.tuning(), read.peers());
     }
 

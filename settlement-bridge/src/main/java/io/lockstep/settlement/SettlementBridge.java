@@ -60,7 +60,8 @@ public final class SettlementBridge implements AutoCloseable
     public SettlementBridge(final SettlementConfiguration configuration) throws IOException
     {
         identity = WriterIdentity.open(configuration.journalDir());
-        driver = MediaDriverLauncher.launchUnlessRunning(configuration.aeronDir(), configuration.journalDir());
+        driver = MediaDriverLauncher.launchUnlessRunning(
+            configuration.aeronDir(), configuration.udp(), configuration.journalDir());
         CodecDirSelector.prepareBridge(configuration);
         journal = EventJournal.open(configuration.journalDir());
         final List<SinkStatus> statuses =

@@ -76,13 +76,17 @@ public final class SnapshotRecording
             {
                 idle(idle, 0, deadlineNs);
             }
-            archive.startReplay(recordingId, startPosition, stopPosition - startPosition,
+            final int sessionId = (int)archive.startReplay(recordingId, startPosition, stopPosition - startPosition,
                 subscription.tryResolveChannelEndpointPort(), STREAM_ID);
             final long[] position = {startPosition};
             while (position[0] < stopPosition && !isDone.getAsBoolean())
             {
                 final int fragments = subscription.poll((buffer, offset, length, frame) ->
                 {
+                    if (sessionId != frame.sessionId())
+                    {
+                        return; // A replay for an earlier user of the port.
+                    }
                     // Aeron Cluster writes records of its own before those of the core.
                     if (SnapshotBeginDecoder.SCHEMA_ID == header.wrap(buffer, offset).schemaId())
                     {

@@ -8,6 +8,7 @@ import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.gateway.websocket.WebSocketLimits;
+import io.lockstep.net.UdpSettings;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -103,6 +104,7 @@ public final class GatewayConfiguration
         Rule.readableFile(), "one line <principalId>:<base64 secret>, of a principal with role GATEWAY");
     private static final Setting<String> EGRESS_HOST = KEYS.add(
         "cluster.egress.host", Rule.host(), "127.0.0.1", "address of this machine that the nodes can reach");
+    private static final UdpSettings.Keys UDP = new UdpSettings.Keys(KEYS);
     private static final Setting<Long> REPLY_TIMEOUT_MS = KEYS.add(
         "cluster.reply.timeout.ms", Rule.number(100, 60_000, "ms"), "10000",
         "timeout for the cluster's reply to a command");
@@ -336,6 +338,12 @@ public final class GatewayConfiguration
     String egressHost()
     {
         return values.get(EGRESS_HOST);
+    }
+
+    UdpSettings udp()
+    {
+        return UDP.of(values).avoidingNodes(values.get(ARCHIVES)).avoiding(httpPort())
+            .avoiding(fix.ports().values().stream().mapToInt(Integer::intValue).toArray());
     }
 
     long replyTimeoutMs()

@@ -164,7 +164,8 @@ public final class GatewayServer implements AutoCloseable
             new ClusterConnection.Settings(
                 configuration.ingress(), configuration.archives(), configuration.keyFile(),
                 configuration.egressHost(), configuration.aeronDirectory(), configuration.replyTimeoutMs(),
-                configuration.maxInFlight(), configuration.modelFile(), configuration.eventArchive()),
+                configuration.maxInFlight(), configuration.modelFile(), configuration.eventArchive(),
+                configuration.udp()),
             agent, (waking) -> idleStrategyOf(configuration, waking));
     }
 

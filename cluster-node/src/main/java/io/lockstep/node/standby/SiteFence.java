@@ -4,6 +4,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.net.UdpSettings;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
@@ -123,7 +124,8 @@ final class SiteFence implements AutoCloseable
                 result[0] = new CommandResultDecoder().wrapAndApplyHeader(buffer, offset, message).code();
             }
         };
-        try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
+        final UdpSettings udp = configuration.asMember(configuration.dataDir()).udp();
+        try (MediaDriver driver = MediaDriver.launch(udp.configure(new MediaDriver.Context())
             .aeronDirectoryName(configuration.aeronDirectoryName() + "-fence")
             .threadingMode(ThreadingMode.SHARED)
             .dirDeleteOnStart(true)

@@ -1,6 +1,7 @@
 package io.lockstep.node.standby;
 
 import io.aeron.CommonContext;
+import io.lockstep.net.UdpSettings;
 import io.lockstep.node.ConfigurationException;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.NodeConfiguration.Member;
@@ -38,7 +39,8 @@ public record StandbyConfiguration(
     Path principalsFile,
     String fencePrincipal,
     String httpHost,
-    int httpPort)
+    int httpPort,
+    UdpSettings udp)
 {
     /** All configuration keys of a standby. */
     static final Settings KEYS = new Settings();
@@ -52,7 +54,8 @@ public record StandbyConfiguration(
     private static final Setting<String> HOST =
         KEYS.addRequired("standby.host", Rule.host(), "address of this machine that the nodes can reach");
     private static final Setting<Long> PORT = KEYS.add("standby.port", Rule.number(1, MAX_BASE_PORT, ""), "20300",
-        "base port; the standby uses UDP ports +1 and +3, and ephemeral ones");
+        "base port; the standby uses UDP ports +1 and +3, and reply.ports");
+    private static final UdpSettings.Keys UDP = new UdpSettings.Keys(KEYS);
     private static final Setting<Path> DATA_DIR =
         KEYS.addRequired("data.dir", Rule.path(), "directory for the copy of the log, the snapshots and the events");
     private static final Setting<Path> PRINCIPALS_FILE =
@@ -97,7 +100,8 @@ public record StandbyConfiguration(
                 values.get(PRINCIPALS_FILE).toAbsolutePath(),
                 values.get(FENCE_PRINCIPAL),
                 Objects.toString(values.get(HTTP_HOST), "127.0.0.1"),
-                null == values.get(HTTP_PORT) ? port + HTTP_OFFSET : values.getInt(HTTP_PORT));
+                null == values.get(HTTP_PORT) ? port + HTTP_OFFSET : values.getInt(HTTP_PORT),
+                UDP.of(values));
             // Both would otherwise fail only later, and the second not before the day of the promotion.
             configuration.asMember(configuration.dataDir);
             if (null == configuration.fenceCredentials())
@@ -128,6 +132,9 @@ public record StandbyConfiguration(
         properties.setProperty("data.dir", folder.toString());
         properties.setProperty("aeron.dir", aeronDirectoryName);
         properties.setProperty("principals.file", principalsFile.toString());
+        properties.setProperty("http.port", Integer.toString(httpPort));
+        properties.setProperty(UdpSettings.REPLY_PORTS, udp.replyPorts().toString());
+        properties.setProperty(UdpSettings.DATAGRAM_BYTES, Integer.toString(udp.datagramBytes()));
         return NodeConfiguration.of(properties);
     }
 }

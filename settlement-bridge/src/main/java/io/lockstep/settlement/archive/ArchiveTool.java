@@ -93,7 +93,7 @@ public final class ArchiveTool
     private static String checkHistory(final ArchiveCheck check, final SettlementConfiguration configuration)
     {
         final String aeronDir = configuration.aeronDir() + "-archive-" + ProcessHandle.current().pid();
-        final MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(aeronDir);
+        final MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(aeronDir, configuration.udp());
         final List<AeronArchive> connections = new ArrayList<>();
         final List<NodeTermReader> nodes = new ArrayList<>();
         final List<String> failures = new ArrayList<>();

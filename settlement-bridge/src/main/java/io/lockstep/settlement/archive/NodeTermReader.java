@@ -1,5 +1,6 @@
 package io.lockstep.settlement.archive;
 
+import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.sbe.EventStream;
@@ -76,9 +77,12 @@ final class NodeTermReader implements ArchiveCheck.NodeTerms
                 idle(deadlineNs);
             }
             final long position = term * EventStream.TERM_LENGTH;
-            node.startReplay(recordingId, position, Math.min(EventStream.MTU_LENGTH, endPosition - position),
+            final int sessionId = (int)node.startReplay(
+                recordingId, position, Math.min(EventStream.MTU_LENGTH, endPosition - position),
                 subscription.tryResolveChannelEndpointPort(), EventStream.STREAM_ID);
-            while (0 == subscription.poll(
+            // Another image would be a replay for an earlier user of the port.
+            Image image;
+            while (null == (image = subscription.imageBySessionId(sessionId)) || 0 == image.poll(
                 (buffer, offset, length, header) -> hashes.addLong(EventFile.hashOf(buffer, offset, length)), 1))
             {
                 idle(deadlineNs);

@@ -71,7 +71,7 @@ public final class EventReplayer implements AutoCloseable
         keepLogOffOutput();
         // Use a private media driver, because the bridge's may stop at any time.
         this.aeronDir = configuration.aeronDir() + "-history-" + ProcessHandle.current().pid();
-        this.driver = MediaDriverLauncher.launchUnlessRunning(aeronDir);
+        this.driver = MediaDriverLauncher.launchUnlessRunning(aeronDir, configuration.udp());
     }
 
     /** The bridge logs to standard output, which would garble a tool's output. Call this before the first log line. */

@@ -251,7 +251,7 @@ public final class LossTool
     private void apply(final RestoredHistory restored, final Path keyFile, final String requestedBy) throws IOException
     {
         final String aeronDir = configuration.aeronDir() + "-loss-" + ProcessHandle.current().pid();
-        final MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(aeronDir);
+        final MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(aeronDir, configuration.udp());
         try (CommandSender sender = new CommandSender((listener) -> ExchangeClient.connect(new ExchangeClient.Context()
             .ingressEndpoints(configuration.clusterIngress())
             .egressChannel("aeron:udp?endpoint=" + configuration.clusterEgressHost() + ":0|term-length=1m")

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.sink;
 
+import io.lockstep.net.UdpSettings;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -46,6 +47,7 @@ public final class SettlementConfiguration
         KEYS.addRequired("cluster.archives", Rule.endpoints(), "archive endpoint of each node, in the order of ids");
     private static final Setting<String> CLUSTER_EGRESS_HOST = KEYS.add(
         "cluster.egress.host", Rule.host(), "127.0.0.1", "address of this machine that the nodes can reach");
+    private static final UdpSettings.Keys UDP = new UdpSettings.Keys(KEYS);
     private static final Setting<Path> CLUSTER_KEY_FILE = KEYS.addRequired(
         "cluster.key.file", Rule.path(), "one line <principalId>:<base64 secret>, of a principal with role BRIDGE");
     private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
@@ -229,6 +231,11 @@ public final class SettlementConfiguration
     public String clusterEgressHost()
     {
         return values.get(CLUSTER_EGRESS_HOST);
+    }
+
+    public UdpSettings udp()
+    {
+        return UDP.of(values).avoidingNodes(values.get(CLUSTER_ARCHIVES)).avoiding(httpPort());
     }
 
     public Path clusterKeyFile()

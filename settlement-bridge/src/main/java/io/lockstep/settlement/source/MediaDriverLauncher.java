@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.DriverTimeoutException;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.UdpSettings;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
@@ -38,18 +39,19 @@ public final class MediaDriverLauncher
     }
 
     /** Returns the launched driver, or null if one is already running in the directory. */
-    public static MediaDriver launchUnlessRunning(final String aeronDir)
+    public static MediaDriver launchUnlessRunning(final String aeronDir, final UdpSettings udp)
     {
-        return isRunning(aeronDir) ? null : launch(aeronDir);
+        return isRunning(aeronDir) ? null : launch(aeronDir, udp);
     }
 
     /**
-     * Like {@link #launchUnlessRunning(String)}, but skips the wait for a heartbeat if the existing driver belonged to
-     * this bridge's previous process.
+     * Like {@link #launchUnlessRunning(String, UdpSettings)}, but skips the wait for a heartbeat if the existing driver
+     * belonged to this bridge's previous process.
      *
      * @param ownDir a directory that no other process uses; it stores the driver's id.
      */
-    public static MediaDriver launchUnlessRunning(final String aeronDir, final Path ownDir) throws IOException
+    public static MediaDriver launchUnlessRunning(final String aeronDir, final UdpSettings udp, final Path ownDir)
+        throws IOException
     {
         final Path file = ownDir.resolve(OWN_DRIVER);
         final String found = id(aeronDir);
@@ -59,7 +61,7 @@ public final class MediaDriverLauncher
             return null;
         }
         Files.writeString(file, NOT_BEGUN);
-        final MediaDriver driver = launch(aeronDir);
+        final MediaDriver driver = launch(aeronDir, udp);
         Files.writeString(file, id(aeronDir));
         return driver;
     }
@@ -84,9 +86,9 @@ public final class MediaDriverLauncher
         }
     }
 
-    private static MediaDriver launch(final String aeronDir)
+    private static MediaDriver launch(final String aeronDir, final UdpSettings udp)
     {
-        return MediaDriver.launch(new WakeupGroup().configure(new MediaDriver.Context())
+        return MediaDriver.launch(new WakeupGroup().configure(udp.configure(new MediaDriver.Context()))
             .aeronDirectoryName(aeronDir)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)

@@ -73,7 +73,7 @@ public final class Verify
         MediaDriver driver = null;
         try
         {
-            driver = MediaDriverLauncher.launchUnlessRunning(aeronDir);
+            driver = MediaDriverLauncher.launchUnlessRunning(aeronDir, commandLine.configuration().udp());
             final Verify verify = new Verify(commandLine, aeronDir);
             verify.run();
             exitCode = verify.report();

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import static io.lockstep.net.UdpSettings.DEFAULT;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -21,14 +22,14 @@ class MediaDriverLauncherTest
     {
         final Path running = folder.resolve("running");
         final Path killed = folder.resolve("killed");
-        try (MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(running.toString()))
+        try (MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(running.toString(), DEFAULT))
         {
             assertNotNull(driver, "nothing ran there");
-            assertNull(MediaDriverLauncher.launchUnlessRunning(running.toString()), "one runs there");
+            assertNull(MediaDriverLauncher.launchUnlessRunning(running.toString(), DEFAULT), "one runs there");
             // A moment of a driver's life, as kill -9 leaves it: its heartbeat is of just now, and stays that.
             Files.createDirectory(killed);
             Files.copy(running.resolve(CncFileDescriptor.CNC_FILE), killed.resolve(CncFileDescriptor.CNC_FILE));
-            try (MediaDriver another = MediaDriverLauncher.launchUnlessRunning(killed.toString()))
+            try (MediaDriver another = MediaDriverLauncher.launchUnlessRunning(killed.toString(), DEFAULT))
             {
                 assertNotNull(another, "none runs there any more");
             }
@@ -42,11 +43,11 @@ class MediaDriverLauncherTest
         final Path own = Files.createDirectory(folder.resolve("own"));
         final Path another = Files.createDirectory(folder.resolve("another"));
         final String aeronDir = folder.resolve("driver").toString();
-        try (MediaDriver first = MediaDriverLauncher.launchUnlessRunning(aeronDir, own))
+        try (MediaDriver first = MediaDriverLauncher.launchUnlessRunning(aeronDir, DEFAULT, own))
         {
             assertNotNull(first, "nothing ran there");
-            assertNull(MediaDriverLauncher.launchUnlessRunning(aeronDir, another), "another driver runs there");
-            try (MediaDriver second = MediaDriverLauncher.launchUnlessRunning(aeronDir, own))
+            assertNull(MediaDriverLauncher.launchUnlessRunning(aeronDir, DEFAULT, another), "another driver runs there");
+            try (MediaDriver second = MediaDriverLauncher.launchUnlessRunning(aeronDir, DEFAULT, own))
             {
                 assertNotNull(second, "whoever owns the folder had started the first, and starts again");
             }
@@ -61,7 +62,7 @@ class MediaDriverLauncherTest
         {
             final Path aeronDir = Files.createDirectory(folder.resolve("driver-" + length));
             Files.write(aeronDir.resolve(CncFileDescriptor.CNC_FILE), new byte[length]);
-            try (MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(aeronDir.toString()))
+            try (MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(aeronDir.toString(), DEFAULT))
             {
                 assertNotNull(driver, length + " bytes");
             }

@@ -9,6 +9,7 @@ import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.net.UdpSettings;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentRunner;
@@ -43,7 +44,7 @@ public final class ClusterConnection implements AutoCloseable
         final ErrorHandler errorHandler = (throwable) -> LOGGER.warn("cluster connection: {}", throwable.toString());
         final PrincipalKey key = PrincipalKey.read(settings.keyFile());
         final WakeupGroup wakeups = new WakeupGroup();
-        driver = MediaDriver.launch(wakeups.configure(new MediaDriver.Context())
+        driver = MediaDriver.launch(wakeups.configure(settings.udp().configure(new MediaDriver.Context()))
             .aeronDirectoryName(settings.aeronDirectory().isEmpty() ?
                 CommonContext.generateRandomDirName() : settings.aeronDirectory())
             .dirDeleteOnStart(true)
@@ -119,7 +120,8 @@ public final class ClusterConnection implements AutoCloseable
         long replyTimeoutMs,
         int maxInFlight,
         Path modelFile,
-        Path eventArchive)
+        Path eventArchive,
+        UdpSettings udp)
     {
     }
 

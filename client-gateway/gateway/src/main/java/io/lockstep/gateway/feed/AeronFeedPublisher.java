@@ -4,8 +4,10 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.aeron.exceptions.AeronException;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.projection.feed.PacketSink;
+import io.lockstep.sbe.FeedProtocol;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -24,6 +26,8 @@ final class AeronFeedPublisher implements AutoCloseable
 
     /** Bounds the time for which a snapshot keeps the agent and the driver from the increments. */
     private static final int CHUNKS_PER_CYCLE = 8;
+    /** Aeron joins packets up to the MTU, so the MTU too must be no more than the longest packet needs. */
+    private static final int MTU_BYTES = FeedProtocol.MAX_PACKET_LENGTH + DataHeaderFlyweight.HEADER_LENGTH;
 
     private final Supplier<Aeron> clients;
     private final WakeupGroup wakeups;
@@ -66,8 +70,8 @@ final class AeronFeedPublisher implements AutoCloseable
 
     private String channel(final int controlPort, final String termLength)
     {
-        return "aeron:udp?control=" + host + ":" + controlPort + "|control-mode=dynamic|fc=max|mtu=1408|term-length=" +
-            termLength;
+        return "aeron:udp?control=" + host + ":" + controlPort + "|control-mode=dynamic|fc=max|mtu=" + MTU_BYTES +
+            "|term-length=" + termLength;
     }
 
     /** Sends an increment or a heartbeat. The driver learns of it at the next {@link #poll}. */

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.feed;
 
+import io.lockstep.net.UdpSettings;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -46,6 +47,7 @@ public final class FeedConfiguration
         Rule.readableFile(), "one line <principalId>:<base64 secret>, of a principal with role EVENT_READER");
     private static final Setting<String> EGRESS_HOST = KEYS.add(
         "cluster.egress.host", Rule.host(), "127.0.0.1", "address of this machine that the nodes can reach");
+    private static final UdpSettings.Keys UDP = new UdpSettings.Keys(KEYS);
     private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
         "folder of the event archive, from which the feed reads the events that nodes have deleted");
     private static final Setting<Path> DATA_DIR =
@@ -159,6 +161,11 @@ public final class FeedConfiguration
     String egressHost()
     {
         return values.get(EGRESS_HOST);
+    }
+
+    UdpSettings udp()
+    {
+        return UDP.of(values).avoidingNodes(values.get(ARCHIVES)).avoiding(feedPort(), feedPort() + 1, httpPort());
     }
 
     /** Null if there is no event archive. */

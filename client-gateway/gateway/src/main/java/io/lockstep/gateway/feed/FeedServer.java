@@ -130,7 +130,7 @@ public final class FeedServer implements AutoCloseable
 
     private MediaDriver launchDriver(final FeedConfiguration configuration)
     {
-        return MediaDriver.launch(wakeups.configure(new MediaDriver.Context())
+        return MediaDriver.launch(wakeups.configure(configuration.udp().configure(new MediaDriver.Context()))
             .aeronDirectoryName(null == configuration.aeronDir() ?
                 CommonContext.generateRandomDirName() : configuration.aeronDir().toString())
             .dirDeleteOnStart(true)

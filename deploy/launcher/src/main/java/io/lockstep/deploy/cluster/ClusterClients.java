@@ -9,6 +9,7 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.net.UdpSettings;
 import io.lockstep.tools.BlockingClient;
 import org.agrona.CloseHelper;
 
@@ -42,7 +43,7 @@ public final class ClusterClients
         final PortLayout ports = instance.settings().ports();
         return connect(
             ports.clusterIngress(), ports.clientHost(), instance.clusterKeyFile(principal), aeronDir, principal,
-            observer);
+            observer, UdpSettings.DEFAULT);
     }
 
     /**
@@ -51,20 +52,21 @@ public final class ClusterClients
      * @param egressHost the address at which the nodes reach this machine.
      * @throws CommandFailure if no session can be opened.
      */
-    public static BlockingClient connect(final String ingress, final String egressHost, final Path keyFile)
+    public static BlockingClient connect(
+        final String ingress, final String egressHost, final UdpSettings udp, final Path keyFile)
     {
         return connect(
-            ingress, egressHost, keyFile, Path.of(CommonContext.generateRandomDirName()), "" + keyFile, null);
+            ingress, egressHost, keyFile, Path.of(CommonContext.generateRandomDirName()), "" + keyFile, null, udp);
     }
 
     private static BlockingClient connect(
         final String ingress, final String egressHost, final Path keyFile, final Path aeronDir, final String principal,
-        final ExchangeListener observer)
+        final ExchangeListener observer, final UdpSettings udp)
     {
         MediaDriver startedDriver = null;
         try
         {
-            final MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
+            final MediaDriver driver = MediaDriver.launch(udp.configure(new MediaDriver.Context())
                 .aeronDirectoryName(aeronDir.toString())
                 .threadingMode(ThreadingMode.SHARED)
                 .dirDeleteOnStart(true)

@@ -9,6 +9,8 @@ import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.net.ReplyPorts;
+import io.lockstep.net.UdpSettings;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.tools.BlockingClient;
@@ -16,6 +18,7 @@ import io.lockstep.tools.Reply;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -89,7 +92,15 @@ final class ClusterAccess
         return null == config ? ClusterClients.connect(instanceOption.instance(), "admin") :
             ClusterClients.connect(
                 bridge.get("cluster.ingress", Rule.members()),
-                bridge.find("cluster.egress.host", Rule.host()).orElse("127.0.0.1"), keyFile);
+                bridge.find("cluster.egress.host", Rule.host()).orElse("127.0.0.1"), udp(bridge), keyFile);
+    }
+
+    private static UdpSettings udp(final ProcessProperties process)
+    {
+        return new UdpSettings(
+            process.find(UdpSettings.REPLY_PORTS, ReplyPorts.rule()).orElse(ReplyPorts.DEFAULT),
+            process.find(UdpSettings.DATAGRAM_BYTES, UdpSettings.datagramRule()).map(Long::intValue)
+            .orElse(UdpSettings.DEFAULT.datagramBytes()), Set.of());
     }
 
     /**
