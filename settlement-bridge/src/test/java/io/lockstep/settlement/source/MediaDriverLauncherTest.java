@@ -46,7 +46,8 @@ class MediaDriverLauncherTest
         try (MediaDriver first = MediaDriverLauncher.launchUnlessRunning(aeronDir, DEFAULT, own))
         {
             assertNotNull(first, "nothing ran there");
-            assertNull(MediaDriverLauncher.launchUnlessRunning(aeronDir, DEFAULT, another), "another driver runs there");
+            assertNull(
+                MediaDriverLauncher.launchUnlessRunning(aeronDir, DEFAULT, another), "another driver runs there");
             try (MediaDriver second = MediaDriverLauncher.launchUnlessRunning(aeronDir, DEFAULT, own))
             {
                 assertNotNull(second, "whoever owns the folder had started the first, and starts again");
