@@ -2,6 +2,7 @@ package io.lockstep.gateway;
 
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.cluster.ClusterAgent;
+import io.lockstep.gateway.cluster.GenesisStarter;
 import io.lockstep.gateway.cluster.KeyMigrator;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
@@ -10,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Sets up a gateway's API keys, and runs their background work: the migration of the key file, and the end of account
- * streams and FIX sessions once the gateway may have missed a revocation.
+ * Sets up a gateway's API keys, and runs their background work: the migration of the key file, the genesis that must
+ * precede it, and the end of account streams and FIX sessions once the gateway may have missed a revocation.
  */
 final class ApiKeyKeeper implements AutoCloseable
 {
@@ -32,6 +34,8 @@ final class ApiKeyKeeper implements AutoCloseable
         Executors.newScheduledThreadPool(2, (task) -> new Thread(task, "api-keys"));
     private final ApiKeyStore store;
     private final KeyMigrator migrator;
+    /** Null without genesis.chain.id. */
+    private final GenesisStarter genesis;
     private boolean wasFresh;
 
     /** Call it before the agent runs. */
@@ -45,6 +49,8 @@ final class ApiKeyKeeper implements AutoCloseable
         store = new ApiKeyStore(
             configuration.importsApiKeys() ? file : file.withoutKeys(), file.sealer(principalSecret), agent, maxAgeNs);
         migrator = new KeyMigrator(agent, store);
+        genesis = null == configuration.genesisChainId() ? null : new GenesisStarter(
+            agent, configuration.genesisChainId(), Path.of(configuration.apiKeysFile() + ".genesis"));
         agent.confirmKeys(Math.min(MAX_PROBE_INTERVAL_NS, maxAgeNs / MIN_PROBES_PER_MAX_AGE), store::whyStale);
     }
 
@@ -61,8 +67,17 @@ final class ApiKeyKeeper implements AutoCloseable
     /** {@code onStale} gets the reason that clients are told. */
     void start(final Consumer<String> onStale)
     {
-        executor.scheduleWithFixedDelay(migrator::poll, 0, TICK_MS, TimeUnit.MILLISECONDS);
+        executor.scheduleWithFixedDelay(this::migrate, 0, TICK_MS, TimeUnit.MILLISECONDS);
         executor.scheduleWithFixedDelay(() -> watch(onStale), 0, TICK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void migrate()
+    {
+        if (null != genesis)
+        {
+            genesis.poll();
+        }
+        migrator.poll();
     }
 
     private void watch(final Consumer<String> onStale)

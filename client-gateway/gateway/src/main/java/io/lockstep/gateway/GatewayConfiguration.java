@@ -131,6 +131,9 @@ public final class GatewayConfiguration
     private static final Setting<Long> API_KEYS_MAX_AGE_MS = KEYS.add(
         "api.keys.max.age.ms", Rule.number(500, 3_600_000, "milliseconds"), "10000",
         "how long a gateway that lags or is cut off from the cluster still accepts API keys");
+    private static final Setting<Long> GENESIS_CHAIN_ID = KEYS.addOptional(
+        "genesis.chain.id", Rule.number(1, Long.MAX_VALUE, ""), "none",
+        "chain id with which the gateway starts a new exchange, unless it has ever seen one run");
 
     private static final Setting<String> TESTING = KEYS.add(
         "testing", Rule.matching("true or false", Pattern.compile("true|false")), "false",
@@ -390,6 +393,12 @@ public final class GatewayConfiguration
     boolean importsApiKeys()
     {
         return Boolean.parseBoolean(values.get(API_KEYS_IMPORT));
+    }
+
+    /** Null if an administrator sends the genesis. */
+    Long genesisChainId()
+    {
+        return values.get(GENESIS_CHAIN_ID);
     }
 
     long apiKeysMaxAgeMs()

@@ -1,0 +1,113 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.projection.OrderState;
+import io.lockstep.restore.DurableFiles;
+import io.lockstep.sbe.common.RejectCode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Starts a new exchange, at the newest feature level. The nodes ignore a genesis, and its level, if they have had one.
+ * <p>
+ * A gateway that has once seen the exchange never sends it. Nodes without events have then lost their data, and need a
+ * restore, not an empty exchange that is open. {@link #poll} blocks, and is for one background thread.
+ */
+public final class GenesisStarter
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(GenesisStarter.class);
+    private static final long WARNING_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final AsyncClusterClient port;
+    private final long chainId;
+    private final Path mark;
+    private long connectedSinceNs = System.nanoTime();
+    private boolean isDone;
+
+    /** @param mark the file that records that this gateway has seen the exchange. */
+    public GenesisStarter(final AsyncClusterClient port, final long chainId, final Path mark)
+    {
+        this.port = port;
+        this.chainId = chainId;
+        this.mark = mark;
+    }
+
+    public void poll()
+    {
+        if (isDone)
+        {
+            return;
+        }
+        final ClusterStatus status = port.status();
+        if (status.eventSeq() > 0)
+        {
+            finish();
+        }
+        else if (!status.isConnected())
+        {
+            connectedSinceNs = System.nanoTime();
+        }
+        else if (!Files.exists(mark))
+        {
+            send();
+        }
+        else if (System.nanoTime() - connectedSinceNs > WARNING_DELAY_NS && null == status.notReady())
+        {
+            isDone = true;
+            LOGGER.error("the nodes have no events, but this gateway has seen the exchange run; restore a backup. " +
+                "To start an empty exchange instead, run: lockstep admin genesis {}", chainId);
+        }
+    }
+
+    private void send()
+    {
+        final PlainCommand command =
+            new PlainCommand("Genesis", OrderState.NONE, false, (client) -> client.genesis(chainId));
+        try
+        {
+            final Outcome outcome =
+                port.submit(KeyImporter.BACKGROUND, command, null, Long.MAX_VALUE, Runnable::run).get();
+            if (Outcome.Kind.APPLIED == outcome.kind())
+            {
+                LOGGER.info("chain {} {}", chainId, outcome.isDuplicate() ? "exists" : "was created");
+                finish();
+            }
+            else if (Outcome.Kind.REJECTED == outcome.kind() && RejectCode.BUSY != outcome.reject())
+            {
+                isDone = true;
+                LOGGER.error("genesis.chain.id: the cluster rejects {} with {}; it must be this exchange's chain id, " +
+                    "and cluster.key.file needs the role ADMIN", chainId, outcome.reject());
+            }
+        }
+        catch (final ExecutionException ex)
+        {
+            LOGGER.debug("cannot send genesis yet; will retry", ex);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void finish()
+    {
+        isDone = true;
+        try
+        {
+            if (!Files.exists(mark))
+            {
+                DurableFiles.write(mark, "This gateway has seen its exchange run, and so sends no genesis.\n");
+            }
+        }
+        catch (final UncheckedIOException ex)
+        {
+            LOGGER.warn("cannot write {}; remove genesis.chain.id, which is no longer needed: {}", mark, ex.toString());
+        }
+    }
+}
