@@ -8,6 +8,7 @@ import io.lockstep.deploy.command.BenchCommand;
 import io.lockstep.deploy.command.ChaosCommand;
 import io.lockstep.deploy.command.CheckStoresCommand;
 import io.lockstep.deploy.command.CloseCommand;
+import io.lockstep.deploy.command.ClusterCommand;
 import io.lockstep.deploy.command.CqlCommand;
 import io.lockstep.deploy.command.DemoCommand;
 import io.lockstep.deploy.command.DownCommand;
@@ -62,6 +63,7 @@ import java.util.Locale;
         "  deploy/lockstep admin        look after customers, orders, money and markets",
         "  deploy/lockstep demo         run a checked tour: trading, failover, restart",
         "  deploy/lockstep down         stop all processes; --purge also deletes data",
+        "  deploy/lockstep cluster      set up an exchange on several hosts",
         "",
         "Exit codes: 0 success, 1 failure, 2 usage error. Each command has its own --help."},
     subcommands = {
@@ -73,7 +75,7 @@ import java.util.Locale;
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,
         DrillCommand.class, PromoteCommand.class, LossCommand.class, HaltCommand.class, ResumeCommand.class,
         RestoreCommand.class, CloseCommand.class, OpenCommand.class,
-        BadDayCommand.class})
+        BadDayCommand.class, ClusterCommand.class})
 public final class Lockstep implements Runnable
 {
     @Spec

@@ -1,6 +1,8 @@
 package io.lockstep.deploy.command;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.hosts.ClusterDescription;
+import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.LocalExchange;
@@ -17,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The {@code keys} command: lists or creates the key files. It never prints secrets, which would stay in the terminal.
@@ -34,7 +37,8 @@ public final class KeysCommand implements Runnable
     private InstanceOption instanceOption;
 
     @Option(names = "--create",
-        description = "Create missing keys and a chain id without starting a process, as deploy/compose needs.")
+        description = "Create missing keys and a chain id without starting a process, as deploy/compose needs. They " +
+            "include no example trader.")
     private boolean create;
 
     KeysCommand()
@@ -51,12 +55,16 @@ public final class KeysCommand implements Runnable
                 new LocalExchange(SourceTree.find(), instance, new Progress(System.out), new SbeGenesis());
             InstanceLock.whileHeld(instance, () ->
             {
+                new Credentials().createForProduction(instance);
                 exchange.setUp(null);
                 exchange.addFeedPrincipal();
                 return 0;
             });
         }
-        instance.settings();
+        if (ClusterDescription.in(instance.dir()).isEmpty())
+        {
+            instance.settings();
+        }
         final PrintWriter out = spec.commandLine().getOut();
         out.println("HTTP, one line apiKey:secret");
         for (final String permission : List.of("ADMIN", "CASHIER"))
@@ -64,10 +72,13 @@ public final class KeysCommand implements Runnable
             line(out, permission.toLowerCase(Locale.ROOT), instance.apiKeyFile(permission));
         }
         out.println("SBE, one line principal:base64 secret");
-        for (final String principal : List.of("gateway", "bridge", "feed", "admin", "trader-1001", "trader-1002"))
+        for (final String principal : List.of("gateway", "bridge", "feed", "admin"))
         {
             line(out, principal, instance.clusterKeyFile(principal));
         }
+        // Only a production set has the first, and only the set of "up" has the others.
+        Stream.of("cashier", "trader-1001", "trader-1002").filter((id) -> Files.exists(instance.clusterKeyFile(id)))
+            .forEach((id) -> line(out, id, instance.clusterKeyFile(id)));
         out.flush();
     }
 

@@ -16,6 +16,9 @@ import java.util.List;
  */
 public final class Credentials
 {
+    /** The principal as which a standby closes the old site. */
+    public static final String FENCE = "standby";
+
     private static final int SECRET_LENGTH = 32;
     private static final int API_KEY_LENGTH = 24;
 
@@ -26,18 +29,40 @@ public final class Credentials
     private static final Principal FEED = new Principal(Instance.FEED, "EVENT_READER", "");
     private static final List<Principal> PRINCIPALS = List.of(
         new Principal("node", "NODE", ""),
-        new Principal("gateway", "GATEWAY,CASHIER,ADMIN,BRIDGE", ""),
+        // The gateway sends the commands of its CASHIER and ADMIN API keys.
+        new Principal("gateway", "GATEWAY,CASHIER,ADMIN", ""),
         new Principal("bridge", "BRIDGE", ""),
         FEED,
-        new Principal("admin", "ADMIN,CASHIER", ""),
+        new Principal("admin", "ADMIN,CASHIER", ""));
+    /** A local instance uses the administrator's key for both. */
+    private static final List<Principal> PRODUCTION = List.of(
+        new Principal("cashier", "CASHIER", ""),
+        new Principal(FENCE, "ADMIN", ""));
+    private static final List<Principal> EXAMPLES = List.of(
         new Principal("trader-1001", "TRADER", "1001"),
         new Principal("trader-1002", "TRADER", "1002"));
 
     private final SecureRandom random = new SecureRandom();
 
+    /** Creates the missing keys of an exchange with real customers, which has no example trader. */
+    public void createForProduction(final Instance instance)
+    {
+        createPrincipals(instance, PRODUCTION);
+        createApiKeys(instance);
+    }
+
+    /** The example traders that the principals file has. */
+    public static List<String> examplesIn(final Instance instance)
+    {
+        final String principals = principals(instance);
+        return EXAMPLES.stream().map(Principal::id).filter((id) -> principals.contains("principal." + id + "."))
+            .toList();
+    }
+
+    /** Creates the missing keys of a local instance, with two example traders. */
     public void createMissing(final Instance instance)
     {
-        createPrincipals(instance);
+        createPrincipals(instance, EXAMPLES);
         createApiKeys(instance);
         if (instance.exists() && instance.settings().stores().isSecured())
         {
@@ -56,7 +81,7 @@ public final class Credentials
         }
     }
 
-    private void createPrincipals(final Instance instance)
+    private void createPrincipals(final Instance instance, final List<Principal> more)
     {
         if (Files.exists(instance.principalsFile()))
         {
@@ -64,6 +89,7 @@ public final class Credentials
         }
         final StringBuilder lines = new StringBuilder();
         PRINCIPALS.forEach((principal) -> lines.append(createKey(instance, principal)));
+        more.forEach((principal) -> lines.append(createKey(instance, principal)));
         // Written last: its presence marks the set of keys as complete.
         SecretFile.create(instance.principalsFile(), lines.toString());
     }

@@ -52,7 +52,7 @@ class CredentialsTest
         final Properties principals = load(instance.principalsFile());
         final Map<String, String> roles = new HashMap<>();
         roles.put("node", "NODE");
-        roles.put("gateway", "GATEWAY,CASHIER,ADMIN,BRIDGE");
+        roles.put("gateway", "GATEWAY,CASHIER,ADMIN");
         roles.put("bridge", "BRIDGE");
         roles.put("feed", "EVENT_READER");
         roles.put("admin", "ADMIN,CASHIER");

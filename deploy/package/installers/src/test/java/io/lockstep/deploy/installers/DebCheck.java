@@ -25,6 +25,7 @@ class DebCheck
 {
     private static final Pattern EXEC_START = Pattern.compile(
         "(?m)^ExecStart=(\\S+) (\\S+)(?:.|\\\\\n)*? (/etc/\\S+)");
+    private static final String FIREWALL = "/usr/lib/systemd/system/lockstep-firewall.service";
 
     private final Map<String, Archive> parts = new TreeMap<>();
 
@@ -58,7 +59,7 @@ class DebCheck
         final Archive data = parts.get("data.tar.gz");
         data.assertRunsFrom("/usr/share/lockstep");
         final List<String> units = data.paths("/usr/lib/systemd/system/lockstep-").stream()
-            .filter((path) -> path.endsWith(".service")).toList();
+            .filter((path) -> path.endsWith(".service") && !FIREWALL.equals(path)).toList();
         assertEquals(6, units.size(), units.toString());
         for (final String unit : units)
         {
@@ -68,6 +69,16 @@ class DebCheck
             assertTrue(unit.endsWith("/lockstep-" + start.group(2) + ".service"), unit);
             assertTrue(data.text(unit).contains("\nConditionPathExists=" + start.group(3) + "\n"), unit);
             data.mode(start.group(3));
+        }
+    }
+
+    @Test
+    void shouldLoadTheFirewallBeforeEveryProcess()
+    {
+        final String unit = parts.get("data.tar.gz").text(FIREWALL);
+        for (final String role : List.of("node", "gateway", "bridge", "feed", "standby"))
+        {
+            assertTrue(Pattern.compile("(?m)^Before=.*lockstep-" + role + "\\.service").matcher(unit).find(), role);
         }
     }
 

@@ -1,0 +1,148 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.hosts.Bundle.Access;
+import io.lockstep.deploy.hosts.Bundle.Content;
+import io.lockstep.deploy.instance.Credentials;
+import io.lockstep.deploy.instance.ServerIdentity;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.restore.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Decides which settings and which secrets each host gets. Not thread-safe. */
+final class BundleAssembler
+{
+    private static final String GENERATED =
+        "Written by lockstep cluster join, which replaces edits. Use: lockstep cluster init --set ";
+
+    private final ClusterDescription cluster;
+    private final Path keys;
+    private final Map<String, ServerIdentity> fixIdentities = new TreeMap<>();
+
+    BundleAssembler(final ClusterDescription cluster, final Path keys)
+    {
+        this.cluster = cluster;
+        this.keys = keys;
+    }
+
+    Bundle bundleOf(final String host)
+    {
+        final SortedMap<String, Content> files = new TreeMap<>();
+        final List<Role> roles = cluster.roles(host);
+        files.put(HostFiles.IDENTITY, new Content(Access.PUBLIC,
+            "name=" + host + "\nroles=" + roles.stream().map(Role::word).collect(Collectors.joining(",")) + "\n"));
+        files.put(HostFiles.DESCRIPTION, new Content(Access.PUBLIC, cluster.text()));
+        files.put(HostFiles.FIREWALL, new Content(Access.PUBLIC, Firewall.rules(cluster, host)));
+        if (!cluster.tunnels().isEmpty())
+        {
+            files.put(HostFiles.TUNNEL, new Content(Access.ROOT, tunnelOf(host)));
+        }
+        // A node comes first, so a standby on its host shares its principals.
+        roles.forEach((role) -> addRole(files, host, role));
+        if (roles.contains(Role.BRIDGE))
+        {
+            // For loss apply and open after a restore, when nobody should have to search for it.
+            files.put(HostFiles.ADMIN_KEY, new Content(Access.ROOT, HostFiles.read(keys.resolve("admin.key"))));
+        }
+        return new Bundle(files);
+    }
+
+    String tunnelOf(final String peer)
+    {
+        return new WireGuard(cluster, keys.resolve("wireguard")).configuration(peer);
+    }
+
+    /** Writes the certificates that FIX clients must trust, if the bundles so far needed generated ones. */
+    void writeFixTrust()
+    {
+        final StringBuilder trusted = new StringBuilder();
+        try
+        {
+            for (final ServerIdentity identity : fixIdentities.values())
+            {
+                trusted.append(identity.caPem());
+            }
+        }
+        catch (final GeneralSecurityException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+        if (!trusted.isEmpty())
+        {
+            DurableFiles.write(keys.resolve("fix").resolve("ca.pem"), trusted.toString());
+        }
+    }
+
+    /** A process gets a key only if its settings name that file. */
+    private void addRole(final Map<String, Content> files, final String host, final Role role)
+    {
+        final Map<String, String> settings = RoleSettings.of(cluster, host, role);
+        final Map<String, String> secrets = new HashMap<>();
+        settings.forEach((key, path) ->
+        {
+            final String name = path.substring(path.lastIndexOf('/') + 1);
+            if (key.endsWith(".file") && path.equals(HostFiles.ETC + name) && Files.isRegularFile(keys.resolve(name)))
+            {
+                secrets.put(path, HostFiles.read(keys.resolve(name)));
+            }
+        });
+        if (Role.STANDBY == role && secrets.containsKey(HostFiles.PRINCIPALS))
+        {
+            secrets.put(HostFiles.PRINCIPALS, standbyPrincipals(secrets.get(HostFiles.PRINCIPALS), settings));
+        }
+        if (settings.containsValue(HostFiles.API_KEYS))
+        {
+            final String all = HostFiles.read(keys.resolve("api-keys.properties"));
+            final Map<String, String> sealing = HostFiles.parse(all);
+            sealing.keySet().retainAll(List.of("sealing.keys"));
+            secrets.put(HostFiles.API_KEYS, Boolean.parseBoolean(settings.get("api.keys.import")) ? all :
+                HostFiles.format("The first gateway imports the API keys.", sealing));
+        }
+        if (settings.containsValue(RoleSettings.FIX_CERTIFICATE) && !secrets.containsKey(RoleSettings.FIX_CERTIFICATE))
+        {
+            final String pem = fixPem(host);
+            final int keyStart = pem.indexOf("-----BEGIN PRIVATE KEY");
+            secrets.put(RoleSettings.FIX_CERTIFICATE, pem.substring(0, keyStart));
+            secrets.put(RoleSettings.FIX_KEY, pem.substring(keyStart));
+        }
+        secrets.forEach((path, text) -> files.putIfAbsent(path, new Content(Access.SERVICE, text)));
+        files.put(role.settingsFile(),
+            new Content(Access.PUBLIC, HostFiles.format(GENERATED + role.word() + ".KEY=VALUE", settings)));
+    }
+
+    /** A standby accepts no client. It logs on as a node, and as the administrator that closes the old site. */
+    private static String standbyPrincipals(final String all, final Map<String, String> settings)
+    {
+        final Map<String, String> principals = HostFiles.parse(all);
+        settings.putIfAbsent("fence.principal",
+            principals.containsKey("principal." + Credentials.FENCE + ".roles") ? Credentials.FENCE : "admin");
+        final List<String> needed = List.of("principal.node", "principal." + settings.get("fence.principal"));
+        principals.keySet().removeIf((key) -> !needed.contains(key.replaceFirst("\\.[^.]*$", "")));
+        return HostFiles.format("The principals as which the standby logs on.", principals);
+    }
+
+    /** Each gateway has a certificate of its own, so that a new gateway changes no other. */
+    private String fixPem(final String host)
+    {
+        final Path file = keys.resolve("fix").resolve(host + ".p12");
+        try
+        {
+            final boolean isDnsName = host.matches("[A-Za-z][A-Za-z0-9.-]*");
+            fixIdentities.put(host, ServerIdentity.readOrIssue(
+                file, isDnsName ? List.of(host, cluster.address(host)) : List.of(cluster.address(host))));
+            return fixIdentities.get(host).serverPem();
+        }
+        catch (final IOException | GeneralSecurityException ex)
+        {
+            throw new CommandFailure("cannot create the FIX certificate " + file + ": " + ex, ex);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.lockstep.deploy.hosts;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The shell script at the start of a bundle. It installs the package that follows it, and joins. Stateless. */
+final class BundleScript
+{
+    private static final String START = """
+        #!/bin/sh
+        # The Lockstep bundle of %s. It holds secrets. Run it there as root: sh FILE
+        set -eu
+        fail() { echo "lockstep: $*" >&2; exit 1; }
+        [ "$(id -u)" = 0 ] || fail "run this as root: sudo sh $0"
+        """;
+    /** Two builds may have one version, so the checksum says whether this package is installed. */
+    private static final String INSTALL = """
+        sum=%1$s
+        if [ ! -x /usr/bin/lockstep ] || [ "$(cat /etc/lockstep/package.sha256 2> /dev/null)" != "$sum" ]%4$s; then
+          folder=$(mktemp -d)
+          trap 'rm -rf "$folder"' EXIT
+          chmod 755 "$folder"
+          deb="$folder/lockstep.deb"
+          tail -n +LINE "$0" | head -c %2$d > "$deb"
+          chmod 644 "$deb"
+          [ "$(sha256sum < "$deb")" = "$sum  -" ] || fail "$0 is damaged; copy it again"
+          export DEBIAN_FRONTEND=noninteractive
+          get() { apt-get install -qy -o Dpkg::Options::=--force-confold "$@" < /dev/null; }
+          get_all() { get --reinstall "$deb"%3$s; }
+          get_all || { apt-get update -q && get_all; }
+          echo "$sum" > /etc/lockstep/package.sha256
+          rm -rf "$folder"
+        fi
+        """;
+    private static final String JOIN = """
+        command -v lockstep > /dev/null || fail "install the package first: apt install ./lockstep_VERSION_all.deb"
+        exec lockstep cluster join "$@" -- "$0"
+        """;
+
+    private BundleScript()
+    {
+    }
+
+    /** @param deb the package that follows the script, or null. */
+    static String text(final String host, final Path deb, final boolean hasTunnel) throws IOException
+    {
+        final String install = null == deb ? "" : INSTALL.formatted(
+            Digest.of(List.of(deb)), Files.size(deb), " && get nftables" + (hasTunnel ? " wireguard-tools" : ""),
+            hasTunnel ? " ||\n  ! command -v wg-quick > /dev/null" : "");
+        final String script = START.formatted(host) + install + JOIN;
+        return script.replace("+LINE", "+" + (script.lines().count() + 1));
+    }
+}

@@ -1,0 +1,188 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.instance.Credentials;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.SecretFile;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.restore.DurableFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The operator's directory of a cluster: its description, all its keys, and the bundles. Not thread-safe. */
+public final class ClusterDirectory
+{
+    private final Instance instance;
+    private final Consumer<String> out;
+
+    /** @param out gets the lines for the operator. */
+    public ClusterDirectory(final Path dir, final Consumer<String> out)
+    {
+        // The keys have the names and places of a local instance's, which "keys --create" also writes.
+        this.instance = new Instance(dir);
+        this.out = out;
+    }
+
+    public Path bundle(final String host)
+    {
+        return instance.dir().resolve("bundles").resolve(host + ".bundle");
+    }
+
+    /** Keeps the keys and the chain id that the directory has. */
+    public ClusterDescription init(final DescriptionBuilder options)
+    {
+        final ClusterDescription previous =
+            ClusterDescription.in(instance.dir()).orElse(new ClusterDescription(Map.of()));
+        final ClusterDescription cluster = options.build(chainId(previous), previous);
+        for (final Role role : Role.values())
+        {
+            checkOverrides(cluster, role);
+        }
+        createKeys(cluster);
+        final BundleAssembler assembler = new BundleAssembler(cluster, keys());
+        final Map<String, Bundle> bundles = new LinkedHashMap<>();
+        cluster.hosts().forEach((host) -> bundles.put(host, assembler.bundleOf(host)));
+        assembler.writeFixTrust();
+        // The keys exist nowhere else yet.
+        DurableFiles.syncTree(keys());
+        DurableFiles.write(instance.dir().resolve(ClusterDescription.FILE), cluster.text());
+
+        final String deb = cluster.values().get(ClusterDescription.PACKAGE);
+        bundles.forEach((host, bundle) ->
+        {
+            final String change = change(host, bundle);
+            bundle.write(bundle(host), null == deb ? null : Path.of(deb));
+            out.accept(bundle(host) + ": " + cluster.address(host) + ", " +
+                bundle.roles().stream().map(Role::word).collect(Collectors.joining(" and ")) + "; " + change);
+        });
+        writeGuestTunnels(cluster, assembler);
+        previous.hosts().stream().filter((host) -> !bundles.containsKey(host)).forEach((host) ->
+        {
+            DirectoryTree.delete(bundle(host));
+            out.accept(host + " has left the cluster. If it still runs, stop it there: apt remove lockstep");
+        });
+        return cluster;
+    }
+
+    /**
+     * Gives a node another host.
+     *
+     * @param replacement {@code NAME} or {@code NAME=IP}; null for a new machine with the same name and address.
+     * @param deb null to keep the package.
+     */
+    public ClusterDescription replace(final String node, final String replacement, final Path deb)
+    {
+        final ClusterDescription cluster = ClusterDescription.in(instance.dir()).orElseThrow(() -> new CommandFailure(
+            "--dir: must be the directory of lockstep cluster init, but " + instance.dir() + " has no " +
+            ClusterDescription.FILE));
+        final String same = node + "=" + cluster.values().get(ClusterDescription.ADDRESS + node);
+        return init(DescriptionBuilder.replacing(cluster, node, Objects.toString(replacement, same))
+            .debianPackage(deb));
+    }
+
+    private Path keys()
+    {
+        return instance.principalsFile().getParent();
+    }
+
+    private String chainId(final ClusterDescription previous)
+    {
+        if (!previous.values().isEmpty())
+        {
+            return previous.get(ClusterDescription.CHAIN_ID);
+        }
+        return Long.toString(
+            instance.exists() ? instance.settings().chainId() : new SecureRandom().nextLong(1, Long.MAX_VALUE));
+    }
+
+    private void checkOverrides(final ClusterDescription cluster, final Role role)
+    {
+        final Map<String, String> overrides = cluster.overrides(role);
+        if (overrides.isEmpty())
+        {
+            return;
+        }
+        if (cluster.hosts(role).isEmpty())
+        {
+            out.accept("warning: --set " + role.word() + " has no effect without --" + role.word());
+            return;
+        }
+        SettingsCheck.requireValid(role, RoleSettings.of(cluster, cluster.hosts(role).get(0), role));
+        overrides.keySet().stream().filter((key) -> key.matches(".*\\.ports?")).forEach((key) -> out.accept(
+            "warning: --set " + role.word() + "." + key + ": the firewall and the other hosts know only the " +
+            "standard ports"));
+    }
+
+    private void createKeys(final ClusterDescription cluster)
+    {
+        if (!Files.exists(instance.principalsFile()) && Files.exists(instance.dir().resolve(ClusterDescription.FILE)))
+        {
+            throw new CommandFailure(instance.principalsFile() + " is missing, and new keys would lock the hosts " +
+                "out of each other; restore " + keys() + ", or use another --dir for a new exchange");
+        }
+        final Credentials credentials = new Credentials();
+        credentials.createForProduction(instance);
+        if (!cluster.hosts(Role.FEED).isEmpty() && Credentials.lacksFeed(instance))
+        {
+            credentials.addFeed(instance);
+        }
+        for (final Role role : List.of(Role.GATEWAY, Role.BRIDGE, Role.FEED))
+        {
+            if (!cluster.hosts(role).isEmpty() && !Files.exists(instance.clusterKeyFile(role.word())))
+            {
+                throw new CommandFailure(instance.clusterKeyFile(role.word()) + " is missing; copy it from a " +
+                    role.word() + "'s " + HostFiles.ETC);
+            }
+        }
+        final List<String> examples = Credentials.examplesIn(instance);
+        if (!examples.isEmpty())
+        {
+            out.accept("warning: " + instance.principalsFile() + " has the example traders " +
+                String.join(" and ", examples) + "; delete their lines and run this command again");
+        }
+    }
+
+    /** What joining will do on a host that has the previous bundle. */
+    private String change(final String host, final Bundle bundle)
+    {
+        final Bundle before;
+        try
+        {
+            before = Bundle.read(bundle(host));
+        }
+        catch (final CommandFailure ex)
+        {
+            return "new";
+        }
+        final TreeSet<String> paths = new TreeSet<>(bundle.files().keySet());
+        paths.addAll(before.files().keySet());
+        final List<String> changed = new ArrayList<>();
+        paths.stream().filter((path) -> !Objects.equals(before.files().get(path), bundle.files().get(path)))
+            .forEach((path) -> changed.add(Path.of(path).getFileName().toString()));
+        return changed.isEmpty() ? "unchanged" : "changed: " + String.join(", ", changed);
+    }
+
+    private void writeGuestTunnels(final ClusterDescription cluster, final BundleAssembler assembler)
+    {
+        final Path folder = instance.dir().resolve("tunnels");
+        DirectoryTree.delete(folder);
+        cluster.tunnels().forEach((peer, address) ->
+        {
+            if (!cluster.hosts().contains(peer))
+            {
+                final Path file = folder.resolve(peer + ".conf");
+                SecretFile.create(file, assembler.tunnelOf(peer));
+                out.accept(file + ": for wg-quick on " + peer + ", whose tunnel address is " + address);
+            }
+        });
+    }
+}

@@ -1,0 +1,241 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.settings.Endpoint;
+import io.lockstep.settings.Rule;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static io.lockstep.deploy.hosts.ClusterDescription.ADDRESS;
+import static io.lockstep.deploy.hosts.ClusterDescription.HOSTS;
+import static io.lockstep.deploy.hosts.ClusterDescription.TUNNEL;
+
+/** Checks the operator's options, and makes a {@link ClusterDescription} of them. Not thread-safe. */
+public final class DescriptionBuilder
+{
+    private static final int NODE_COUNT = 3;
+    private static final int MAX_REPLICATION = 9;
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern HOST = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,199})(?:=(.*))?");
+    private static final Pattern SETTING = Pattern.compile("([a-z]+)\\.([a-z0-9.]+)=(.*)");
+    private static final Pattern PORTS = Pattern.compile("([1-9]\\d{0,4})(?:-([1-9]\\d{0,4}))?");
+    /** These differ from host to host, so one value cannot fit a role. */
+    private static final Set<String> DERIVED_KEYS = Set.of(
+        "node.id", "cluster.members", "cluster.ingress", "cluster.archives", "cluster.egress.host", "standby.host");
+
+    private final Map<String, String> values = new HashMap<>();
+    /** The address that was given for each name, or null. */
+    private final Map<String, String> addresses = new HashMap<>();
+    private boolean hasWireGuard;
+
+    /** Starts from a description, in which a node gets another name or address. It keeps its id and tunnel address. */
+    static DescriptionBuilder replacing(final ClusterDescription cluster, final String node, final String replacement)
+    {
+        if (!cluster.hosts(Role.NODE).contains(node))
+        {
+            throw new CommandFailure(
+                "--node: must be one of " + String.join(", ", cluster.hosts(Role.NODE)) + ", not " + node);
+        }
+        final DescriptionBuilder builder = new DescriptionBuilder().wireGuard(!cluster.tunnels().isEmpty());
+        builder.values.putAll(cluster.values());
+        builder.values.keySet().removeIf((key) -> key.startsWith(ADDRESS) || key.startsWith(TUNNEL));
+        for (final Role role : Role.values())
+        {
+            builder.hosts(role, cluster.hosts(role).stream()
+                .map((host) -> host.equals(node) ? replacement : host + "=" + cluster.address(host)).toList());
+        }
+        return builder;
+    }
+
+    /** @param hosts each {@code NAME} or {@code NAME=IP}. */
+    public DescriptionBuilder hosts(final Role role, final List<String> hosts)
+    {
+        final List<String> names = hosts.stream().map((host) -> addHost(role, host)).toList();
+        if (names.stream().distinct().count() != names.size())
+        {
+            throw new CommandFailure("--" + role.word() + ": a host can run only one " + role.word() + ", but " +
+                String.join(", ", names) + " names one twice");
+        }
+        if (Role.NODE == role && NODE_COUNT != names.size())
+        {
+            throw new CommandFailure("--node: must be given " + NODE_COUNT + " times, not " + names.size());
+        }
+        return put(HOSTS + role.word(), names);
+    }
+
+    private String addHost(final Role role, final String text)
+    {
+        final Matcher host = HOST.matcher(text);
+        if (!host.matches())
+        {
+            throw new CommandFailure("--" + role.word() + ": must be NAME or NAME=IP, with a name of letters, " +
+                "digits, dots and dashes, not " + text);
+        }
+        final String known = addresses.putIfAbsent(host.group(1), host.group(2));
+        if (null != known && null != host.group(2) && !known.equals(host.group(2)))
+        {
+            throw new CommandFailure(host.group(1) + " has two addresses, " + known + " and " + host.group(2) +
+                "; give it one");
+        }
+        return host.group(1);
+    }
+
+    public DescriptionBuilder admit(final Audience audience, final List<String> networks)
+    {
+        return put(ClusterDescription.ADMIT + audience.word(),
+            networks.stream().map((network) -> Addresses.network("--" + audience.word(), network)).toList());
+    }
+
+    public DescriptionBuilder stores(final String kafka, final String cql, final int replication)
+    {
+        if (replication < 1 || replication > MAX_REPLICATION)
+        {
+            throw new CommandFailure("--replication: must be from 1 to " + MAX_REPLICATION + ", not " + replication);
+        }
+        values.put(ClusterDescription.REPLICATION, Integer.toString(replication));
+        return endpoints(ClusterDescription.KAFKA, kafka).endpoints(ClusterDescription.CQL, cql);
+    }
+
+    private DescriptionBuilder endpoints(final String key, final String text)
+    {
+        final List<Endpoint> endpoints = Rule.endpoints().parse(text);
+        if (null == endpoints)
+        {
+            throw new CommandFailure("--" + key + ": must be HOST:PORT,HOST:PORT,..., not " + text);
+        }
+        return put(key, endpoints.stream().map(Endpoint::toString).toList());
+    }
+
+    public DescriptionBuilder fix(final boolean isOn)
+    {
+        return put(ClusterDescription.FIX, isOn ? List.of("true") : List.of());
+    }
+
+    public DescriptionBuilder wireGuard(final boolean isOn)
+    {
+        hasWireGuard = isOn;
+        return this;
+    }
+
+    /** @param deb null to leave the package as it is. */
+    public DescriptionBuilder debianPackage(final Path deb)
+    {
+        if (null != deb)
+        {
+            values.put(ClusterDescription.PACKAGE, deb.toAbsolutePath().normalize().toString());
+        }
+        return this;
+    }
+
+    /** @param ports each {@code PORT} or {@code FIRST-LAST}. */
+    public DescriptionBuilder spareUdp(final List<String> ports)
+    {
+        for (final String text : ports)
+        {
+            final Matcher range = PORTS.matcher(text);
+            final int last = range.matches() ? Integer.parseInt(range.group(null == range.group(2) ? 1 : 2)) : 0;
+            if (0 == last || last > MAX_PORT || Integer.parseInt(range.group(1)) > last)
+            {
+                throw new CommandFailure("--spare-udp: must be PORT or FIRST-LAST, up to 65535, not " + text);
+            }
+        }
+        return put(ClusterDescription.SPARED_UDP, ports);
+    }
+
+    /** @param text {@code ROLE.KEY=VALUE}. */
+    public DescriptionBuilder set(final String text)
+    {
+        final Matcher setting = SETTING.matcher(text);
+        final List<String> roles = Arrays.stream(Role.values()).map(Role::word).toList();
+        if (!setting.matches() || !roles.contains(setting.group(1)))
+        {
+            throw new CommandFailure(
+                "--set: must be ROLE.KEY=VALUE, with a role of " + String.join(", ", roles) + ", not " + text);
+        }
+        if (DERIVED_KEYS.contains(setting.group(2)))
+        {
+            throw new CommandFailure(
+                "--set " + text + ": this key follows from the hosts; change it with --" + setting.group(1));
+        }
+        if (HostFiles.ADMIN_KEY.equals(setting.group(3)))
+        {
+            throw new CommandFailure("--set " + text + ": no process may read admin.key; for deposits and " +
+                "withdrawals, use " + HostFiles.ETC + "cashier.key");
+        }
+        values.put(ClusterDescription.SET + setting.group(1) + "." + setting.group(2), setting.group(3));
+        return this;
+    }
+
+    private DescriptionBuilder put(final String key, final List<String> items)
+    {
+        values.compute(key, (same, old) -> items.isEmpty() ? null : String.join(",", items));
+        return this;
+    }
+
+    /** @param previous the description that this one replaces; it may be empty. */
+    ClusterDescription build(final String chainId, final ClusterDescription previous)
+    {
+        values.put(ClusterDescription.CHAIN_ID, chainId);
+        final Map<String, String> names = new HashMap<>();
+        new ClusterDescription(values).hosts().forEach((name) ->
+        {
+            final String address = Addresses.ofHost(name, addresses.get(name));
+            final String other = names.put(address, name);
+            if (null != other)
+            {
+                throw new CommandFailure(other + " and " + name + " both have the address " + address +
+                    "; to give a host several roles, use one name for all of them");
+            }
+            values.put(ADDRESS + name, address);
+        });
+        final String deb = values.get(ClusterDescription.PACKAGE);
+        if (null != deb && !(deb.endsWith(".deb") && Files.isRegularFile(Path.of(deb))))
+        {
+            throw new CommandFailure("--package: must be a .deb file that exists, not " + deb);
+        }
+        final ClusterDescription cluster = new ClusterDescription(values);
+        requireSameIds(cluster.hosts(Role.NODE), previous.hosts(Role.NODE));
+        if (hasWireGuard)
+        {
+            // An operator or SBE client with a single address gets a tunnel too, because the nodes listen only there.
+            final List<String> peers = Stream.concat(cluster.hosts().stream(),
+                Stream.of(Audience.OPERATOR, Audience.SBE_CLIENT).flatMap((kind) -> cluster.networks(kind).stream())
+                    .filter((network) -> !network.contains("/") && !names.containsKey(network))).distinct().toList();
+            WireGuard.assignAddresses(peers, inheritedTunnels(cluster, previous))
+                .forEach((peer, address) -> values.put(TUNNEL + peer, address));
+        }
+        return new ClusterDescription(values);
+    }
+
+    /** A node's replacement takes over its tunnel address, so that no other process must restart. */
+    private static Map<String, String> inheritedTunnels(
+        final ClusterDescription cluster, final ClusterDescription previous)
+    {
+        final List<String> before = previous.hosts(Role.NODE);
+        return previous.tunnels().entrySet().stream().collect(Collectors.toMap(
+            (tunnel) -> before.contains(tunnel.getKey()) && !cluster.hosts().contains(tunnel.getKey()) ?
+                cluster.hosts(Role.NODE).get(before.indexOf(tunnel.getKey())) : tunnel.getKey(),
+            Map.Entry::getValue, (first, second) -> first));
+    }
+
+    private static void requireSameIds(final List<String> nodes, final List<String> before)
+    {
+        for (final String node : nodes)
+        {
+            if (before.contains(node) && before.indexOf(node) != nodes.indexOf(node))
+            {
+                throw new CommandFailure("--node: " + node + " is node " + before.indexOf(node) + ", and cannot " +
+                    "become node " + nodes.indexOf(node) + "; keep the order " + String.join(", ", before));
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.lockstep.deploy.hosts;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The SHA-256 of files. Stateless. */
+final class Digest
+{
+    private Digest()
+    {
+    }
+
+    /** Hashes the files' concatenation, and skips those that do not exist. */
+    static String of(final List<Path> files)
+    {
+        try
+        {
+            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (final Path file : files.stream().filter(Files::isRegularFile).toList())
+            {
+                try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest))
+                {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        catch (final NoSuchAlgorithmException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+}

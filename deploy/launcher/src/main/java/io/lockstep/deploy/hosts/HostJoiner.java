@@ -1,0 +1,207 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.hosts.Bundle.Access;
+import io.lockstep.deploy.hosts.Bundle.Content;
+import io.lockstep.deploy.instance.DirectoryTree;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Installs a bundle, and brings the host's services in line with it. It records the digest of everything with which a
+ * service was started, and restarts a service only if that differs. So it also completes an interrupted run. Not
+ * thread-safe.
+ */
+public final class HostJoiner
+{
+    static final String UNITS = "/usr/lib/systemd/system/";
+    static final String FIREWALL_UNIT = "lockstep-firewall.service";
+
+    private static final String HOME = "/usr/share/lockstep/";
+    private static final String STATE = HostFiles.ETC + "joined.properties";
+    /** The key in {@link #STATE} of the secrets that were installed. The other keys are units. */
+    private static final String SECRETS = "secrets";
+    private static final String SYSTEMCTL = "systemctl";
+
+    private final HostSystem system;
+    private final Bundle bundle;
+    private final Consumer<String> out;
+    private final FileInstaller installer;
+    private final Map<String, String> state;
+    private boolean hasChanged;
+
+    /** @param out gets a line for each change. */
+    public HostJoiner(final HostSystem system, final Bundle bundle, final Consumer<String> out)
+    {
+        this.system = system;
+        this.bundle = bundle;
+        this.out = out;
+        this.installer = new FileInstaller(system);
+        this.state = HostFiles.properties(at(STATE));
+    }
+
+    /** Installs the files, and starts the firewall and the tunnel. */
+    public void install()
+    {
+        new JoinGuard(system, bundle).check();
+        stopFormerRoles();
+        bundle.files().forEach(this::installFile);
+        removeFormerSecrets();
+        final boolean isLoaded = system.run("nft", "list", "table", "inet", Firewall.TABLE).isSuccess();
+        if (!isLoaded)
+        {
+            state.remove(FIREWALL_UNIT);
+        }
+        // A reload leaves no moment without rules, and keeps the tunnel's sessions.
+        converge(FIREWALL_UNIT, "reload", List.of(at(HostFiles.FIREWALL)));
+        if (bundle.files().containsKey(HostFiles.TUNNEL))
+        {
+            final String ownAddress = bundle.cluster().clusterAddress(bundle.host());
+            converge(WireGuard.UNIT, system.hasAddress(ownAddress) ? "reload" : "restart",
+                List.of(at(HostFiles.TUNNEL)));
+        }
+    }
+
+    /** Starts the host's processes, and does not wait until they are ready. */
+    public void start()
+    {
+        bundle.roles().forEach((role) -> converge(role.unit(), "restart", inputsOf(role)));
+    }
+
+    public boolean hasChanged()
+    {
+        return hasChanged;
+    }
+
+    private void stopFormerRoles()
+    {
+        final List<String> units = new ArrayList<>();
+        Bundle.rolesOf(HostFiles.properties(at(HostFiles.IDENTITY))).stream()
+            .filter((role) -> !bundle.roles().contains(role)).forEach((role) -> units.add(role.unit()));
+        if (state.containsKey(WireGuard.UNIT) && !bundle.files().containsKey(HostFiles.TUNNEL))
+        {
+            units.add(WireGuard.UNIT);
+        }
+        for (final String unit : units)
+        {
+            system.require(SYSTEMCTL, "disable", "--now", unit);
+            state.remove(unit);
+            report("stopped " + unit + ", which this host no longer runs");
+        }
+    }
+
+    private void installFile(final String path, final Content content)
+    {
+        if (HostFiles.API_KEYS.equals(path) && Files.exists(at(path)))
+        {
+            // The gateway edits this file, and it may have the only copy of a sealing key.
+            return;
+        }
+        keepHandWritten(path, content);
+        if (installer.install(path, content))
+        {
+            report("wrote " + path);
+        }
+    }
+
+    /** The first join replaces what an operator may have written, so it keeps a copy and names the lost settings. */
+    private void keepHandWritten(final String path, final Content content)
+    {
+        final Role role = bundle.roles().stream().filter((it) -> it.settingsFile().equals(path)).findAny().orElse(null);
+        if (!Files.exists(at(path)) || state.containsKey(SECRETS) || Files.exists(at(path + ".before-join")))
+        {
+            return;
+        }
+        final String text = HostFiles.read(at(path));
+        final String data = null == role ? null : HostFiles.parse(text).get(role.dataKey);
+        final boolean wasInUse = null == role ? Access.PUBLIC != content.access() :
+            null != data && Files.exists(at(data));
+        if (wasInUse && !text.equals(content.text()))
+        {
+            installer.install(path + ".before-join", new Content(Access.ROOT, text));
+            final TreeSet<String> lost = new TreeSet<>(HostFiles.parse(text).keySet());
+            lost.removeAll(HostFiles.parse(content.text()).keySet());
+            report("kept the old file as " + path + ".before-join" +
+                (lost.isEmpty() || !path.endsWith(".properties") ? "" : "; the bundle does not set " + lost));
+        }
+    }
+
+    private void removeFormerSecrets()
+    {
+        Arrays.stream(state.getOrDefault(SECRETS, "").split(","))
+            .filter((path) -> !path.isEmpty() && !bundle.files().containsKey(path)).forEach((path) ->
+            {
+                DirectoryTree.delete(at(path));
+                report("removed " + path + ", which this host no longer needs");
+            });
+        state.put(SECRETS, bundle.files().entrySet().stream()
+            .filter((file) -> Access.PUBLIC != file.getValue().access() && !HostFiles.API_KEYS.equals(file.getKey()))
+            .map(Map.Entry::getKey).collect(Collectors.joining(",")));
+        saveState();
+    }
+
+    /** The files that a process reads only at its start. */
+    private List<Path> inputsOf(final Role role)
+    {
+        final List<String> paths = new ArrayList<>(
+            List.of(role.settingsFile(), UNITS + role.unit(), "/etc/default/lockstep", HOME + "bin/run"));
+        bundle.properties(role.settingsFile()).forEach((key, path) ->
+        {
+            if (key.endsWith(".file") && path.startsWith("/etc/"))
+            {
+                paths.add(path);
+            }
+        });
+        // Two builds of the package may have the same version and the same file times.
+        HostFiles.read(at(HOME + "classpath/" + Path.of(role.module).getFileName())).lines()
+            .forEach((jar) -> paths.add(HOME + jar));
+        return paths.stream().map(this::at).toList();
+    }
+
+    /** @param renewal the verb of systemctl that makes a running unit use changed inputs. */
+    private void converge(final String unit, final String renewal, final List<Path> inputs)
+    {
+        if (!system.run(SYSTEMCTL, "is-enabled", unit).isSuccess())
+        {
+            system.require(SYSTEMCTL, "enable", unit);
+            hasChanged = true;
+        }
+        final String digest = Digest.of(inputs);
+        if (!system.run(SYSTEMCTL, "is-active", unit).isSuccess())
+        {
+            system.run(SYSTEMCTL, "reset-failed", unit);
+            system.require(SYSTEMCTL, "restart", unit);
+            report("started " + unit);
+        }
+        else if (!digest.equals(state.get(unit)))
+        {
+            system.require(SYSTEMCTL, renewal, unit);
+            report(renewal + "ed " + unit);
+        }
+        state.put(unit, digest);
+        saveState();
+    }
+
+    private void saveState()
+    {
+        installer.install(STATE,
+            new Content(Access.ROOT, HostFiles.format("What lockstep cluster join has installed and started.", state)));
+    }
+
+    private void report(final String line)
+    {
+        hasChanged = true;
+        out.accept(line);
+    }
+
+    private Path at(final String path)
+    {
+        return HostFiles.at(system.root(), path);
+    }
+}

@@ -1,0 +1,128 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.instance.SecretFile;
+import io.lockstep.deploy.process.CommandFailure;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPairGenerator;
+import java.security.interfaces.XECPrivateKey;
+import java.security.spec.NamedParameterSpec;
+import java.security.spec.XECPrivateKeySpec;
+import java.security.spec.XECPublicKeySpec;
+import java.math.BigInteger;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import javax.crypto.KeyAgreement;
+
+/** Makes the keys and the wg-quick configurations of a full mesh between the hosts. */
+final class WireGuard
+{
+    static final String INTERFACE = "lockstep";
+    static final String UNIT = "wg-quick@" + INTERFACE + ".service";
+    /** The largest multiple of 32 that fits the tunnel's MTU with the IP and UDP headers. */
+    static final String DATAGRAM_BYTES = "1376";
+
+    private static final int MTU_BYTES = 1_420;
+    private static final String NETWORK = "10.213.87.";
+    private static final int MAX_PEERS = 254;
+    private static final String X25519 = "X25519";
+    private static final BigInteger BASE_POINT = BigInteger.valueOf(9);
+
+    private final ClusterDescription cluster;
+    private final Path keys;
+
+    /** @param keys the folder of the private keys. Missing ones are created. */
+    WireGuard(final ClusterDescription cluster, final Path keys)
+    {
+        this.cluster = cluster;
+        this.keys = keys;
+    }
+
+    /** Peers keep the addresses that they have. A new peer gets none that was in use just before. */
+    static Map<String, String> assignAddresses(final List<String> peers, final Map<String, String> before)
+    {
+        final Map<String, String> assigned = new TreeMap<>();
+        for (final String peer : peers)
+        {
+            assigned.put(peer, before.containsKey(peer) ? before.get(peer) :
+                IntStream.rangeClosed(1, MAX_PEERS).mapToObj((number) -> NETWORK + number)
+                    .filter((address) -> !before.containsValue(address) && !assigned.containsValue(address)).findFirst()
+                    .orElseThrow(() -> new CommandFailure("--wireguard: the tunnel has " + MAX_PEERS +
+                        " addresses, too few for " + peers.size() + " machines; name fewer SBE clients")));
+        }
+        return assigned;
+    }
+
+    /** Machines outside the cluster are peers of the hosts, but not of each other. */
+    String configuration(final String self)
+    {
+        final List<String> hosts = cluster.hosts();
+        final StringBuilder text = new StringBuilder("""
+            # Written by lockstep cluster init for %s.
+            [Interface]
+            PrivateKey = %s
+            Address = %s/24
+            ListenPort = %d
+            MTU = %d
+            """.formatted(self, privateKey(self), cluster.tunnels().get(self), PortTable.WIREGUARD, MTU_BYTES));
+        cluster.tunnels().forEach((peer, tunnelAddress) ->
+        {
+            if (!peer.equals(self) && (hosts.contains(self) || hosts.contains(peer)))
+            {
+                text.append("""
+
+                    # %s
+                    [Peer]
+                    PublicKey = %s
+                    AllowedIPs = %s/32
+                    Endpoint = %s:%d
+                    """.formatted(peer, publicKey(privateKey(peer)), tunnelAddress,
+                    hosts.contains(peer) ? cluster.address(peer) : peer, PortTable.WIREGUARD));
+            }
+        });
+        return text.toString();
+    }
+
+    private String privateKey(final String peer)
+    {
+        final Path file = keys.resolve(peer + ".key");
+        if (!Files.exists(file))
+        {
+            try
+            {
+                final XECPrivateKey key =
+                    (XECPrivateKey)KeyPairGenerator.getInstance(X25519).generateKeyPair().getPrivate();
+                SecretFile.create(file, Base64.getEncoder().encodeToString(key.getScalar().orElseThrow()) + "\n");
+            }
+            catch (final GeneralSecurityException ex)
+            {
+                throw new IllegalStateException(ex);
+            }
+        }
+        return HostFiles.read(file).strip();
+    }
+
+    /** A public key is the shared secret with the curve's base point (RFC 7748, section 6.1). */
+    static String publicKey(final String privateKey)
+    {
+        try
+        {
+            final KeyFactory factory = KeyFactory.getInstance(X25519);
+            final KeyAgreement agreement = KeyAgreement.getInstance(X25519);
+            agreement.init(factory.generatePrivate(
+                new XECPrivateKeySpec(NamedParameterSpec.X25519, Base64.getDecoder().decode(privateKey))));
+            agreement.doPhase(
+                factory.generatePublic(new XECPublicKeySpec(NamedParameterSpec.X25519, BASE_POINT)), true);
+            return Base64.getEncoder().encodeToString(agreement.generateSecret());
+        }
+        catch (final GeneralSecurityException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+}

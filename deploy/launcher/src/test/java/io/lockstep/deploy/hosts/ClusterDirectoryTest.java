@@ -1,0 +1,168 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.instance.Credentials;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.process.CommandFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.lockstep.deploy.hosts.TestClusters.bundle;
+import static io.lockstep.deploy.hosts.TestClusters.directory;
+import static io.lockstep.deploy.hosts.TestClusters.full;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class ClusterDirectoryTest
+{
+    @TempDir
+    private Path dir;
+
+    @Test
+    void shouldGiveEachHostOnlyItsOwnSecretsAndNoExampleTrader() throws IOException
+    {
+        final ClusterDescription cluster = directory(dir).init(full().wireGuard(true));
+        final Map<String, String> secrets = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(dir.resolve("keys")))
+        {
+            files.filter((file) -> file.toString().endsWith(".key")).forEach((file) -> secrets.put(
+                dir.resolve("keys").relativize(file).toString().replace(".key", ""),
+                HostFiles.read(file).strip().replaceFirst(".*:", "")));
+        }
+        secrets.put("sealing", HostFiles.properties(dir.resolve("keys/api-keys.properties")).get("sealing.keys"));
+
+        final Map<String, String> found = new TreeMap<>();
+        for (final String host : cluster.hosts())
+        {
+            final Bundle bundle = Bundle.read(directory(dir).bundle(host));
+            found.put(host, secrets.keySet().stream().flatMap((name) -> bundle.files().values().stream()
+                .filter((file) -> file.text().contains(secrets.get(name)))
+                .map((file) -> Bundle.Access.SERVICE == file.access() ? name : name + ":" + file.access()))
+                .collect(Collectors.joining(" ")));
+        }
+
+        final String principals = "admin bridge cashier feed gateway node standby ";
+        assertEquals(Map.of(
+            "n0", principals + "wireguard/n0:ROOT",
+            "n1", principals + "wireguard/n1:ROOT",
+            "n2", principals + "wireguard/n2:ROOT",
+            "g1", "api-admin api-cashier feed gateway sealing wireguard/g1:ROOT",
+            "g2", "feed gateway sealing wireguard/g2:ROOT",
+            "b", "admin:ROOT bridge wireguard/b:ROOT",
+            "f", "feed wireguard/f:ROOT",
+            "s", "node standby wireguard/s:ROOT"), found);
+    }
+
+    @Test
+    void shouldWriteTheSameBundleAgainAndDropThatOfAHostThatLeft() throws IOException
+    {
+        directory(dir).init(full().wireGuard(true));
+        final byte[] first = Files.readAllBytes(directory(dir).bundle("g1"));
+
+        directory(dir).init(full().wireGuard(true));
+        assertArrayEquals(first, Files.readAllBytes(directory(dir).bundle("g1")));
+
+        directory(dir).init(full().hosts(Role.GATEWAY, List.of("g2")));
+        assertFalse(Files.exists(directory(dir).bundle("g1")));
+    }
+
+    @Test
+    void shouldAdoptTheKeysAndChainOfAnEarlierRelease() throws IOException
+    {
+        final Instance instance = new Instance(dir);
+        instance.save(InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE));
+        new Credentials().createMissing(instance);
+        final String principals = Files.readString(instance.principalsFile());
+        final List<String> lines = new ArrayList<>();
+
+        final ClusterDescription cluster = new ClusterDirectory(dir, lines::add).init(full());
+
+        assertEquals("" + instance.settings().chainId(), cluster.get(ClusterDescription.CHAIN_ID));
+        assertEquals(principals, Bundle.read(directory(dir).bundle("n0")).files().get(HostFiles.PRINCIPALS).text());
+        assertEquals("admin",
+            Bundle.read(directory(dir).bundle("s")).properties(Role.STANDBY.settingsFile()).get("fence.principal"));
+        assertTrue(lines.get(0).contains("example traders trader-1001 and trader-1002"), lines.get(0));
+    }
+
+    @Test
+    void shouldChangeNoOtherHostsSettingsWhenANodeMovesWithinTheTunnel()
+    {
+        final Bundle before = bundle(dir, full().wireGuard(true), "n0");
+
+        directory(dir).replace("n1", "n3=192.0.2.13", null);
+
+        final Bundle after = Bundle.read(directory(dir).bundle("n0"));
+        assertEquals(before.properties(Role.NODE.settingsFile()), after.properties(Role.NODE.settingsFile()));
+        assertEquals("1376", after.properties(Role.NODE.settingsFile()).get("datagram.bytes"));
+        assertTrue(after.files().get(HostFiles.TUNNEL).text().contains("Endpoint = 192.0.2.13:"));
+        assertEquals("1", Bundle.read(directory(dir).bundle("n3")).properties(Role.NODE.settingsFile()).get("node.id"));
+    }
+
+    /** Alice's keys in RFC 7748, section 6.1. */
+    @Test
+    void shouldDeriveWireGuardsPublicKey()
+    {
+        assertEquals(base64("8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a"),
+            WireGuard.publicKey(base64("77076d0a7318a57d3c16c17251b26645df4c2f87ebc0992ab177fba51db92c2a")));
+    }
+
+    @Test
+    void shouldReadABundleBehindItsPackageAndRejectATruncatedOne() throws IOException
+    {
+        final Path deb = Files.writeString(dir.resolve("lockstep.deb"), "!<arch>\npackage\n");
+        assertEquals("b", bundle(dir, full().debianPackage(deb), "b").host());
+
+        final byte[] bytes = Files.readAllBytes(directory(dir).bundle("b"));
+        final Path cut = Files.write(dir.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 30));
+        assertFails("is not a complete bundle", () -> Bundle.read(cut));
+    }
+
+    @Test
+    void shouldNameTheCureForABadDescription()
+    {
+        assertFails("g3 has the address 127.0.1.1, which the other hosts cannot reach; write g3=IP",
+            () -> directory(dir).init(full().hosts(Role.GATEWAY, List.of("g3=127.0.1.1"))));
+        assertFails("localhost resolves here to 127.0.0.1",
+            () -> directory(dir).init(full().hosts(Role.GATEWAY, List.of("localhost"))));
+        assertFails("use one name", () -> directory(dir).init(full().hosts(Role.FEED, List.of("x=192.0.2.10"))));
+        assertFails("two addresses", () -> full().hosts(Role.FEED, List.of("n0=192.0.2.99")));
+        assertFails("3 times, not 2", () -> full().hosts(Role.NODE, List.of("n0", "n1")));
+        assertFails("--monitor: must be an IPv4", () -> full().admit(Audience.MONITOR, List.of("10.0.0.0/33")));
+        assertFails("--kafka: must be HOST:PORT", () -> full().stores("kafka", "scylla:9042", 3));
+        assertFails("follows from the hosts", () -> full().set("node.node.id=1"));
+        assertFails("no process may read", () -> full().set("bridge.operations.key.file=/etc/lockstep/admin.key"));
+        assertFalse(Files.exists(dir.resolve("keys")));
+
+        directory(dir).init(full());
+        assertFails("keep the order n0, n1, n2",
+            () -> directory(dir).init(full().hosts(Role.NODE, List.of("n1", "n0", "n2"))));
+    }
+
+    private static String base64(final String hex)
+    {
+        return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex));
+    }
+
+    private static void assertFails(final String reason, final Executable action)
+    {
+        final String message = assertThrows(CommandFailure.class, action).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+}

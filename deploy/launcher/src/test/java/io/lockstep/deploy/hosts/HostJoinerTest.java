@@ -1,0 +1,152 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.process.CommandFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.lockstep.deploy.hosts.TestClusters.full;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class HostJoinerTest
+{
+    private static final String NODE = "restart lockstep-node.service";
+    private static final String GATEWAY = "restart lockstep-gateway.service";
+    private static final String RELOAD = "reload lockstep-firewall.service";
+
+    @TempDir
+    private Path dir;
+    private FakeHost host;
+
+    @BeforeEach
+    void createHost()
+    {
+        host = new FakeHost(dir.resolve("root"), "192.0.2.10");
+    }
+
+    private static DescriptionBuilder shared()
+    {
+        return full().hosts(Role.GATEWAY, List.of("n0"));
+    }
+
+    private Bundle bundle(final DescriptionBuilder options)
+    {
+        return TestClusters.bundle(dir.resolve("exchange"), options, "n0");
+    }
+
+    @Test
+    void shouldStartTheFirewallFirstAndChangeNothingTheSecondTime() throws IOException
+    {
+        host.join(bundle(shared()));
+
+        assertEquals(List.of("restart lockstep-firewall.service", NODE, GATEWAY), host.actions);
+        assertEquals(Set.of(HostJoiner.FIREWALL_UNIT, Role.NODE.unit(), Role.GATEWAY.unit()), host.enabled);
+        assertEquals("name=n0\nroles=node,gateway\n", Files.readString(host.at(HostFiles.IDENTITY)));
+        assertEquals("rw-------", mode(HostFiles.PRINCIPALS));
+        assertEquals("rw-r--r--", mode(Role.NODE.settingsFile()));
+
+        assertEquals(List.of(), host.join(bundle(shared())));
+        assertEquals(List.of(), host.actions);
+    }
+
+    @Test
+    void shouldRestartOnlyWhatABundleOrAPackageAffects()
+    {
+        host.join(bundle(shared()));
+
+        final Bundle withGateway = bundle(full().hosts(Role.GATEWAY, List.of("n0", "g3=192.0.2.22")));
+        host.join(withGateway);
+        assertEquals(List.of(RELOAD), host.actions);
+
+        host.write("/usr/share/lockstep/lib/gateway.jar", "2");
+        host.join(withGateway);
+        assertEquals(List.of(GATEWAY), host.actions);
+    }
+
+    @Test
+    void shouldRestartAfterARunThatFailedOnceItHadWrittenTheFiles()
+    {
+        host.join(bundle(shared()));
+        final Bundle changed = bundle(shared().stores("kafka:9092", "other:9042", 3));
+        host.failingAction = GATEWAY;
+        assertThrows(CommandFailure.class, () -> host.join(changed));
+
+        host.failingAction = "";
+        host.join(changed);
+
+        assertEquals(List.of(GATEWAY), host.actions);
+    }
+
+    @Test
+    void shouldStopAFormerRoleAndRemoveItsKeyButKeepTheGatewaysOwnFile() throws IOException
+    {
+        host.join(bundle(shared()));
+        host.write(HostFiles.API_KEYS, "edited");
+        host.join(bundle(shared()));
+
+        host.join(bundle(full()));
+
+        assertEquals(List.of("disable lockstep-gateway.service", RELOAD), host.actions);
+        assertFalse(Files.exists(host.at("/etc/lockstep/gateway.key")));
+        assertEquals("edited", Files.readString(host.at(HostFiles.API_KEYS)));
+    }
+
+    @Test
+    void shouldRejectAnotherExchangesBundleOnceThereIsData() throws IOException
+    {
+        host.join(bundle(full()));
+        host.write("/var/lib/lockstep/node/log", "data");
+        final String principals = Files.readString(host.at(HostFiles.PRINCIPALS));
+        final Bundle other = TestClusters.bundle(dir.resolve("other"), full(), "n0");
+
+        assertRejected(other, "data of another exchange (chain");
+        Files.delete(host.at(HostFiles.DESCRIPTION));
+        assertRejected(other, "data of another exchange (its keys differ");
+        assertEquals(principals, Files.readString(host.at(HostFiles.PRINCIPALS)));
+    }
+
+    @Test
+    void shouldRejectAnotherHostsBundle()
+    {
+        assertRejected(TestClusters.bundle(dir.resolve("exchange"), full(), "n1"), "bundle of n1 at 192.0.2.11");
+    }
+
+    @Test
+    void shouldAdoptAHandInstalledNodeOnlyWithItsIdAndDataAndNameTheLostSettings()
+    {
+        final Bundle bundle = bundle(full());
+        host.write(HostFiles.PRINCIPALS, bundle.files().get(HostFiles.PRINCIPALS).text());
+        host.write("/srv/node/log", "data");
+        host.write("/var/lib/lockstep/node/log", "data");
+
+        host.write(Role.NODE.settingsFile(), "node.id=1\ndata.dir=/var/lib/lockstep/node\n");
+        assertRejected(bundle, "has the data of node 1");
+        host.write(Role.NODE.settingsFile(), "node.id=0\ndata.dir=/srv/node\n");
+        assertRejected(bundle, "--set node.data.dir=/srv/node");
+
+        host.write(Role.NODE.settingsFile(), "node.id=0\ndata.dir=/var/lib/lockstep/node\nidle=spin\n");
+        assertTrue(host.join(bundle).contains(
+            "kept the old file as /etc/lockstep/node.properties.before-join; the bundle does not set [idle]"));
+    }
+
+    private void assertRejected(final Bundle bundle, final String reason)
+    {
+        final String message = assertThrows(CommandFailure.class, () -> host.join(bundle)).getMessage();
+        assertTrue(message.contains(reason), message);
+        assertEquals(List.of(), host.actions);
+    }
+
+    private String mode(final String path) throws IOException
+    {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(host.at(path)));
+    }
+}

@@ -1,0 +1,39 @@
+package io.lockstep.deploy.hosts;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** Descriptions for tests. No test sends anything to their addresses. */
+final class TestClusters
+{
+    private TestClusters()
+    {
+    }
+
+    /** Every role, each on a host of its own. */
+    static DescriptionBuilder full()
+    {
+        return new DescriptionBuilder()
+            .hosts(Role.NODE, List.of("n0=192.0.2.10", "n1=192.0.2.11", "n2=192.0.2.12"))
+            .hosts(Role.GATEWAY, List.of("g1=192.0.2.20", "g2=192.0.2.21"))
+            .hosts(Role.BRIDGE, List.of("b=192.0.2.30"))
+            .hosts(Role.FEED, List.of("f=192.0.2.40"))
+            .hosts(Role.STANDBY, List.of("s=192.0.2.50"))
+            .admit(Audience.OPERATOR, List.of("198.51.100.1", "192.0.2.0/28"))
+            .admit(Audience.SBE_CLIENT, List.of("198.51.100.2/32"))
+            .admit(Audience.MONITOR, List.of("198.51.100.3"))
+            .admit(Audience.CLIENT, List.of("203.0.113.0/24"))
+            .stores("kafka:9092", "scylla:9042", 3);
+    }
+
+    static ClusterDirectory directory(final Path dir)
+    {
+        return new ClusterDirectory(dir, (line) -> {});
+    }
+
+    static Bundle bundle(final Path dir, final DescriptionBuilder options, final String host)
+    {
+        directory(dir).init(options);
+        return Bundle.read(directory(dir).bundle(host));
+    }
+}
