@@ -167,7 +167,7 @@ public final class BadDayCommand implements Runnable
         {
             case 200 -> reply.json();
             case 0 -> throw new CommandFailure(
-                "the gateway does not answer; start it with: " + instance.command("up --testing"));
+                "the gateway does not answer; " + instance.adviceToStart("up --testing"));
             case NOT_TESTING -> throw new CommandFailure("this exchange was not started for testing, so it has no " +
                 "bad days. If it holds no real money: " + instance.command("down") + " && " +
                 instance.command("up --testing"));

@@ -23,7 +23,7 @@ abstract class BridgeToolCommand implements Callable<Integer>
         if (!Files.exists(file))
         {
             throw new CommandFailure("the bridge never ran in " + instance.dir() +
-                "; start it with: " + instance.command("up"));
+                "; " + instance.adviceToStart("up"));
         }
         return file.toString();
     }

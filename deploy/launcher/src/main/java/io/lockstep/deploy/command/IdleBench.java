@@ -117,7 +117,7 @@ final class IdleBench implements Callable<Integer>
         }
         if (!processes.containsKey(Instance.GATEWAY))
         {
-            throw new CommandFailure("the exchange is not running; start it with: " + instance.command("up"));
+            throw new CommandFailure("the exchange is not running; " + instance.adviceToStart("up"));
         }
     }
 

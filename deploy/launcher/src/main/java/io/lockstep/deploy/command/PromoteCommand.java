@@ -94,8 +94,8 @@ public final class PromoteCommand implements Callable<Integer>
         instance.settings();
         if (!instance.hasStandby())
         {
-            throw new CommandFailure("the exchange in " + instance.dir() + " has no standby; start one with: " +
-                instance.command("up --standby"));
+            throw new CommandFailure("the exchange in " + instance.dir() + " has no standby; " +
+                instance.adviceToStart("up --standby"));
         }
         LocalRestore.requireFinished(instance);
         final SourceTree sources = SourceTree.find();

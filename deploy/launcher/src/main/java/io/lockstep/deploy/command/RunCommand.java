@@ -58,8 +58,8 @@ public final class RunCommand implements Runnable
         final StatusPageClient.Answer answer = StatusPageClient.get(port, "/readyz");
         if (0 == answer.code())
         {
-            throw new CommandFailure("the exchange is down: no gateway answers on port " + port + "; start it with: " +
-                instance.command("up"));
+            throw new CommandFailure("the exchange is down: no gateway answers on port " + port + "; " +
+                instance.adviceToStart("up"));
         }
         if (HttpURLConnection.HTTP_OK != answer.code())
         {

@@ -6,6 +6,9 @@ import io.lockstep.deploy.demo.LocalSmokeTarget;
 import io.lockstep.deploy.demo.RemoteSmokeTarget;
 import io.lockstep.deploy.demo.SmokeScenario;
 import io.lockstep.deploy.demo.SmokeTarget;
+import io.lockstep.deploy.hosts.ClusterDescription;
+import io.lockstep.deploy.hosts.ClusterProcess;
+import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = "Smoke-test a running exchange in seconds: all processes are ready, two orders match, the trade " +
         "reaches the database, and the nodes agree. It creates a market and two accounts, and leaves them closed and " +
-        "empty.",
+        "empty. For a cluster, give the --dir of cluster init.",
     footer = {"", "Exit codes: 0 all checks passed, 1 a check failed, 2 usage error."})
 public final class SmokeCommand implements Callable<Integer>
 {
@@ -38,7 +41,7 @@ public final class SmokeCommand implements Callable<Integer>
     @Mixin
     private InstanceOption instanceOption;
 
-    @ArgGroup(exclusive = false, heading = "For an exchange on several machines, run on the gateway's with:%n")
+    @ArgGroup(exclusive = false, heading = "For an exchange that cluster init has not described:%n")
     private Elsewhere elsewhere;
 
     /** Endpoints of an exchange that is not a local instance. */
@@ -73,12 +76,22 @@ public final class SmokeCommand implements Callable<Integer>
     private SmokeTarget here()
     {
         final Instance instance = instanceOption.instance();
+        final List<ClusterProcess> cluster =
+            ClusterDescription.in(instance.dir()).map(ClusterProcess::of).orElse(List.of());
+        if (!cluster.isEmpty())
+        {
+            return new RemoteSmokeTarget(
+                cluster.stream().filter((process) -> Role.GATEWAY == process.role()).findFirst().orElseThrow().uri(),
+                cluster.stream().filter((process) -> Role.NODE == process.role() || Role.BRIDGE == process.role())
+                    .map((process) -> process.uri().getAuthority()).toList(),
+                instance.apiKeysFile().getParent());
+        }
         final LocalExchange exchange =
             new LocalExchange(SourceTree.find(), instance, new Progress(System.out), new SbeGenesis());
         if (!instance.exists() || exchange.runningNames().isEmpty())
         {
             throw new CommandFailure(
-                "nothing is running in " + instance.dir() + "; start it with: " + instance.command("up"));
+                "nothing is running in " + instance.dir() + "; " + instance.adviceToStart("up"));
         }
         return new LocalSmokeTarget(instance, exchange);
     }

@@ -1,5 +1,9 @@
 package io.lockstep.deploy.command;
 
+import io.lockstep.deploy.hosts.ClusterDescription;
+import io.lockstep.deploy.hosts.ClusterPoller;
+import io.lockstep.deploy.hosts.ClusterProcess;
+import io.lockstep.deploy.hosts.InstalledHost;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.SystemStatus;
@@ -12,6 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +28,8 @@ import java.util.stream.Stream;
     name = "status",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Show each process's state and each store's lag. Exit code 0 if all are ready, otherwise 1.")
+    description = "Show each process's state and each store's lag. Exit code 0 if all are ready, otherwise 1. On " +
+        "an installed host, or with the --dir of cluster init, it shows the whole cluster.")
 public final class StatusCommand implements Callable<Integer>
 {
     @Spec
@@ -43,41 +49,50 @@ public final class StatusCommand implements Callable<Integer>
     public Integer call()
     {
         final Instance instance = instanceOption.instance();
-        final SystemStatus status =
-            new SystemStatus(instance, new Supervisor(instance.pids(), new Progress(System.out)));
+        final InstalledHost host = instance.isOnInstalledHost() ? new InstalledHost(Path.of("/")) : null;
+        final List<ClusterProcess> cluster = null != host ? host.processes() :
+            ClusterDescription.in(instance.dir()).map(ClusterProcess::of).orElse(List.of());
+        final SystemStatus status = cluster.isEmpty() ?
+            new SystemStatus(instance, new Supervisor(instance.pids(), new Progress(System.out))) :
+            ClusterPoller.poll(cluster);
         final PrintWriter out = spec.commandLine().getOut();
         if (json)
         {
             final Map<String, Object> all = new LinkedHashMap<>();
-            all.put("dir", instance.dir().toString());
+            all.put("dir", (null == host ? instance.dir() : host.settingsDir()).toString());
             all.putAll(status.toMap());
             out.println(Json.write(all));
         }
         else
         {
-            printProcesses(status, out);
+            printProcesses(status, !cluster.isEmpty(), out);
             printHops(status, out);
             printFeeds(status, out);
             printStandby(status, out);
-            if (status.entries().stream().allMatch((entry) -> 0 == entry.pid()))
+            if (null != host && !host.isDescribed())
             {
-                out.println("nothing is running in " + instance.dir() + "; start it with: " + instance.command("up"));
+                out.printf("%nThese are the processes that this host's settings name. After lockstep cluster init " +
+                    "and join, each host shows all.%n");
+            }
+            if (cluster.isEmpty() && status.entries().stream().allMatch((entry) -> 0 == entry.pid()))
+            {
+                out.println("nothing is running in " + instance.dir() + "; " + instance.adviceToStart("up"));
             }
         }
         out.flush();
         return status.allReady() ? 0 : 1;
     }
 
-    private static void printProcesses(final SystemStatus status, final PrintWriter out)
+    private static void printProcesses(final SystemStatus status, final boolean hasHosts, final PrintWriter out)
     {
-        final TextTable table = new TextTable(List.of("process", "pid", "port", "ready", "role", "eventSeq",
-            "eventPosition", "chainHash", "stateHash", "at logPosition", "last snapshot"));
+        final TextTable table = new TextTable(List.of("process", hasHosts ? "host" : "pid", "port", "ready", "role",
+            "eventSeq", "eventPosition", "chainHash", "stateHash", "at logPosition", "last snapshot"));
         for (final SystemStatus.Entry entry : status.entries())
         {
             final Map<String, Object> page = entry.page();
             table.add(List.of(
                 entry.name(),
-                0 == entry.pid() ? "-" : Long.toString(entry.pid()),
+                hasHosts ? entry.host() : 0 == entry.pid() ? "-" : Long.toString(entry.pid()),
                 Integer.toString(entry.port()),
                 entry.ready() ? "yes" : entry.reason(),
                 cell(page, "role"), cell(page, "eventSeq"), cell(page, "eventPosition"), cell(page, "chainHash"),
@@ -121,7 +136,7 @@ public final class StatusCommand implements Callable<Integer>
     private static void printFeeds(final SystemStatus status, final PrintWriter out)
     {
         final List<SystemStatus.Entry> feeds = status.entries().stream()
-            .filter((entry) -> Instance.FEEDS.contains(entry.name()) && !entry.page().isEmpty()).toList();
+            .filter((entry) -> entry.name().startsWith(Instance.FEED) && !entry.page().isEmpty()).toList();
         if (!feeds.isEmpty())
         {
             final List<String> fields = List.of("sessionId", "sequence", "orders", "sourceNode", "webSockets");

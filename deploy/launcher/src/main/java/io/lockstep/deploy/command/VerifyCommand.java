@@ -67,7 +67,7 @@ public final class VerifyCommand implements Callable<Integer>
         if (!Files.exists(instance.config("bridge.properties")))
         {
             throw new CommandFailure("the bridge never ran in " + instance.dir() +
-                "; start it with: " + instance.command("up"));
+                "; " + instance.adviceToStart("up"));
         }
         final ExchangeParts parts = new ExchangeParts(SourceTree.find(), instance);
         return Foreground.run("verify", new ProcessBuilder(parts.verifyCommand(options()))

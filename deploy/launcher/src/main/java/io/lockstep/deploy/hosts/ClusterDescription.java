@@ -1,5 +1,6 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 /** The hosts of an exchange, their roles, and all else from which the bundles are made. It has no secret. Immutable. */
 public final class ClusterDescription
 {
-    static final String FILE = "cluster.properties";
+    static final String FILE = Instance.CLUSTER_FILE;
     static final String CHAIN_ID = "chain.id";
     static final String KAFKA = "kafka";
     static final String CQL = "cql";

@@ -62,7 +62,7 @@ public final class ClusterDirectory
             final String change = change(host, bundle);
             bundle.write(bundle(host), null == deb ? null : Path.of(deb));
             out.accept(bundle(host) + ": " + cluster.address(host) + ", " +
-                bundle.roles().stream().map(Role::word).collect(Collectors.joining(" and ")) + "; " + change);
+                bundle.roles().stream().map(Role::word).collect(Collectors.joining("+")) + "; " + change);
         });
         writeGuestTunnels(cluster, assembler);
         previous.hosts().stream().filter((host) -> !bundles.containsKey(host)).forEach((host) ->

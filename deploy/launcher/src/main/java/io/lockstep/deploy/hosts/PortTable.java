@@ -1,5 +1,6 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.net.ReplyPorts;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +30,7 @@ final class PortTable
     static final String UDP = "udp";
     static final String TCP = "tcp";
 
-    private static final String REPLY_PORTS = "20400-20463";
+    private static final String REPLY_PORTS = ReplyPorts.DEFAULT.toString();
     private static final Set<Role> ALL = EnumSet.allOf(Role.class);
     private static final Set<Audience> WATCHERS = EnumSet.of(OPERATOR, MONITOR);
 

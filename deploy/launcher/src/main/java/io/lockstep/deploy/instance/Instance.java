@@ -43,6 +43,9 @@ public final class Instance
     /** Prefix of a node's process name; the node id follows. */
     public static final String NODE = "node";
 
+    /** The description of an exchange on several hosts, in the directory of {@code cluster init}. */
+    public static final String CLUSTER_FILE = "cluster.properties";
+
     private static final String MARKER = "instance.properties";
     private static final String GATEWAY_COUNT = "gateways";
     private static final String FIX_MARKER = "fix";
@@ -52,6 +55,9 @@ public final class Instance
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
         "settings", "shm", EventArchiveLink.FILE, FEED, FIX_MARKER, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
         "unfinished");
+
+    /** The settings of the Debian package. */
+    private static final Path INSTALLED = Path.of("/etc/lockstep");
 
     private final Path dir;
     private final String dirOption;
@@ -111,6 +117,28 @@ public final class Instance
         return LauncherScript.command() + " " + command + dirOption;
     }
 
+    /** Whether no directory was named and none was set up, on a host whose exchange is that of the Debian package. */
+    public boolean isOnInstalledHost()
+    {
+        return dirOption.isEmpty() && !exists() && Files.isDirectory(INSTALLED);
+    }
+
+    /**
+     * What to do about an instance that does not run. Where a cluster is meant, {@code up} would start a second
+     * exchange, so the advice differs.
+     *
+     * @param up the command {@code up} with its options.
+     */
+    public String adviceToStart(final String up)
+    {
+        if (isOnInstalledHost() || Files.exists(dir.resolve(CLUSTER_FILE)))
+        {
+            return "this form of the command is for an exchange on one machine. For a cluster, see its --help, and: " +
+                command("status");
+        }
+        return "start it with: " + command(up);
+    }
+
     /** Whether an instance has been set up in the directory. */
     public boolean exists()
     {
@@ -157,8 +185,7 @@ public final class Instance
     {
         if (!exists())
         {
-            throw new CommandFailure("nothing was set up in " + dir +
-                "; start it with: " + command("up"));
+            throw new CommandFailure("nothing was set up in " + dir + "; " + adviceToStart("up"));
         }
         final Properties properties = new Properties();
         try (var reader = Files.newBufferedReader(dir.resolve(MARKER)))

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 
 /**
  * HTTP client for the pages that every Lockstep process serves, such as /livez, /readyz and /status. An unreachable
@@ -41,11 +42,18 @@ public final class StatusPageClient
 
     public static Answer get(final URI process, final String path)
     {
+        return get(process, path, (connection) -> {});
+    }
+
+    /** @param setUp configures the connection before it opens. */
+    public static Answer get(final URI process, final String path, final Consumer<HttpURLConnection> setUp)
+    {
         try
         {
             final HttpURLConnection connection = (HttpURLConnection)process.resolve(path).toURL().openConnection();
             connection.setConnectTimeout(TIMEOUT_MS);
             connection.setReadTimeout(TIMEOUT_MS);
+            setUp.accept(connection);
             final int code = connection.getResponseCode();
             try (InputStream in = 400 <= code ? connection.getErrorStream() : connection.getInputStream())
             {

@@ -19,16 +19,18 @@ public final class SystemStatus
     /**
      * The state of one process.
      *
-     * @param pid 0 if it is not running.
+     * @param host the name of its machine; empty in a local instance.
+     * @param pid 0 if it is not running, or has a host.
      * @param reason why it is not ready; empty if it is.
      * @param page the fields of its status page; empty if it has none.
      * @param wanted false if the exchange was started without it.
      */
-    public record Entry(String name, long pid, int port, String reason, Map<String, Object> page, boolean wanted)
+    public record Entry(
+        String name, String host, long pid, int port, String reason, Map<String, Object> page, boolean wanted)
     {
         public boolean ready()
         {
-            return 0 != pid && reason.isEmpty();
+            return reason.isEmpty();
         }
     }
 
@@ -48,6 +50,12 @@ public final class SystemStatus
 
     private final List<Entry> entries = new ArrayList<>();
 
+    /** Processes that the caller has polled. They are named as in a local instance. */
+    public SystemStatus(final List<Entry> polled)
+    {
+        entries.addAll(polled);
+    }
+
     public SystemStatus(final Instance instance, final Supervisor supervisor)
     {
         final PortLayout ports = instance.settings().ports();
@@ -63,7 +71,7 @@ public final class SystemStatus
                 pid.isEmpty() ? "not running" : readiness(instance, name, port).reasonNotReady();
             final Map<String, Object> page = pid.isPresent() && ours ?
                 Json.object(StatusPageClient.get(port, "/status")) : Map.of();
-            entries.add(new Entry(name, pid.orElse(0), port, reason, page, wanted));
+            entries.add(new Entry(name, "", pid.orElse(0), port, reason, page, wanted));
         }
     }
 
@@ -135,7 +143,8 @@ public final class SystemStatus
     /** The bridge's stages in order, from the nodes to the stores; empty if the bridge does not respond. */
     public List<Hop> hops()
     {
-        final Map<String, Object> page = entries.stream().filter((entry) -> Instance.BRIDGE.equals(entry.name()))
+        final Map<String, Object> page = entries.stream()
+            .filter((entry) -> entry.name().startsWith(Instance.BRIDGE) && !entry.page().isEmpty())
             .findFirst().map(Entry::page).orElse(Map.of());
         final List<Hop> hops = new ArrayList<>();
         for (final String name : List.of("tail", "journal", "kafka", "cql"))
@@ -184,6 +193,10 @@ public final class SystemStatus
         {
             final Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("name", entry.name());
+            if (!entry.host().isEmpty())
+            {
+                fields.put("host", entry.host());
+            }
             fields.put("pid", 0 == entry.pid() ? null : entry.pid());
             fields.put("port", entry.port());
             fields.put("ready", entry.ready());

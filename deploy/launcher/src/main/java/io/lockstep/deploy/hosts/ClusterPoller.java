@@ -1,0 +1,45 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.SystemStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads the status pages of processes on other hosts. Stateless. */
+public final class ClusterPoller
+{
+    private ClusterPoller()
+    {
+    }
+
+    /** Asks all at once, so that lost hosts cost one timeout in all. The entries have the order of the processes. */
+    public static SystemStatus poll(final List<ClusterProcess> processes)
+    {
+        final List<CompletableFuture<SystemStatus.Entry>> entries = processes.stream()
+            .map((process) -> CompletableFuture.supplyAsync(() -> poll(process), (task) -> new Thread(task).start()))
+            .toList();
+        return new SystemStatus(entries.stream().map(CompletableFuture::join).toList());
+    }
+
+    private static SystemStatus.Entry poll(final ClusterProcess process)
+    {
+        final StatusPageClient.Answer ready = StatusPageClient.get(process.uri(), "/readyz", UnverifiedTls::apply);
+        final Map<String, Object> page = 0 == ready.code() ? Map.of() :
+            Json.object(StatusPageClient.get(process.uri(), "/status", UnverifiedTls::apply));
+        return new SystemStatus.Entry(
+            process.name(), process.host(), 0, process.uri().getPort(), reason(process, ready, page), page, true);
+    }
+
+    private static String reason(
+        final ClusterProcess process, final StatusPageClient.Answer ready, final Map<String, Object> page)
+    {
+        if (200 != ready.code())
+        {
+            final String body = ready.body().strip();
+            return 0 == ready.code() ? "no answer: " + body : body.isEmpty() ? "HTTP " + ready.code() : body;
+        }
+        return Role.NODE == process.role() && 0 == Json.number(page.get("eventSeq")) ? "no genesis yet" : "";
+    }
+}

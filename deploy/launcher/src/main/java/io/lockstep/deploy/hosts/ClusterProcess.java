@@ -1,0 +1,41 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.instance.Instance;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A process of an exchange on several hosts, and where its status pages are.
+ *
+ * @param index among the processes of its role; a node's id.
+ * @param host the name that the operator knows.
+ */
+public record ClusterProcess(Role role, int index, String host, URI uri)
+{
+    /** All processes of a description, nodes first. */
+    public static List<ClusterProcess> of(final ClusterDescription cluster)
+    {
+        final List<ClusterProcess> processes = new ArrayList<>();
+        for (final Role role : Role.values())
+        {
+            final List<String> hosts = cluster.hosts(role);
+            hosts.forEach((host) -> processes.add(new ClusterProcess(role, hosts.indexOf(host), host,
+                uri(role, cluster.address(host), RoleSettings.of(cluster, host, role)))));
+        }
+        return processes;
+    }
+
+    static URI uri(final Role role, final String address, final Map<String, String> settings)
+    {
+        return URI.create((settings.getOrDefault("http.tls.certificate.file", "").isEmpty() ? "http://" : "https://") +
+            address + ":" + settings.getOrDefault("http.port", Integer.toString(role.httpPort)));
+    }
+
+    /** As in a local instance: node0, node1, gateway, gateway2. */
+    public String name()
+    {
+        return Role.NODE == role ? Instance.node(index) : role.word() + (0 == index ? "" : index + 1);
+    }
+}
