@@ -75,7 +75,8 @@ public final class DurableFiles
         }
     }
 
-    private static void sync(final Path path)
+    /** Fsyncs a file, or the entries of a folder. */
+    public static void sync(final Path path)
     {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ))
         {
