@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import io.lockstep.node.storage.NodeRebuilder;
+import io.lockstep.restore.DurableFiles;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -58,7 +59,7 @@ public final class NodeBackup
     }
 
     /**
-     * Takes a backup.
+     * Takes a backup, which is durable on return.
      *
      * @param node the configuration of any cluster node on this machine.
      * @param folder the target directory, created if missing.
@@ -80,6 +81,9 @@ public final class NodeBackup
         {
             NodeRebuilder.copy(archive.storage());
         }
+        // The profile fast fsyncs nothing, and neither profile fsyncs the removal of the mark of an incomplete copy.
+        DurableFiles.syncTree(folder);
+        DurableFiles.sync(folder.toAbsolutePath().getParent());
     }
 
     /** Configures the backup as an extra member that talks to the nodes but never joins the cluster. */

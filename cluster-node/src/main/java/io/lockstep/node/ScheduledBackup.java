@@ -3,11 +3,13 @@ package io.lockstep.node;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.restore.DurableFiles;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -35,7 +37,6 @@ public final class ScheduledBackup
           --keep N              delete the oldest when there are more than N; 7 by default, at least 1
           --metrics-file FILE   write age and size as metrics, in the text format of Prometheus""";
     private static final String NAME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ";
-    private static final String UNFINISHED = ".part";
 
     private final NodeConfiguration node;
     private final Path folder;
@@ -118,12 +119,25 @@ public final class ScheduledBackup
     {
         final long beginNs = System.nanoTime();
         final Path backup = folder.resolve(now.truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '-'));
-        final Path unfinished = backup.resolveSibling(backup.getFileName() + UNFINISHED);
+        final Path unfinished = DurableFiles.unfinished(backup);
         Files.createDirectories(folder);
-        delete(UNFINISHED, 0);
-        NodeBackup.run(node, unfinished);
-        Files.move(unfinished, backup);
-        delete("", kept);
+        deleteUnfinished();
+        try
+        {
+            NodeBackup.run(node, unfinished);
+            DurableFiles.move(unfinished, backup);
+            // The new one stays even if a wrong clock has given others later names.
+            final List<Path> others = list("").stream().filter((other) -> !other.equals(backup)).toList();
+            for (final Path old : others.subList(0, Math.max(0, others.size() - (kept - 1))))
+            {
+                // A half-deleted backup must not look complete.
+                DurableFiles.move(old, DurableFiles.unfinished(old));
+            }
+        }
+        finally
+        {
+            deleteUnfinished();
+        }
         if (null != metricsFile)
         {
             new Scrape(LIST)
@@ -131,22 +145,24 @@ public final class ScheduledBackup
                 .add(DURATION, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) / 1e3)
                 .add(SIZE, sizeBytes(backup))
                 .write(metricsFile);
+            // The collector runs as another user, and the service's umask hides all files.
+            Files.setPosixFilePermissions(metricsFile, PosixFilePermissions.fromString("rw-r--r--"));
         }
         return backup;
     }
 
-    /** Deletes all but the newest {@code left} backups with this suffix. Files with other names are left alone. */
-    private void delete(final String suffix, final int left) throws IOException
+    private void deleteUnfinished() throws IOException
     {
-        final List<Path> found;
+        list(DurableFiles.UNFINISHED).forEach((unfinished) -> IoUtil.delete(unfinished.toFile(), false));
+    }
+
+    /** The backups with this suffix, oldest first. Files with other names are left out. */
+    private List<Path> list(final String suffix) throws IOException
+    {
         try (Stream<Path> files = Files.list(folder))
         {
-            found = files.filter((file) -> file.getFileName().toString().matches(NAME + Pattern.quote(suffix)))
+            return files.filter((file) -> file.getFileName().toString().matches(NAME + Pattern.quote(suffix)))
                 .sorted().toList();
-        }
-        for (final Path old : found.subList(0, Math.max(0, found.size() - left)))
-        {
-            IoUtil.delete(old.toFile(), false);
         }
     }
 

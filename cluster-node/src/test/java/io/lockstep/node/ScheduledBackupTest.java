@@ -5,6 +5,9 @@ import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,7 +17,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +44,7 @@ class ScheduledBackupTest
     }
 
     @Test
-    void shouldKeepTheNewestAndTellItsAge() throws IOException
+    void shouldKeepTheNewestAndTellItsAge() throws Exception
     {
         Files.writeString(folder.resolve("notes.part"), "of the operator");
         Files.createDirectories(folder.resolve("2026-01-01T00-00-00Z.part"));
@@ -49,16 +55,41 @@ class ScheduledBackupTest
             final Path metrics = folder.resolve("backup.prom");
             final ScheduledBackup backup =
                 new ScheduledBackup(cluster.node(0).configuration(), folder, 2, metrics);
-            for (int day = 1; day <= 3; day++)
-            {
-                backup.run(Instant.parse("2026-03-0" + day + "T10:20:30.5Z"));
-            }
+            backup.run(Instant.parse("2026-03-01T10:20:30.5Z"));
+            // A wrong clock has named these.
+            Files.createDirectories(folder.resolve("2036-03-01T10-20-30Z"));
+            Files.createDirectories(folder.resolve("2036-03-02T10-20-30Z"));
+            assertFsyncsAll(() -> backup.run(Instant.parse("2026-03-03T10:20:30.5Z")));
             assertEquals(
-                Set.of("notes.part", "backup.prom", "2026-03-02T10-20-30Z", "2026-03-03T10-20-30Z"), names());
+                Set.of("notes.part", "backup.prom", "2036-03-02T10-20-30Z", "2026-03-03T10-20-30Z"), names());
             assertTrue(Files.isDirectory(folder.resolve("2026-03-03T10-20-30Z/archive")));
             final String text = Files.readString(metrics);
             final long timeS = Instant.parse("2026-03-03T10:20:30Z").getEpochSecond();
             assertTrue(text.contains("\nlockstep_backup_time_seconds " + timeS + "\n"), text);
+        }
+    }
+
+    private void assertFsyncsAll(final Callable<Path> run) throws Exception
+    {
+        final Path events = Files.createTempFile("fsyncs", ".jfr");
+        try (Recording recording = new Recording())
+        {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            final Path backup = run.call();
+            recording.dump(events);
+            final List<String> synced = RecordingFile.readAllEvents(events).stream()
+                .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                .map((event) -> String.valueOf(event.getString("path")).replace("Z.part", "Z")).toList();
+            try (Stream<Path> files = Files.walk(backup))
+            {
+                assertEquals(List.of(), files.filter((file) -> !synced.contains(file.toString())).toList());
+            }
+            assertTrue(synced.lastIndexOf(folder.toString()) > synced.lastIndexOf(backup.toString()), "the rename");
+        }
+        finally
+        {
+            Files.delete(events);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.node.standby;
 
 import io.lockstep.node.storage.StorageContext;
+import io.lockstep.restore.DurableFiles;
 import org.agrona.IoUtil;
 
 import java.io.File;
@@ -38,6 +39,8 @@ record StandbyFolder(Path dir)
     /** Makes the seed the replica. */
     void adoptSeed() throws IOException
     {
+        // The profile fast has fsynced nothing of it, and the old replica is deleted below.
+        DurableFiles.syncTree(seed());
         if (hasReplica())
         {
             Files.move(replica(), replaced(), StandardCopyOption.ATOMIC_MOVE);
