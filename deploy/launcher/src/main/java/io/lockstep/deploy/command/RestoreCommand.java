@@ -37,13 +37,14 @@ import java.util.stream.Stream;
         "lacks. The earlier data is set aside, not deleted. After a crash, run the same command again.",
     footer = {
         "",
-        "On several machines, stop all processes, and then run these steps in order:",
+        "On several machines, stop gateways and feeds, then bridges, then nodes.",
+        "Run these steps in order:",
         "  restore BACKUP --into PREPARED    once; copy PREPARED to each machine",
         "  restore PREPARED --node FILE      for each node; then start the nodes",
         "  restore PREPARED --bridge FILE    for one bridge; then start it",
-        "  restore PREPARED --gateway FILE   for each gateway; then start it",
+        "  restore PREPARED --gateway FILE   for each gateway; leave it stopped",
         "",
-        "Afterwards: start the feeds, loss apply, and open.",
+        "Afterwards: loss apply, start the gateways and feeds, and open.",
         "",
         "Exit codes: 0 done, 1 failure, 2 usage error."})
 public final class RestoreCommand implements Callable<Integer>
@@ -111,8 +112,8 @@ public final class RestoreCommand implements Callable<Integer>
         if (null != into)
         {
             final RestoreManifest manifest = prepare(SourceTree.find(), folder, into).manifest();
-            progress.say("prepared restore " + manifest.id() + ". Next: copy " + into + " to each machine, stop all " +
-                "processes, and run for each node: " + step(into, "--node"));
+            progress.say("prepared restore " + manifest.id() + ". Next: copy " + into + " to each machine. Stop the " +
+                "gateways and feeds, then the bridges, then the nodes. Run for each node: " + step(into, "--node"));
         }
         else if (null != node)
         {
@@ -169,8 +170,11 @@ public final class RestoreCommand implements Callable<Integer>
     {
         properties.requireStopped("gateway", GATEWAY_PORT);
         GatewayModelMover.setAside(GatewayModelMover.modelFile(properties), manifest.id(), progress);
-        progress.say("Next: start the gateway. Then run on the bridge's machine, each with --config FILE " +
-            "--key-file FILE: " + LauncherScript.command() + " loss apply, and " + LauncherScript.command() + " open");
+        // Until the corrections are applied, a gateway would serve keys that were revoked after the backup.
+        final String options = " --config FILE --key-file FILE";
+        progress.say("Next: do the same for the other gateways, and leave all stopped. Run on the bridge's machine: " +
+            LauncherScript.command() + " loss apply" + options + ". Then start the gateways and feeds, and run: " +
+            LauncherScript.command() + " open" + options);
     }
 
     private static String step(final Path prepared, final String option)
