@@ -16,6 +16,7 @@ import io.lockstep.sbe.snapshot.AccountRecordEncoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
 import io.lockstep.service.snapshot.SnapshotLoader;
 import io.lockstep.service.snapshot.SnapshotTaker;
+import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,6 +31,7 @@ import java.util.List;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -196,6 +198,37 @@ class SnapshotTest
             assertArrayEquals(before.channel.event(from + i), after.channel.event(i));
         }
         assertEquals(before.core.stateHash(), after.core.stateHash());
+    }
+
+    /** So only hashes of one log position can be compared, as the demo does across its restart. */
+    @Test
+    void shouldChangeTheStateHashWithTimeAloneAndReplayToTheSame()
+    {
+        before.send(before.limit(1001, Side.SELL, 5_000_000, 0, "rejected"));
+        takeSnapshot();
+        final long atTheSnapshot = before.core.stateHash();
+        final long replayed = hashAfterTheVerdictsExpire(load());
+
+        assertNotEquals(atTheSnapshot, hashAfterTheVerdictsExpire(before));
+        assertEquals(before.core.stateHash(), replayed);
+    }
+
+    @Test
+    void shouldReplayToAnotherHashFromASnapshotOfAnotherState()
+    {
+        before.send(before.deposit(1001, 1, 1, "unsaved"));
+        assertNotEquals(hashAfterTheVerdictsExpire(load()), hashAfterTheVerdictsExpire(before));
+    }
+
+    private long hashAfterTheVerdictsExpire(final ServiceFixture service)
+    {
+        if (service != before)
+        {
+            service.start(RecordedTail.emptyAt(service.events.eventPosition()));
+            service.logPosition = before.logPosition;
+        }
+        service.tick(VerdictStore.RETENTION_NS + 1);
+        return service.core.stateHash();
     }
 
     @Test

@@ -98,17 +98,20 @@ record DemoContext(CheckReporter checks, Instance instance, LocalExchange exchan
     }
 
     /** Has the cluster hash its state at one log position, and waits until every node reports that hash. */
-    String agreedStateHash()
+    StateHash agreedStateHash()
     {
-        return agreedStateHash(checks, market, () ->
+        return agreedStateHash(checks, market, this::statusPages);
+    }
+
+    /** The status page of every node, by name. */
+    Map<String, Map<String, Object>> statusPages()
+    {
+        final Map<String, Map<String, Object>> pages = new LinkedHashMap<>();
+        for (int i = 0; i < nodeCount(); i++)
         {
-            final Map<String, Map<String, Object>> pages = new LinkedHashMap<>();
-            for (int i = 0; i < nodeCount(); i++)
-            {
-                pages.put(Instance.node(i), nodes().of(i));
-            }
-            return pages;
-        });
+            pages.put(Instance.node(i), nodes().of(i));
+        }
+        return pages;
     }
 
     /**
@@ -116,26 +119,14 @@ record DemoContext(CheckReporter checks, Instance instance, LocalExchange exchan
      *
      * @param nodes fetches the status page of every node, by name.
      */
-    static String agreedStateHash(
+    static StateHash agreedStateHash(
         final CheckReporter checks, final DemoClient market, final Supplier<Map<String, Map<String, Object>>> nodes)
     {
         final GatewayJsonClient.Reply reply = market.administer("state-hash");
-        final String hash = String.valueOf(reply.json().get("stateHash"));
-        final String logPosition = String.valueOf(reply.json().get("logPosition"));
+        final StateHash hash = new StateHash(
+            String.valueOf(reply.json().get("stateHash")), String.valueOf(reply.json().get("logPosition")));
         checks.equal("state hash command", 200, reply.code());
-        checks.eventually("all nodes report state hash " + hash, () ->
-        {
-            final StringBuilder different = new StringBuilder();
-            nodes.get().forEach((node, status) ->
-            {
-                final String told = status.get("stateHash") + " at " + status.get("stateHashLogPosition");
-                if (!told.equals(hash + " at " + logPosition))
-                {
-                    different.append(' ').append(node).append(' ').append(told);
-                }
-            });
-            return different.toString();
-        });
+        checks.eventually("all nodes report state hash " + hash.hash(), () -> hash.dissent(nodes.get()));
         return hash;
     }
 }

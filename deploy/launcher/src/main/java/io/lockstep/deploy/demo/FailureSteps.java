@@ -33,7 +33,6 @@ final class FailureSteps
     private final CheckReporter checks;
     private final TradingSteps trading;
     private int killed = NodeStatus.NO_LEADER;
-    private String stateHash;
 
     FailureSteps(final DemoContext world, final TradingSteps trading)
     {
@@ -125,7 +124,7 @@ final class FailureSteps
                 }
                 return 1 == told.size() && !told.first().startsWith("null") ? "" : told.toString();
             });
-        stateHash = world.agreedStateHash();
+        world.agreedStateHash();
     }
 
     void verify()
@@ -140,19 +139,25 @@ final class FailureSteps
         LogTail.lastLines(log, 12).forEach(checks::note);
     }
 
+    /**
+     * Hashes the state after the snapshot. Each restarted node loads the snapshot and replays that command, so both
+     * hashes are of one log position. A later hash could differ, because the state changes with time alone.
+     */
     void stopAndStartEverything()
     {
         final long snapshot = new SnapshotRequester(world.instance()).take(Await.TIMEOUT_MS);
         checks.that("every node has a snapshot at log position " + snapshot, snapshot > 0, "");
+        final StateHash beforeTheStop = world.agreedStateHash();
         checks.that("all processes stopped gracefully", world.exchange().down(), "a process had to be killed");
         world.exchange().up(new TreeSet<>(world.instance().processNames()));
+        checks.eventually("all nodes replay to state hash " + beforeTheStop.hash() + " from their snapshots",
+            () -> beforeTheStop.dissent(world.statusPages()));
         for (int i = 0; i < world.nodeCount(); i++)
         {
-            // A node that replayed the log instead of loading the snapshot would have counted the earlier state hash
-            // commands.
-            checks.equal("state hashes that node " + i + " replayed", 0, world.nodes().of(i).get("stateHashCount"));
+            // A node that replayed the whole log would also have counted the earlier state hash commands.
+            checks.equal("state hashes that node " + i + " replayed", 1, world.nodes().of(i).get("stateHashCount"));
         }
-        checks.equal("state hash after the restart", stateHash, world.agreedStateHash());
+        world.agreedStateHash();
         trading.balancesAtTheEnd();
     }
 }

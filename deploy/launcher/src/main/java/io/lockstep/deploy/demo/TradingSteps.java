@@ -152,7 +152,7 @@ final class TradingSteps
 
     void refuseOverdraft()
     {
-        final String before = world.agreedStateHash();
+        final String before = world.agreedStateHash().hash();
         checks.equal("withdrawal of too much over HTTP", INSUFFICIENT,
             market.transfer(false, "withdraw-too-much", SELLER, BTC, "9000").rejection());
         checks.equal("order above the balance over HTTP", INSUFFICIENT,
@@ -162,6 +162,8 @@ final class TradingSteps
             checks.equal("withdrawal of too much over SBE", "INSUFFICIENT_BALANCE", cashier.send(
                 (client) -> client.withdraw(SELLER, BTC, 900_000_000_000L, "withdraw-too-much-sbe")).code());
         }
+        // Before the orders over SBE, because the state changes when the verdict on such an order expires.
+        checks.equal("state hash after the rejects", before, world.agreedStateHash().hash());
         try (BlockingClient trader = ClusterClients.connect(world.instance(), "trader-1002"))
         {
             final OrderRequest order = sbeOrder("buy-too-much-sbe", Side.BUY, 10_000_000);
@@ -171,7 +173,6 @@ final class TradingSteps
             checks.equal("order for another's account over SBE", "UNAUTHORISED",
                 trader.send((client) -> client.newOrder(foreign)).code());
         }
-        checks.equal("state hash after the rejects", before, world.agreedStateHash());
         world.balance(SELLER, BTC, 899_999_000_000L, 0);
         world.balance(BUYER, USDT, 9_950_000_000_000L, 0);
     }
