@@ -1,6 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.StoreLayout;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -8,27 +9,45 @@ import java.lang.management.OperatingSystemMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+import static java.util.stream.Collectors.joining;
 
 /**
- * Manages the class-data sharing (CDS) archives of an instance's JVMs. A JVM dumps its loaded classes on a clean exit.
- * The next JVM of that kind maps them, and starts with a third to a half less CPU time. Not thread-safe.
+ * Manages the class-data sharing (CDS) archives of an instance's JVMs. A JVM that maps one starts with a third to a
+ * half less CPU time. Not thread-safe.
  * <p>
- * A JVM dumps into the instance's temporary directory. {@link #keep} moves the file to the cache after the JVM has
- * exited, so that no JVM reads a partial archive.
+ * A JVM without an archive only lists the classes that it loads, because dumping them at its exit would delay the stop
+ * by up to a minute. {@link #keep} has another process dump them.
  */
 public final class CdsArchives
 {
-    static final String WRITE_OPTION = "-XX:ArchiveClassesAtExit=";
     /** System property that forces archives to be written. Commands that restart processes repeatedly set it. */
     public static final String ALWAYS = "lockstep.classes.always";
     private static final String SUFFIX = ".jsa";
-    /** Keeps the JVM from logging each class that it omits from the archive. */
+    private static final String LIST = ".list";
+    /** The file beside a list that holds the JVM's executable and its class path, one on each line. */
+    private static final String JVM = ".jvm";
+    /**
+     * Takes groups of four arguments: java, class path, list and archive. The rename keeps JVMs from reading a partial
+     * archive.
+     */
+    private static final String DUMP = """
+        while [ $# -gt 0 ]; do
+          [ -e "$4" ] || { nice -n 19 "$1" -Xshare:dump -XX:+UseSerialGC -Xmx512m -XX:-UsePerfData -cp "$2" \\
+            "-XX:SharedClassListFile=$3" "-XX:SharedArchiveFile=$3.part" && sync "$3.part" && mv "$3.part" "$4"; }
+          rm -f "$3" "$3.part"
+          shift 4
+        done""";
+    /** Keeps the JVM from logging about an archive that it cannot use. */
     private static final List<String> QUIET = List.of("-Xshare:auto", "-Xlog:disable", "-Xlog:all=error:stderr");
 
     private final Path cache;
@@ -36,7 +55,7 @@ public final class CdsArchives
 
     /**
      * @param cache directory of complete archives.
-     * @param fresh directory of archives that are being written.
+     * @param fresh directory of the class lists of running JVMs.
      */
     CdsArchives(final Path cache, final Path fresh)
     {
@@ -45,8 +64,8 @@ public final class CdsArchives
     }
 
     /**
-     * Whether the load average leaves a core free, or {@link #ALWAYS} is set. Dumping a store's archive delays its
-     * shutdown: by seconds on an idle machine, and up to a minute on a busy one.
+     * Whether the load average leaves a core free, or {@link #ALWAYS} is set. Dumping a store's archive takes
+     * seconds of CPU time.
      */
     static boolean hasTimeToWrite()
     {
@@ -64,7 +83,7 @@ public final class CdsArchives
     }
 
     /**
-     * The JVM options that use the archive, or that create it if it is missing.
+     * The JVM options that use the archive, or that list the classes for it if it is missing.
      *
      * @param kind processes of one kind share an archive.
      * @param writes whether this process may create a missing archive.
@@ -78,7 +97,21 @@ public final class CdsArchives
         {
             return with("-XX:SharedArchiveFile=" + archive);
         }
-        return writes ? with(WRITE_OPTION + fresh.resolve(name)) : List.of();
+        if (!writes)
+        {
+            return List.of();
+        }
+        try
+        {
+            Files.write(fresh.resolve(name + JVM), List.of(
+                java.toString(), classpath.stream().map(Path::toString).collect(joining(File.pathSeparator))));
+            return with("-XX:DumpLoadedClassList=" + fresh.resolve(name + LIST));
+        }
+        catch (final IOException ex)
+        {
+            // Archives only save time, so a full disk must not fail the start.
+            return List.of();
+        }
     }
 
     private static List<String> with(final String option)
@@ -117,41 +150,55 @@ public final class CdsArchives
     }
 
     /**
-     * Moves newly dumped archives into the cache, and deletes older archives of the same kind. A JVM that still has a
-     * deleted archive mapped is unaffected.
+     * Starts a process that dumps the listed classes into the cache at low priority, and may outlive this one. Deletes
+     * older archives of the same kinds; a JVM that still has one mapped is unaffected.
+     *
+     * @return completes when that process has ended.
      */
-    void keep()
+    CompletableFuture<?> keep(final Predicate<String> kinds)
     {
-        if (!Files.isDirectory(fresh))
+        final List<String> arguments = new ArrayList<>();
+        try (var lists = Files.newDirectoryStream(fresh, "*" + SUFFIX + LIST))
         {
-            return;
-        }
-        try (var written = Files.newDirectoryStream(fresh, "*" + SUFFIX))
-        {
-            Files.createDirectories(cache);
-            for (final Path archive : written)
+            for (final Path list : lists)
             {
-                final String name = archive.getFileName().toString();
-                final Path temporary = cache.resolve(name + ".new");
-                Files.move(archive, temporary, StandardCopyOption.REPLACE_EXISTING);
-                Files.move(temporary, cache.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-                deleteOthers(name);
+                final String name = list.getFileName().toString().replace(SUFFIX + LIST, SUFFIX);
+                if (kinds.test(kindOf(name)))
+                {
+                    Files.createDirectories(cache);
+                    deleteOthers(name);
+                    arguments.addAll(Files.readAllLines(fresh.resolve(name + JVM)));
+                    // The instance's directory may be deleted before the dump, and other instances share the cache.
+                    arguments.add(Files.move(list, cache.resolve(name + '.' + UUID.randomUUID())).toString());
+                    arguments.add(cache.resolve(name).toString());
+                }
+            }
+            if (!arguments.isEmpty())
+            {
+                arguments.addAll(0, List.of("sh", "-c", DUMP, "sh"));
+                return new ProcessBuilder(arguments).redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().onExit();
             }
         }
         catch (final IOException ex)
         {
             // Best effort: archives only save time, so a full or read-only disk must not fail the shutdown.
         }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private static String kindOf(final String name)
+    {
+        return name.substring(0, name.lastIndexOf('-'));
     }
 
     private void deleteOthers(final String name) throws IOException
     {
-        final String kind = name.substring(0, name.lastIndexOf('-'));
-        try (var others = Files.newDirectoryStream(cache, kind + "-*" + SUFFIX))
+        try (var others = Files.newDirectoryStream(cache, kindOf(name) + "-*" + SUFFIX + "*"))
         {
             for (final Path other : others)
             {
-                if (!name.equals(other.getFileName().toString()))
+                if (!other.getFileName().toString().startsWith(name))
                 {
                     Files.deleteIfExists(other);
                 }

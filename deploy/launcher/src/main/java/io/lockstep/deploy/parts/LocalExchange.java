@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Starts and stops all processes of one local instance. It stops them in dependency order, so that each can shut down
@@ -29,7 +28,7 @@ import java.util.stream.Collectors;
  */
 public final class LocalExchange
 {
-    /** On a busy machine a store takes a minute to flush its memory and dump its CDS archive. */
+    /** On a busy machine a store takes a minute to flush its memory. */
     private static final long STOP_TIMEOUT_MS = 180_000;
     private static final long ABORT_TIMEOUT_MS = 10_000;
 
@@ -420,7 +419,7 @@ public final class LocalExchange
         }
         if (clean)
         {
-            CacheDirLocator.archives(sources, instance).keep();
+            CacheDirLocator.archives(sources, instance).keep((kind) -> true);
         }
         removeTraces();
         return clean;
@@ -501,18 +500,10 @@ public final class LocalExchange
         start(spec(name));
     }
 
-    /**
-     * Restarts those of the named running processes that have no CDS archive yet, so that they dump one and later
-     * restarts are faster.
-     */
+    /** Writes the missing CDS archives of the named running processes, so that their restarts are faster. */
     public void keepClasses(final Set<String> names)
     {
-        final Set<String> writing = names.stream().filter((name) ->
-            spec(name).command().stream().anyMatch((option) -> option.startsWith(CdsArchives.WRITE_OPTION)))
-            .collect(Collectors.toSet());
-        writing.forEach((name) -> supervisor.stop(name, STOP_TIMEOUT_MS));
-        CacheDirLocator.archives(sources, instance).keep();
-        up(writing);
+        CacheDirLocator.archives(sources, instance).keep(names::contains).join();
     }
 
     /** Starts the bridge with additional JVM options, without waiting for readiness. */

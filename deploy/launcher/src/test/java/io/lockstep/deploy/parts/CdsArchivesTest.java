@@ -58,10 +58,10 @@ class CdsArchivesTest
     void shouldStartFromWhatAnEarlierProcessHadLoaded() throws IOException, InterruptedException
     {
         final List<String> first = options(true);
-        assertTrue(String.join(" ", first).contains("-XX:ArchiveClassesAtExit="), first.toString());
+        assertFalse(String.join(" ", first).contains("AtExit"), "a dump would delay the stop: " + first);
         run(first);
-        assertEquals(first, options(true), "a process that still runs must not be read from");
-        archives.keep();
+        assertEquals(first, options(true), "there is no archive yet");
+        archives.keep("tool"::equals).join();
 
         final List<String> second = options(true);
         assertTrue(String.join(" ", second).contains("-XX:SharedArchiveFile="), second.toString());
@@ -76,11 +76,11 @@ class CdsArchivesTest
     void shouldNotUseTheClassesOfAnotherBuild() throws IOException, InterruptedException
     {
         run(options(true));
-        archives.keep();
+        archives.keep("tool"::equals).join();
         Files.setLastModifiedTime(jar, FileTime.fromMillis(1));
         assertEquals(List.of(), options(false));
         run(options(true));
-        archives.keep();
+        archives.keep("tool"::equals).join();
         try (Stream<Path> kept = Files.list(dir.resolve("cache")))
         {
             assertEquals(1, kept.count(), "archives of old builds must go");
