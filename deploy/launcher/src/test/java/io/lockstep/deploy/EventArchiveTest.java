@@ -11,9 +11,11 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.BridgeStatus;
+import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.NodeStatus;
 import io.lockstep.deploy.parts.SinkControlClient;
+import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
@@ -67,7 +69,6 @@ import static org.junit.jupiter.api.Assumptions.abort;
  * The tools give the same results after the nodes have deleted their first events. The exchange is one that a release
  * has left, because an export can begin only at a checkpoint of an earlier day.
  */
-@Tag("long")
 @Timeout(1_800)
 class EventArchiveTest
 {
@@ -91,14 +92,6 @@ class EventArchiveTest
     @BeforeEach
     void unpack() throws IOException
     {
-        try
-        {
-            JavaHomes.cassandra(System.getenv());
-        }
-        catch (final CommandFailure ex)
-        {
-            abort(ex.getMessage());
-        }
         assertEquals(0, Foreground.run("tar",
             new ProcessBuilder("tar", "-xzf", RELEASED.toString(), "-C", dir.toString(), "run"), TIMEOUT_MS));
         instance = new Instance(dir.resolve("run"));
@@ -119,25 +112,64 @@ class EventArchiveTest
         }
     }
 
+    /** Runs only the nodes, because the stores take minutes for a segment of events. */
     @Test
+    @Tag("system")
+    void shouldReadDeletedEventsFromTheArchive() throws IOException
+    {
+        run("up", "--only", "node0,node1,node2", "--event-archive", dir.resolve("events"));
+        // The tools read the bridge's configuration.
+        new ExchangeParts(SourceTree.find(), instance).writeBridgeConfig();
+        trade();
+        fillSegment();
+        trade();
+        final long lastSeq = status("eventSeq");
+        final List<String> trades = List.of("trades");
+        final Map<String, String> results = exportAndProve(trades, "kept", FIRST_DAY, today, lastSeq);
+        assertTrue(results.get("trades-" + today + ".csv").lines().count() > 2, "both orders have traded");
+        try (BlockingClient bridge = ClusterClients.connect(instance, Instance.BRIDGE))
+        {
+            // The nodes keep every event that the bridge has not acknowledged.
+            await("the acknowledgement is sent", () -> bridge.session().settlementAck(lastSeq, SEGMENT_LENGTH) >= 0);
+        }
+
+        deleteFirstSegments();
+
+        assertEquals(results, exportAndProve(trades, "deleted", FIRST_DAY, today, lastSeq));
+        run("archive", "check");
+        flipBit(new EventArchive(dir.resolve("events")).files().get(1));
+        assertEquals(1, exitCode("archive", "check"));
+        assertEquals(1, exitCode("prove-liabilities", "--out", dir.resolve("late")));
+    }
+
+    @Test
+    @Tag("long")
     void shouldLoseNoFunctionWhenTheNodesDeleteTheirFirstEvents() throws IOException
     {
+        try
+        {
+            JavaHomes.cassandra(System.getenv());
+        }
+        catch (final CommandFailure ex)
+        {
+            abort(ex.getMessage());
+        }
         run("up", "--no-warm-up", "--event-archive", dir.resolve("events"));
         final long checkpointSeq = verify("--checkpoints", checkpoints).get("last_event");
         trade();
         fillSegment();
         replaceJournal();
         final long lastSeq = status("eventSeq");
-        final Map<String, String> results = exportAndProve("kept", FIRST_DAY, today, lastSeq);
+        final Map<String, String> results = exportAndProve(EXPORTS, "kept", FIRST_DAY, today, lastSeq);
         assertTrue(results.get("trades-" + today + ".csv").lines().count() > 2, "both orders have traded");
         awaitStores(lastSeq);
 
         deleteFirstSegments();
 
-        assertEquals(results, exportAndProve("deleted", FIRST_DAY, today, lastSeq));
-        exportAndProve("resumed", FIRST_DAY, FIRST_DAY, checkpointSeq, "--checkpoints", checkpoints);
-        assertEquals(
-            results, exportAndProve("resumed", FIRST_DAY.plusDays(1), today, lastSeq, "--checkpoints", checkpoints));
+        assertEquals(results, exportAndProve(EXPORTS, "deleted", FIRST_DAY, today, lastSeq));
+        exportAndProve(EXPORTS, "resumed", FIRST_DAY, FIRST_DAY, checkpointSeq, "--checkpoints", checkpoints);
+        assertEquals(results,
+            exportAndProve(EXPORTS, "resumed", FIRST_DAY.plusDays(1), today, lastSeq, "--checkpoints", checkpoints));
         rebuildStores(lastSeq);
         assertEquals(Map.of("first_event", 1L, "last_event", lastSeq), verify());
         resetDatabase(lastSeq);
@@ -182,9 +214,7 @@ class EventArchiveTest
     private void assertOnlyACheckpointGetsPastAChangedFile() throws IOException
     {
         final Path file = new EventArchive(dir.resolve("events")).files().get(1);
-        final byte[] bytes = Files.readAllBytes(file);
-        bytes[100] ^= 1;
-        Files.write(file, bytes);
+        flipBit(file);
         trade();
 
         assertEquals(1, exitCode("archive", "check"));
@@ -196,11 +226,17 @@ class EventArchiveTest
         awaitLog(Instance.BRIDGE, "rebuild rejected.*" + file.getFileName());
         assertFalse(requests.isPending("cql", "rebuild"));
 
-        bytes[100] ^= 1;
-        Files.write(file, bytes);
+        flipBit(file);
         run("settlement", "resume", "cql");
         awaitStores(status("eventSeq"));
         assertFalse(log(Instance.BRIDGE).substring(logLength).contains("dropping table"));
+    }
+
+    private static void flipBit(final Path file) throws IOException
+    {
+        final byte[] bytes = Files.readAllBytes(file);
+        bytes[100] ^= 1;
+        Files.write(file, bytes);
     }
 
     /** Buys from orders that have rested since the first day, so a checkpoint must hold them. */
@@ -294,13 +330,17 @@ class EventArchiveTest
 
     /** Returns the content of every file, by name. A proof's hashes depend on a random secret, and are left out. */
     private Map<String, String> exportAndProve(
-        final String folder, final LocalDate from, final LocalDate to, final long atEvent, final Object... options)
-        throws IOException
+        final List<String> exports,
+        final String folder,
+        final LocalDate from,
+        final LocalDate to,
+        final long atEvent,
+        final Object... options) throws IOException
     {
         final Path records = dir.resolve(folder + "-records");
         final Path proof = dir.resolve(folder + "-proof");
         Stream.concat(
-            EXPORTS.stream().map((kind) -> List.of("export", kind, "--from", from, "--to", to, "--out", records)),
+            exports.stream().map((kind) -> List.of("export", kind, "--from", from, "--to", to, "--out", records)),
             Stream.of(List.of("prove-liabilities", "--at-event", atEvent, "--out", proof)))
             .map((words) -> CompletableFuture.runAsync(
                 () -> run(words.toArray(), options), (task) -> new Thread(task).start()))
