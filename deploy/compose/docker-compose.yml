@@ -13,10 +13,10 @@ x-process: &process
 
 x-node: &node
   <<: *process
-  # The heap plus 1 GB. docs/operating/sizing.md relates the heap to orders and accounts.
+  # The state plus 1 GB, see docs/operating/sizing.md. The maximum heap may be larger, because it is only reserved.
   mem_limit: ${LOCKSTEP_NODE_MEMORY:-2g}
   environment:
-    LOCKSTEP_NODE_HEAP: ${LOCKSTEP_NODE_HEAP:-1g}
+    LOCKSTEP_NODE_HEAP: ${LOCKSTEP_NODE_HEAP:-4g}
   shm_size: 1g
   networks: [cluster]
   healthcheck:

@@ -11,8 +11,9 @@ eventArchive: ""
 clusterDomain: cluster.local
 
 node:
-  heap: 1g
-  # At least heap + sharedMemory + off-heap state + 0.5 GB. See docs/operating/sizing.md.
+  # The maximum, which covers all limits. It is only reserved, so it may exceed memory.
+  heap: 4g
+  # At least the state, on and off the heap, + sharedMemory + 0.5 GB. See docs/operating/sizing.md.
   memory: 3Gi
   sharedMemory: 1Gi
   cpu: 4

@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ExchangeLimits;
 
 import java.lang.management.ManagementFactory;
@@ -23,25 +24,37 @@ record MemoryEstimator(long heapBytes, long recordBytes)
     /** The JVM reports slightly less heap than -Xmx, because one survivor space is always empty. */
     private static final long REPORTED_PERCENT = 95;
 
-    /** The estimate for a state of the given size. */
+    /** The estimate for a state of the given size. Each API key counts with the longest sealed part. */
     static MemoryEstimator of(
-        final long openOrders, final long endedOrders, final long accounts, final long balances, final long transfers)
+        final long openOrders,
+        final long accounts,
+        final long balances,
+        final long transfers,
+        final long apiKeys,
+        final long endedOrders)
     {
         return new MemoryEstimator(
-            openOrders * 124 + accounts * 20 + balances * 20 + transfers * 20,
-            openOrders * 784 + endedOrders * 256 + accounts * 128 + balances * 32 + transfers * 81);
+            openOrders * 124 + accounts * 20 + balances * 20 + transfers * 20 + apiKeys * 40,
+            openOrders * 784 + endedOrders * 256 + accounts * 128 + balances * 32 + transfers * 81 +
+            apiKeys * (200 + ApiKeyState.MAX_SEALED_LENGTH));
     }
 
     /** The estimate for a state at all of the core's limits. */
     static MemoryEstimator most()
     {
-        return of(
-            ExchangeLimits.MAX_OPEN_ORDERS,
-            ExchangeLimits.MAX_CLOSED_ORDERS +
-                (long)ExchangeLimits.MAX_ACCOUNTS * ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT,
-            ExchangeLimits.MAX_ACCOUNTS,
-            ExchangeLimits.MAX_BALANCES,
-            ExchangeLimits.MAX_TRANSFERS);
+        return of(ExchangeLimits.MAX_OPEN_ORDERS, ExchangeLimits.MAX_ACCOUNTS, ExchangeLimits.MAX_BALANCES,
+            ExchangeLimits.MAX_TRANSFERS, ExchangeLimits.MAX_API_KEYS, mostEndedOrders(ExchangeLimits.MAX_ACCOUNTS));
+    }
+
+    /** The estimate for the exchange that the defaults of all processes hold. */
+    static MemoryEstimator usual()
+    {
+        return of(1_000_000, 100_000, 500_000, 1_000_000, 100_000, mostEndedOrders(100_000));
+    }
+
+    private static long mostEndedOrders(final long accounts)
+    {
+        return ExchangeLimits.MAX_CLOSED_ORDERS + accounts * ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT;
     }
 
     /** The recommended heap size, with headroom for index resizing and garbage collection. */
@@ -50,31 +63,40 @@ record MemoryEstimator(long heapBytes, long recordBytes)
         return (heapBytes + heapBytes / 4) / MEGABYTE;
     }
 
+    long totalMegabytes()
+    {
+        return heapMegabytes() + recordBytes / MEGABYTE;
+    }
+
     /** The warnings to log when this process starts. */
     static List<String> warnings()
     {
         final OperatingSystemMXBean machine = (OperatingSystemMXBean)ManagementFactory.getOperatingSystemMXBean();
-        return most().warnings(Runtime.getRuntime().maxMemory(), machine.getTotalMemorySize());
+        return warnings(Runtime.getRuntime().maxMemory(), machine.getTotalMemorySize());
     }
 
     /**
+     * A maximum heap is only reserved, so it should cover the limits on any machine. Memory is bought for the exchange
+     * that runs, and few machines hold one at all limits.
+     *
      * @param machineBytes the memory of the machine or container.
-     * @return an empty list if the estimate fits.
+     * @return an empty list if both suffice.
      */
-    List<String> warnings(final long maxHeapBytes, final long machineBytes)
+    static List<String> warnings(final long maxHeapBytes, final long machineBytes)
     {
         final List<String> warnings = new ArrayList<>();
-        if (maxHeapBytes / MEGABYTE < heapMegabytes() * REPORTED_PERCENT / 100)
+        final long heapMegabytes = most().heapMegabytes();
+        if (maxHeapBytes / MEGABYTE < heapMegabytes * REPORTED_PERCENT / 100)
         {
             warnings.add("heap of " + maxHeapBytes / MEGABYTE + " MB is less than the exchange may grow to need: set " +
-                "-Xmx" + heapMegabytes() + "m on every node, or size it by docs/operating/sizing.md for fewer orders " +
-                "and accounts; if the heap runs out, all nodes stop at the same log position");
+                "LOCKSTEP_NODE_HEAP=" + heapMegabytes + "m or more on every node, see docs/operating/sizing.md; " +
+                "if the heap runs out, all nodes stop at the same log position");
         }
-        final long neededMegabytes = heapMegabytes() + recordBytes / MEGABYTE;
-        if (machineBytes / MEGABYTE < neededMegabytes)
+        if (machineBytes / MEGABYTE < usual().totalMegabytes())
         {
-            warnings.add("memory of " + machineBytes / MEGABYTE + " MB is less than the " + neededMegabytes + " MB " +
-                "that the exchange may grow to need, see docs/operating/sizing.md");
+            warnings.add("memory of " + machineBytes / MEGABYTE + " MB is less than the " + usual().totalMegabytes() +
+                " MB that 1,000,000 open orders of 100,000 accounts need, and the limits allow " +
+                most().totalMegabytes() + " MB: add memory by docs/operating/sizing.md");
         }
         return warnings;
     }

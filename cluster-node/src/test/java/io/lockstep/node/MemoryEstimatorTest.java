@@ -8,6 +8,8 @@ import io.lockstep.core.command.MoneyCommand;
 import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderType;
@@ -17,13 +19,22 @@ import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,6 +43,7 @@ class MemoryEstimatorTest
     /** A part of the limits by a power of two: tables that double are as full as at the limits. */
     private static final int ORDERS = 12_000_000 / 32;
     private static final int ACCOUNTS = 4_000_000 / 32;
+    private static final int API_KEYS = 8_000_000 / 64;
     private static final int INSTRUMENTS = ORDERS / ACCOUNTS;
     /** So far apart no two orders share a page of price levels. */
     private static final long PRICE_STEP = 32;
@@ -80,10 +92,30 @@ class MemoryEstimatorTest
             new MemoryEstimator(settledBytes() - heapBefore, machine.recordBytes() - recordsBefore);
         assertEquals(ORDERS, machine.openOrderCount());
         // The account that fees are paid into is one more.
-        final MemoryEstimator told = MemoryEstimator.of(ORDERS, 0, ACCOUNTS + 1, 2 * (ACCOUNTS + 1), ACCOUNTS);
+        final MemoryEstimator told = MemoryEstimator.of(ORDERS, ACCOUNTS + 1, 2 * (ACCOUNTS + 1), ACCOUNTS, 0, 0);
         System.out.println("takes " + taken + ", told " + told);
         assertWithin(taken.heapBytes(), told.heapBytes());
         assertWithin(taken.recordBytes(), told.recordBytes());
+    }
+
+    @Test
+    void shouldSayNoLessThanApiKeysTake() throws JMException
+    {
+        accept(machine.genesis(1));
+        final long heapBefore = settledBytes();
+        final long recordsBefore = machine.recordBytes();
+        final ApiKeyState key = new ApiKeyState();
+        key.accountId = ApiKeyState.NO_ACCOUNT;
+        key.sealedLength = ApiKeyState.MAX_SEALED_LENGTH;
+        for (int i = 1; i <= API_KEYS; i++)
+        {
+            key.digestLow = i;
+            key.name.word(0, ByteBuffer.wrap(Integer.toString(10_000_000 + i).getBytes(US_ASCII)).getLong());
+            accept(machine.putApiKey(ApiKeyAction.IMPORT, key));
+        }
+        final MemoryEstimator told = MemoryEstimator.of(0, 0, 0, 0, API_KEYS, 0);
+        assertWithin(settledBytes() - heapBefore, told.heapBytes());
+        assertWithin(machine.recordBytes() - recordsBefore, told.recordBytes());
     }
 
     private static void assertWithin(final long taken, final long told)
@@ -159,21 +191,37 @@ class MemoryEstimatorTest
     @Test
     void shouldWarnWithTheHeapToSetWhenThereIsLess()
     {
-        final MemoryEstimator most = MemoryEstimator.most();
-        final String warning = most.warnings(GIGABYTE, Long.MAX_VALUE).get(0);
-        assertTrue(warning.matches("heap of 1024 MB is less .* set -Xmx\\d{4,5}m on every node.*"), warning);
-        final long megabytes = Long.parseLong(warning.replaceAll(".*-Xmx(\\d+)m.*", "$1"));
+        final String warning = MemoryEstimator.warnings(GIGABYTE, Long.MAX_VALUE).get(0);
+        assertTrue(warning.matches("heap of 1024 MB is less .* set LOCKSTEP_NODE_HEAP=\\d{4,5}m .*"), warning);
+        final long megabytes = Long.parseLong(warning.replaceAll(".*HEAP=(\\d+)m.*", "$1"));
+        assertEquals(List.of(), MemoryEstimator.warnings(reported(megabytes << 20), Long.MAX_VALUE));
+    }
+
+    private static long reported(final long heapBytes)
+    {
+        return heapBytes * REPORTED_OF_1024_MEGABYTES / 1024;
+    }
+
+    /** The smallest default memory is that of a container of the compose file. */
+    @ParameterizedTest
+    @CsvSource({
+        "package/src/dist/bin/run, NODE_HEAP:-",
+        "package/installers/src/deb/etc/default, NODE_HEAP=",
+        "compose/docker-compose.yml, NODE_HEAP:-",
+        "helm/lockstep/values.yaml, node:\\s+(?:#.*\\s+)*heap:\\s",
+        "launcher/src/main/java/io/lockstep/deploy/parts/ExchangeParts.java, NODE_HEAP\\W+"})
+    void shouldNotWarnWithTheDefaults(final String file, final String prefix) throws IOException
+    {
+        final Matcher heap = Pattern.compile(prefix + "(\\d+)g").matcher(Files.readString(Path.of("../deploy", file)));
+        assertTrue(heap.find());
         assertEquals(
-            List.of(), most.warnings((megabytes << 20) * REPORTED_OF_1024_MEGABYTES / 1024, Long.MAX_VALUE));
+            List.of(), MemoryEstimator.warnings(reported(Long.parseLong(heap.group(1)) * GIGABYTE), 2 * GIGABYTE));
     }
 
     @Test
-    void shouldWarnWhenTheMachineHasLessThanHeapAndRecordsMayNeed()
+    void shouldWarnWhenTheMachineIsTooSmallForAMillionOrders()
     {
-        final MemoryEstimator most = MemoryEstimator.most();
-        final long neededBytes = (most.heapMegabytes() << 20) + most.recordBytes();
-        assertEquals(List.of(), most.warnings(Long.MAX_VALUE, neededBytes));
-        final List<String> warnings = most.warnings(Long.MAX_VALUE, neededBytes - (2 << 20));
-        assertTrue(warnings.get(0).startsWith("memory of "), warnings.toString());
+        final List<String> warnings = MemoryEstimator.warnings(Long.MAX_VALUE, GIGABYTE);
+        assertTrue(warnings.get(0).startsWith("memory of 1024 MB "), warnings.toString());
     }
 }

@@ -59,7 +59,7 @@ public final class ExchangeParts
         final String name = Instance.node(node);
         final Path config = instance.config(name + ".properties");
         final List<String> command = java(name)
-            .options("-Xms256m", "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_NODE_HEAP", "1g"))
+            .options("-Xms256m", "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_NODE_HEAP", "4g"))
             .quickCompiler()
             .classesFrom(archives, Instance.NODE, 0 == node)
             .main(classpath("cluster-node"), "io.lockstep.node.ExchangeNode", config.toString());

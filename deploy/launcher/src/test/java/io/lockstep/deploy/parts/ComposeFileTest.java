@@ -130,7 +130,7 @@ class ComposeFileTest
     @Test
     void shouldGiveANodeTheHeapThatIsAskedFor() throws IOException, InterruptedException
     {
-        assertEquals(Map.of("LOCKSTEP_NODE_HEAP", "${LOCKSTEP_NODE_HEAP:-1g}"), service("node0").get("environment"));
+        assertEquals(Map.of("LOCKSTEP_NODE_HEAP", "${LOCKSTEP_NODE_HEAP:-4g}"), service("node0").get("environment"));
         final String command = javaOf(Map.of("LOCKSTEP_NODE_HEAP", "5g"), List.of("node", "node.properties"));
         assertTrue(command.contains(" -Xmx5g ") && command.contains("ExchangeNode node.properties"), command);
         assertTrue(command.contains(" -cp " + dir + "/lib/cluster-node.jar: "), command);

@@ -18,8 +18,27 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the package's {@code bin/run} with a stub of java that prints its command line. */
 class RunScriptTest
 {
-    private static final Pattern WRITES = Pattern.compile("-XX:ArchiveClassesAtExit=(\\S+)");
+    private static final Pattern LISTS = Pattern.compile("-XX:DumpLoadedClassList=(\\S+)\\.loaded");
     private static final Pattern READS = Pattern.compile("-XX:SharedArchiveFile=(\\S+)");
+    /** A process that lists its classes runs until their archive exists, or for 20 s. */
+    private static final String JAVA = """
+        #!/bin/sh
+        echo "$@"
+        for option; do
+          case "$option" in
+            -XX:SharedArchiveFile=*.part) echo "$@" > "${option#*=}" ;;
+            -XX:DumpLoadedClassList=*)
+              list="${option#*=}"
+              echo Class > "$list"
+              timeout 20 sh -c 'while [ -e "$0" ]; do /bin/sleep 0.02; done' "$list" ;;
+          esac
+        done
+        """;
+    /** The minute has passed as soon as there is a list. */
+    private static final String SLEEP = """
+        #!/bin/sh
+        timeout 20 sh -c 'until [ -s "$LOCKSTEP_CLASSES"/*.loaded ]; do /bin/sleep 0.02; done'
+        """;
 
     @TempDir
     private Path dir;
@@ -32,8 +51,8 @@ class RunScriptTest
         final Path bin = Files.createDirectories(dir.resolve("bin"));
         Files.copy(sources.resolve("deploy/package/src/dist/bin/run"), bin.resolve("run"));
         Files.copy(sources.resolve("deploy/java.sh"), bin.resolve("java.sh"));
-        final Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\necho \"$@\"\n");
-        assertTrue(java.toFile().setExecutable(true));
+        assertTrue(Files.writeString(bin.resolve("java"), JAVA).toFile().setExecutable(true));
+        assertTrue(Files.writeString(bin.resolve("sleep"), SLEEP).toFile().setExecutable(true));
         Files.writeString(dir.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
         Files.writeString(Files.createDirectories(dir.resolve("classpath")).resolve("settlement-bridge"), "a.jar\n");
         jar = Files.writeString(dir.resolve("a.jar"), "1");
@@ -44,6 +63,7 @@ class RunScriptTest
         final ProcessBuilder run = new ProcessBuilder(
             "bash", dir.resolve("bin/run").toString(), "bridge", "bridge.properties").redirectErrorStream(true);
         run.environment().put("JAVA_HOME", dir.toString());
+        run.environment().put("PATH", dir.resolve("bin") + ":" + System.getenv("PATH"));
         run.environment().put("LOCKSTEP_CLASSES", classes);
         final Process process = run.start();
         final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
@@ -62,7 +82,7 @@ class RunScriptTest
     @Test
     void shouldKeepNoClassesUnlessToldWhere() throws IOException, InterruptedException
     {
-        assertFalse(command("").contains("Archive"));
+        assertFalse(command("").contains(".jsa"));
     }
 
     @Test
@@ -73,17 +93,17 @@ class RunScriptTest
     }
 
     @Test
-    void shouldStartFromTheClassesThatAnEarlierProcessKept() throws IOException, InterruptedException
+    void shouldWriteTheArchiveWhileTheProcessRuns() throws IOException, InterruptedException
     {
         final String folder = dir.resolve("classes").toString();
-        final Path first = archive(WRITES, command(folder));
-        Files.write(first, new byte[100]);
-        assertEquals(first, archive(WRITES, command(folder)), "half an archive must be written again");
-        Files.writeString(first, "archive");
+        final String command = command(folder);
+        assertFalse(command.contains("AtExit"), command);
+        final Path first = archive(LISTS, command);
+        assertTrue(Files.readString(first).startsWith("-Xshare:dump "));
         assertEquals(first, archive(READS, command(folder)));
 
         Files.writeString(jar, "another build");
-        assertNotEquals(first, archive(WRITES, command(folder)));
+        assertNotEquals(first, archive(LISTS, command(folder)));
         assertFalse(Files.exists(first), "archives of old builds must go");
     }
 }

@@ -59,7 +59,7 @@ class ChartTest
         assertEquals("/livez", Chart.at(chart.container("bridge"), "livenessProbe", "httpGet", "path"));
     }
 
-    /** The limit counts the heap, /dev/shm, and half a GB that Java needs beside them. */
+    /** The limit counts the heap, /dev/shm, and half a GB that Java needs beside them. A node uses part of its heap. */
     @Test
     void shouldLeaveRoomBesideTheHeap()
     {
@@ -75,7 +75,7 @@ class ChartTest
             assertTrue(mebibytes(limit) >= heap.getValue() + shared + 512, heap.getKey() + " " + limit);
         }
         assertTrue(Chart.maps(chart.container("node").get("env"))
-            .contains(Map.of("name", "LOCKSTEP_NODE_HEAP", "value", "1g")));
+            .contains(Map.of("name", "LOCKSTEP_NODE_HEAP", "value", "4g")));
         assertTrue(Chart.maps(chart.container("gateway").get("env"))
             .contains(Map.of("name", "LOCKSTEP_GATEWAY_HEAP", "value", "1g")));
     }
