@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 
 /** TLS for a tool that connects to a gateway with a self-signed certificate. Stateless. */
@@ -24,7 +25,14 @@ public final class ClientTls
         {
             final KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
-            trusted.setCertificateEntry("gateway", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+            for (final Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(pem))
+            {
+                trusted.setCertificateEntry("gateway" + trusted.size(), certificate);
+            }
+            if (0 == trusted.size())
+            {
+                throw new ToolException(certificateFile + " has no certificate");
+            }
             final TrustManagerFactory trust =
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted);

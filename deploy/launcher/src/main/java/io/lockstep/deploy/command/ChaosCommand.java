@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The {@code chaos} command: parses the options of a fault-injection run, which deploy/system-tests executes. */
+/** The {@code chaos} command. Each subcommand is a preset of the fault harness in deploy/system-tests. */
 @Command(
     name = "chaos",
     mixinStandardHelpOptions = true,
@@ -29,31 +29,9 @@ public final class ChaosCommand implements Runnable
     private static final String SHORT = "Inject only a few faults, in about two minutes.";
     private static final String MINUTES = "Start no new fault after N minutes.";
     private static final String SEED = "Random seed that determines the faults. Default: any";
+    private static final String ONLY = "Inject only this fault, N times, such as leader-killed=5. Repeatable.";
+    private static final long NO_DEADLINE_MINUTES = 525_600;
     private static final String DIR = "Instance directory; must be new or empty. Default: deploy/target/";
-
-    /** The options of {@code chaos settlement}. A fault count or the directory is null if not given. */
-    public record SettlementOptions(
-        boolean isShort, StoreLayout stores, int rounds, Integer bridgeKills, Integer kafkaFaults,
-        Integer databaseFaults, long minutes, long seed, Path dir, PortOptions ports)
-    {
-    }
-
-    /** The options of {@code chaos cluster}. The fault selection or the directory is null if not given. */
-    public record ClusterOptions(
-        boolean isShort, Map<String, Integer> only, long minutes, long seed, Path dir, boolean isIsolated,
-        boolean isControl, PortOptions ports)
-    {
-    }
-
-    /** The options of {@code chaos clients}. The directory is null if not given. */
-    public record ClientOptions(boolean isShort, long seed, int seeds, Path dir, PortOptions ports)
-    {
-    }
-
-    /** The options of {@code chaos site}. The directory is null if not given. */
-    public record SiteOptions(int rounds, int rate, long blindMs, boolean hasStores, Path dir, PortOptions ports)
-    {
-    }
 
     @Spec
     private CommandSpec spec;
@@ -65,7 +43,8 @@ public final class ChaosCommand implements Runnable
     @Override
     public void run()
     {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: settlement, cluster, clients or site");
+        throw new ParameterException(
+            spec.commandLine(), "missing subcommand: settlement, cluster, clients, site or installed");
     }
 
     @Command(name = "settlement", mixinStandardHelpOptions = true, sortOptions = false,
@@ -104,8 +83,8 @@ public final class ChaosCommand implements Runnable
         requireAtLeast(0, "--bridge-kills", bridgeKills);
         requireAtLeast(0, "--kafka-faults", kafkaFaults);
         requireAtLeast(0, "--database-faults", databaseFaults);
-        return SystemTestLoader.run("io.lockstep.deploy.chaos.SettlementChaosRunner", spec, new SettlementOptions(
-            isShort, stores, rounds, bridgeKills, kafkaFaults, databaseFaults, minutes, orRandom(seed), dir, ports));
+        return run(new ChaosOptions(new ChaosOptions.Settlement(stores, rounds, bridgeKills, kafkaFaults,
+            databaseFaults), isShort, null, minutes, orRandom(seed), dir, false, ports));
     }
 
     @Command(name = "cluster", mixinStandardHelpOptions = true, sortOptions = false,
@@ -114,9 +93,7 @@ public final class ChaosCommand implements Runnable
             "acknowledged command was lost or applied twice, and all nodes have the same state.")
     int cluster(
         @Option(names = "--short", description = SHORT) final boolean isShort,
-        @Option(names = "--only", paramLabel = "FAULT=N",
-            description = "Inject only this fault, N times, such as leader-killed=5. Repeatable.")
-        final Map<String, Integer> only,
+        @Option(names = "--only", paramLabel = "FAULT=N", description = ONLY) final Map<String, Integer> only,
         @Option(names = "--minutes", paramLabel = "N", defaultValue = "600", description = MINUTES) final long minutes,
         @Option(names = "--seed", paramLabel = "N", description = SEED) final Long seed,
         @Option(names = "--dir", paramLabel = "DIR", description = DIR + "chaos-cluster") final Path dir,
@@ -124,23 +101,26 @@ public final class ChaosCommand implements Runnable
         @Option(names = CONTROL, hidden = true) final boolean isControl,
         @Mixin final PortOptions ports)
     {
-        return SystemTestLoader.run("io.lockstep.deploy.chaos.ClusterChaosRunner", spec,
-            new ClusterOptions(isShort, only, minutes, orRandom(seed), dir, isIsolated, isControl, ports));
+        return run(new ChaosOptions(
+            new ChaosOptions.Cluster(isControl), isShort, only, minutes, orRandom(seed), dir, isIsolated, ports));
     }
 
     @Command(name = "clients", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Start a temporary exchange, and clients that trade and move funds over HTTP, WebSocket, SBE " +
-            "and Kafka. Delay responses, kill leader and gateway, drop connections, and check every response and " +
-            "stream message against the events. Cleans up on success. Exit code 0 if all were correct and complete.")
+            "and Kafka. Delay responses, kill leader and gateway, and drop connections. As root, also partition " +
+            "the nodes, fill their disks and cut their power. Check every response and stream message against the " +
+            "events. Cleans up on success. Exit code 0 if all were correct and complete.")
     int clients(
-        @Option(names = "--short", description = "Inject each fault once, in about a minute. Default seed: 1")
+        @Option(names = "--short", description = "Inject each fault once, in a few minutes. Default seed: 1")
         final boolean isShort,
         @Option(names = "--seed", paramLabel = "N",
             description = "Random seed that determines requests and faults. Default: any") final Long seed,
         @Option(names = "--seeds", paramLabel = "N", defaultValue = "1",
             description = "Run N consecutive seeds on the same exchange, at most " + MAX_SEEDS +
                 ". Default: ${DEFAULT-VALUE}") final int seeds,
+        @Option(names = "--only", paramLabel = "FAULT=N", description = ONLY) final Map<String, Integer> only,
         @Option(names = "--dir", paramLabel = "DIR", description = DIR + "chaos-clients") final Path dir,
+        @Option(names = ISOLATED, hidden = true) final boolean isIsolated,
         @Mixin final PortOptions ports)
     {
         requireAtLeast(1, "--seeds", seeds);
@@ -149,8 +129,8 @@ public final class ChaosCommand implements Runnable
             throw new ParameterException(
                 spec.commandLine(), "--seeds: must be at most " + MAX_SEEDS + ", not " + seeds);
         }
-        return SystemTestLoader.run("io.lockstep.deploy.checker.ClientChaosRunner", spec,
-            new ClientOptions(isShort, isShort && null == seed ? 1 : orRandom(seed), seeds, dir, ports));
+        return run(new ChaosOptions(new ChaosOptions.Clients(seeds), isShort, only, NO_DEADLINE_MINUTES,
+            isShort && null == seed ? 1 : orRandom(seed), dir, isIsolated, ports));
     }
 
     @Command(name = "site", mixinStandardHelpOptions = true, sortOptions = false,
@@ -176,9 +156,40 @@ public final class ChaosCommand implements Runnable
         requireAtLeast(1, "--rounds", rounds);
         requireAtLeast(1, "--rate", rate);
         requireAtLeast(0, "--blind-ms", blindMs);
-        return SystemTestLoader.run("io.lockstep.deploy.chaos.SiteChaosRunner", spec, isShort ?
-            new SiteOptions(1, rate, SHORT_BLIND_MS, false, dir, ports) :
-            new SiteOptions(rounds, rate, blindMs, !withoutStores, dir, ports));
+        final ChaosOptions.Site site = isShort ? new ChaosOptions.Site(1, rate, SHORT_BLIND_MS, false) :
+            new ChaosOptions.Site(rounds, rate, blindMs, !withoutStores);
+        return run(new ChaosOptions(site, isShort, null, NO_DEADLINE_MINUTES, 1, dir, false, ports));
+    }
+
+    @Command(name = "installed", mixinStandardHelpOptions = true, sortOptions = false,
+        description = "Boot Debian test hosts with systemd, and install the .deb on them as the manual says, with " +
+            "its firewall. Inject faults while clients trade, and check every response, the nodes and both stores. " +
+            "Needs root. Cleans up on success. Exit code 0 if all were correct, and no outage needed an operator.")
+    int installed(
+        @Option(names = "--short",
+            description = "A lagging follower, a lost leader host, an empty disk and a moved leader.")
+        final boolean isShort,
+        @Option(names = "--only", paramLabel = "FAULT=N", description = ONLY) final Map<String, Integer> only,
+        @Option(names = "--package", paramLabel = "FILE",
+            description = "The .deb to test. Default: the one that mvn package -Ppackages has built") final Path deb,
+        @Option(names = "--release", paramLabel = "FILE",
+            description = "Install this .deb of an earlier release instead, by hand and behind that release's " +
+                "firewall. The fault 'upgraded', which comes first, is the rolling upgrade to --package.")
+        final Path release,
+        @Option(names = "--light", description = "Send only steady orders over SBE and HTTP, to time the outages.")
+        final boolean isLight,
+        @Option(names = "--minutes", paramLabel = "N", defaultValue = "600", description = MINUTES) final long minutes,
+        @Option(names = "--seed", paramLabel = "N", description = SEED) final Long seed,
+        @Option(names = "--dir", paramLabel = "DIR", description = DIR + "chaos-installed") final Path dir,
+        @Option(names = ISOLATED, hidden = true) final boolean isIsolated)
+    {
+        return run(new ChaosOptions(new ChaosOptions.Installed(deb, release, isLight), isShort, only, minutes,
+            orRandom(seed), dir, isIsolated, null));
+    }
+
+    private int run(final ChaosOptions options)
+    {
+        return SystemTestLoader.run("io.lockstep.deploy.chaos.ChaosRunner", spec, options);
     }
 
     private static long orRandom(final Long seed)

@@ -82,6 +82,12 @@ public record InstanceSettings(
         return new InstanceSettings(ports, profile, chainId, kafkaClusterId, marketSeed, stores, isOn);
     }
 
+    /** The address of a store's server. If the nodes have a subnet, a single server listens there. */
+    public String storeHost(final int replica)
+    {
+        return ports.subnet().isEmpty() ? StoreLayout.host(replica) : ports.clientHost();
+    }
+
     /** @throws CommandFailure if a port is out of range or assigned to two processes. */
     public void requireUsablePorts()
     {

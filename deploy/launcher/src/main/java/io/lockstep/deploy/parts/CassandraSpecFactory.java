@@ -14,6 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+
+import static java.util.stream.Collectors.joining;
 
 /**
  * Builds the configuration and command line of an Apache Cassandra node, which stands in for ScyllaDB and needs Java
@@ -106,7 +109,7 @@ public final class CassandraSpecFactory
             instance.dir(),
             instance.log(name),
             Integer.toString(settings.ports().cql()),
-            new CqlReadinessProbe(StoreLayout.host(node), settings.ports().cql()),
+            new CqlReadinessProbe(settings.storeHost(node), settings.ports().cql()),
             0,
             () -> prepare(renderYaml(settings, node), yaml, logback, data));
     }
@@ -185,8 +188,9 @@ public final class CassandraSpecFactory
             batch_size_warn_threshold: 128KiB
             batch_size_fail_threshold: 1MiB
             unlogged_batch_across_partitions_warn_threshold: 200
-            """.formatted(settings.ports().cqlStorage(), settings.ports().cql(), threads, StoreLayout.host(node),
-            settings.stores().addresses(Instance.CASSANDRA, settings.ports().cqlStorage()),
+            """.formatted(settings.ports().cqlStorage(), settings.ports().cql(), threads, settings.storeHost(node),
+            IntStream.rangeClosed(1, settings.stores().cqlNodes()).mapToObj(
+                (seed) -> settings.storeHost(seed) + ":" + settings.ports().cqlStorage()).collect(joining(",")),
             JvmCommandBuilder.hasFewCores() ? SMALL_COMPACTION_MIB_PER_S : COMPACTION_MIB_PER_S) +
             CassandraRingSettings.renderYaml(settings.stores(), node);
     }

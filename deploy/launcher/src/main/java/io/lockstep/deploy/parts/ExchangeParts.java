@@ -381,11 +381,11 @@ public final class ExchangeParts
             %saeron.dir=%s
             api.keys.file=%s
             model.file=%s
-            cql.contact=127.0.0.1:%d
+            cql.contact=%s:%d
             operations.processes=%s
             %s%s""".formatted(settings.ports().gateway(number), cluster(instance, settings.ports(), "gateway"),
             instance.aeronDir(Instance.gateway(number)), instance.apiKeysFile(),
-            instance.modelFile(Instance.gateway(number)), settings.ports().cql(),
+            instance.modelFile(Instance.gateway(number)), settings.storeHost(1), settings.ports().cql(),
             processes(settings.ports()), 1 == number ? "" : "api.keys.import=false\n",
             settings.marketSeed().isEmpty() ? "" :
                 "candles.synthetic.seed=" + settings.marketSeed().getAsLong() + "\n");
@@ -396,7 +396,7 @@ public final class ExchangeParts
         final StringBuilder text = new StringBuilder();
         for (int node = 0; node < ports.nodes().size(); node++)
         {
-            text.append("127.0.0.1:").append(ports.nodeHttp(node)).append(',');
+            text.append(ports.nodeHost(node)).append(':').append(ports.nodeHttp(node)).append(',');
         }
         return text.append("127.0.0.1:").append(ports.bridge()).toString();
     }
@@ -427,10 +427,10 @@ public final class ExchangeParts
             %saeron.dir=%s
             journal.dir=%s
             operations.key.file=%s
-            kafka.bootstrap=127.0.0.1:%d
+            kafka.bootstrap=%s:%d
             kafka.replication=1
             kafka.batch.interval.ms=30
-            cql.contact=127.0.0.1:%d
+            cql.contact=%s:%d
             cql.datacenter=datacenter1
             cql.keyspace=trading
             cql.keyspace.replication={'class':'SimpleStrategy','replication_factor':1}
@@ -443,7 +443,7 @@ public final class ExchangeParts
             cql.sync.ms=1000
             """.formatted(settings.ports().bridge(), cluster(instance, settings.ports(), "bridge"),
             instance.aeronDir(Instance.BRIDGE), instance.data("journal"), instance.clusterKeyFile("admin"),
-            settings.ports().kafka(), settings.ports().cql());
+            settings.storeHost(1), settings.ports().kafka(), settings.storeHost(1), settings.ports().cql());
     }
 
     private static String cluster(final Instance instance, final PortLayout ports, final String principal)
@@ -451,9 +451,9 @@ public final class ExchangeParts
         return """
             cluster.ingress=%s
             cluster.archives=%s
-            cluster.egress.host=127.0.0.1
+            cluster.egress.host=%s
             cluster.key.file=%s
-            %s""".formatted(ports.clusterIngress(), ports.clusterArchives(), instance.clusterKeyFile(principal),
-            new EventArchiveLink(instance).setting());
+            %s""".formatted(ports.clusterIngress(), ports.clusterArchives(), ports.clientHost(),
+            instance.clusterKeyFile(principal), new EventArchiveLink(instance).setting());
     }
 }

@@ -60,7 +60,7 @@ public final class KafkaSpecFactory
             instance.dir(),
             instance.log(name),
             Integer.toString(settings.ports().kafka()),
-            new KafkaReadinessProbe(instance, StoreLayout.host(broker), settings.ports().kafka()),
+            new KafkaReadinessProbe(instance, settings.storeHost(broker), settings.ports().kafka()),
             0,
             () -> prepare(settings, broker, config, instance.data(name)));
     }
@@ -86,10 +86,11 @@ public final class KafkaSpecFactory
     {
         final int brokers = settings.stores().brokers();
         final int controllerPort = settings.ports().kafkaController();
-        final String client = StoreLayout.host(broker) + ":" + settings.ports().kafka();
-        final String controller = StoreLayout.host(broker) + ":" + controllerPort;
+        final String client = settings.storeHost(broker) + ":" + settings.ports().kafka();
+        final String controller = settings.storeHost(broker) + ":" + controllerPort;
         final String voters = IntStream.rangeClosed(1, brokers)
-            .mapToObj((id) -> id + "@" + StoreLayout.host(id) + ":" + controllerPort).collect(Collectors.joining(","));
+            .mapToObj((id) -> id + "@" + settings.storeHost(id) + ":" + controllerPort)
+            .collect(Collectors.joining(","));
         final String protocol = settings.stores().isSecured() ? "SASL_PLAINTEXT" : "PLAINTEXT";
         // broker.session.timeout.ms is short, because a restarted broker waits for its old session to expire.
         // metadata.max.idle.interval.ms is 0, because an idle controller would otherwise fsync a no-op record twice a

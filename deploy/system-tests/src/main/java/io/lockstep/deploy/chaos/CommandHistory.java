@@ -2,7 +2,10 @@ package io.lockstep.deploy.chaos;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * All commands that the clients sent, for comparison with one node's events. A command's index is encoded in its client
@@ -32,6 +35,16 @@ final class CommandHistory
         final TrackedCommand operation = new TrackedCommand(kind, nowNs);
         operations.add(operation);
         return operation;
+    }
+
+    /** The acknowledged orders by their client order ids, in the order of the log. */
+    Map<String, TrackedCommand> acknowledgedOrders()
+    {
+        final Map<String, TrackedCommand> orders = new LinkedHashMap<>();
+        IntStream.range(0, operations.size()).filter((i) -> operations.get(i).answeredSeq() > 0).boxed()
+            .sorted(Comparator.comparingLong((i) -> operations.get(i).answeredSeq()))
+            .forEach((i) -> orders.put(prefix + i, operations.get(i)));
+        return orders;
     }
 
     int size()

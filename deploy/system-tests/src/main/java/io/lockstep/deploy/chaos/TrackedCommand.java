@@ -24,6 +24,7 @@ final class TrackedCommand
     private Answer answer = Answer.NONE;
     private long answeredNs = Long.MAX_VALUE;
     private long answeredOrderId = NONE;
+    private long answeredSeq = NONE;
     private int recordedCount;
     private long recordedSeq = NONE;
     private long recordedOrderId = NONE;
@@ -43,6 +44,12 @@ final class TrackedCommand
             answeredOrderId = orderId;
             answeredNs = nowNs;
         }
+    }
+
+    /** Notes the eventSeq that the response named. */
+    void onAcknowledged(final long eventSeq)
+    {
+        answeredSeq = eventSeq;
     }
 
     /** @param orderId of the order that the command created, or 0. */
@@ -74,6 +81,17 @@ final class TrackedCommand
     long answeredNs()
     {
         return answeredNs;
+    }
+
+    /** 0 unless an order was acknowledged. */
+    long answeredSeq()
+    {
+        return answeredSeq;
+    }
+
+    long answeredOrderId()
+    {
+        return answeredOrderId;
     }
 
     long recordedSeq()

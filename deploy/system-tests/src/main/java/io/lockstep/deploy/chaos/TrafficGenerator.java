@@ -6,6 +6,9 @@ import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.TransferRequest;
+import io.lockstep.deploy.chaos.fault.ResponseMeter;
+import io.lockstep.deploy.chaos.topology.Endpoints;
+import io.lockstep.deploy.checker.Markets;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
@@ -16,6 +19,10 @@ import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.MarketSetup;
+import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,20 +33,27 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.CloseHelper;
 
 /**
  * Client sessions that continuously trade and move funds on their own thread, and record each command in a history. The
- * history may be read once {@link #finish} has returned.
+ * history may be read once it is closed.
  */
 final class TrafficGenerator implements AutoCloseable
 {
+    static final int INSTRUMENT = new Markets(0).shared();
+    static final long PRICE = 1_000;
+    /** Seller and buyer never run out of funds. */
+    static final long SELLER = new Markets(0).accountId(0);
+    static final long BUYER = SELLER + 1;
+
+    private static final long POOR = SELLER + 2;
+    private static final long WEALTH = 1_000_000_000_000L;
     private static final int SESSIONS = 2;
     private static final int MAX_IN_FLIGHT = 16;
-    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long FINISH_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(3);
@@ -52,23 +66,28 @@ final class TrafficGenerator implements AutoCloseable
     private final MediaDriver driver;
     private final CommandHistory history;
     private final Random random;
+    private final ResponseMeter meter = new ResponseMeter();
+    private final long intervalNs;
+    private final boolean isOrdersOnly;
     private long tradeCount;
     private volatile boolean isFinishing;
+    private volatile boolean isClosed;
     private volatile Throwable failure;
-    private volatile long answerCount;
-    private volatile long lastAnswerNs;
-    private volatile long longestSilenceNs;
 
     /**
-     * Connects and starts sending.
+     * Connects and starts sending, in the market of {@link #createMarket}.
      *
-     * @param instance must have the reference data of {@link ClusterMarket}.
+     * @param isOrdersOnly true to send only orders that must be accepted.
      */
-    TrafficGenerator(final Instance instance, final CommandHistory history, final Random random)
+    TrafficGenerator(
+        final Endpoints endpoints, final CommandHistory history, final Random random, final int commandsPerSecond,
+        final boolean isOrdersOnly)
     {
         this.history = history;
         this.random = random;
-        aeronDir = instance.aeronDir("traffic");
+        this.isOrdersOnly = isOrdersOnly;
+        intervalNs = TimeUnit.SECONDS.toNanos(SESSIONS) / commandsPerSecond;
+        aeronDir = endpoints.instance().aeronDir("traffic");
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(aeronDir.toString())
             .threadingMode(ThreadingMode.SHARED)
@@ -78,7 +97,7 @@ final class TrafficGenerator implements AutoCloseable
         {
             for (int i = 0; i < SESSIONS; i++)
             {
-                sessions.add(new Session(instance));
+                sessions.add(new Session(endpoints));
             }
         }
         catch (final RuntimeException ex)
@@ -86,32 +105,35 @@ final class TrafficGenerator implements AutoCloseable
             close();
             throw new CommandFailure("no session with the cluster: " + ex.getMessage(), ex);
         }
-        watchSilence();
         thread.setDaemon(true);
         thread.start();
     }
 
-    /** Restarts the measurement of the longest gap between responses. */
-    void watchSilence()
+    static void createMarket(final Endpoints endpoints)
     {
-        lastAnswerNs = System.nanoTime();
-        longestSilenceNs = 0;
+        new Markets(0).create(endpoints);
+        try (BlockingClient client = endpoints.connect("admin"))
+        {
+            final MarketSetup setup = new MarketSetup(client);
+            setup.deposit(new MarketSetup.Deposit(SELLER, Markets.BASE, WEALTH, "wealth"));
+            setup.deposit(new MarketSetup.Deposit(BUYER, Markets.QUOTE, WEALTH, "wealth"));
+        }
     }
 
-    /** The longest gap between responses since {@link #watchSilence}. */
-    long longestSilenceMs()
+    static OrderRequest order(final OrderRequest request, final Side side, final long price, final String id)
     {
-        return TimeUnit.NANOSECONDS.toMillis(Math.max(longestSilenceNs, System.nanoTime() - lastAnswerNs));
+        return request.reset().accountId(Side.SELL == side ? SELLER : BUYER).instrumentId(INSTRUMENT).side(side)
+            .price(price).quantity(1).clientOrderId(id);
     }
 
-    /** The number of responses so far. Throws if the client thread has failed. */
-    long answerCount()
+    /** Throws if the client thread has failed. */
+    ResponseMeter meter()
     {
         if (null != failure)
         {
             throw new CommandFailure("the clients have failed: " + failure, failure);
         }
-        return answerCount;
+        return meter;
     }
 
     /** Stops sending, and waits until every command has a response or has timed out. */
@@ -122,7 +144,7 @@ final class TrafficGenerator implements AutoCloseable
         {
             throw new CommandFailure("timed out waiting for the last responses");
         }
-        answerCount();
+        meter();
     }
 
     private void run()
@@ -130,7 +152,7 @@ final class TrafficGenerator implements AutoCloseable
         try
         {
             long sendAtNs = System.nanoTime();
-            while (!isFinishing || sessions.stream().anyMatch((session) -> session.client.inFlight() > 0))
+            while (!isClosed && (!isFinishing || sessions.stream().anyMatch((each) -> each.client.inFlight() > 0)))
             {
                 int workCount = 0;
                 for (final Session session : sessions)
@@ -139,7 +161,7 @@ final class TrafficGenerator implements AutoCloseable
                 }
                 if (!isFinishing && System.nanoTime() - sendAtNs >= 0)
                 {
-                    sendAtNs = System.nanoTime() + INTERVAL_NS;
+                    sendAtNs = Math.max(sendAtNs + intervalNs, System.nanoTime() - intervalNs);
                     sessions.forEach(Session::send);
                 }
                 if (0 == workCount)
@@ -168,18 +190,10 @@ final class TrafficGenerator implements AutoCloseable
         }
     }
 
-    private void onAnswer()
-    {
-        final long nowNs = System.nanoTime();
-        longestSilenceNs = Math.max(longestSilenceNs, nowNs - lastAnswerNs);
-        lastAnswerNs = nowNs;
-        answerCount++;
-    }
-
     private TrackedCommand.Kind nextKind()
     {
         final int percent = random.nextInt(100);
-        if (percent < 80)
+        if (isOrdersOnly || percent < 80)
         {
             return 0 == tradeCount % 2 ? TrackedCommand.Kind.SELL : TrackedCommand.Kind.BUY;
         }
@@ -197,8 +211,7 @@ final class TrafficGenerator implements AutoCloseable
     @Override
     public void close()
     {
-        isFinishing = true;
-        thread.interrupt();
+        isClosed = true;
         try
         {
             thread.join(TimeUnit.SECONDS.toMillis(5));
@@ -219,17 +232,13 @@ final class TrafficGenerator implements AutoCloseable
         private final TransferRequest transfer = new TransferRequest();
         private final ExchangeClient client;
 
-        Session(final Instance instance)
+        Session(final Endpoints endpoints)
         {
-            client = ExchangeClient.connect(new ExchangeClient.Context()
-                .ingressEndpoints(instance.settings().ports().clusterIngress())
-                .egressChannel("aeron:udp?endpoint=" + instance.settings().ports().clientHost() + ":0|term-length=1m")
-                .aeronDirectoryName(aeronDir.toString())
-                .keyFile(instance.clusterKeyFile(Instance.GATEWAY))
+            client = ExchangeClient.connect(endpoints.session(aeronDir)
                 .connectTimeoutNs(REPLY_TIMEOUT_NS)
                 .replyTimeoutNs(REPLY_TIMEOUT_NS)
                 .maxInFlight(MAX_IN_FLIGHT)
-                .errorHandler((error) -> log(instance, error))
+                .errorHandler((error) -> log(endpoints.instance(), error))
                 .listener(this));
         }
 
@@ -247,22 +256,16 @@ final class TrafficGenerator implements AutoCloseable
 
         private long send(final TrackedCommand.Kind kind, final String id)
         {
-            final long price = ClusterMarket.PRICE + tradeCount / 2 % PRICES;
+            final long price = PRICE + tradeCount / 2 % PRICES;
             return switch (kind)
             {
-                case SELL -> client.newOrder(order.reset().accountId(ClusterMarket.SELLER)
-                    .instrumentId(ClusterMarket.INSTRUMENT).side(Side.SELL).price(price)
-                    .quantity(1).clientOrderId(id));
-                case BUY -> client.newOrder(order.reset().accountId(ClusterMarket.BUYER)
-                    .instrumentId(ClusterMarket.INSTRUMENT).side(Side.BUY).price(price)
-                    .quantity(1).clientOrderId(id));
-                case UNAFFORDABLE -> client.newOrder(order.reset().accountId(ClusterMarket.POOR)
-                    .instrumentId(ClusterMarket.INSTRUMENT).side(Side.BUY).price(price)
-                    .quantity(1).clientOrderId(id));
-                case DEPOSIT -> client.deposit(ClusterMarket.SELLER, ClusterMarket.BASE, 1, id);
-                case WITHDRAWAL -> client.withdraw(ClusterMarket.BUYER, ClusterMarket.QUOTE, 1, id);
-                case TRANSFER -> client.transfer(transfer.accountId(ClusterMarket.BUYER)
-                    .toAccountId(ClusterMarket.SELLER).assetId(ClusterMarket.QUOTE).amount(1).transferId(id));
+                case SELL -> client.newOrder(order(order, Side.SELL, price, id));
+                case BUY -> client.newOrder(order(order, Side.BUY, price, id));
+                case UNAFFORDABLE -> client.newOrder(order(order, Side.BUY, price, id).accountId(POOR));
+                case DEPOSIT -> client.deposit(SELLER, Markets.BASE, 1, id);
+                case WITHDRAWAL -> client.withdraw(BUYER, Markets.QUOTE, 1, id);
+                case TRANSFER -> client.transfer(transfer.accountId(BUYER)
+                    .toAccountId(SELLER).assetId(Markets.QUOTE).amount(1).transferId(id));
             };
         }
 
@@ -272,7 +275,7 @@ final class TrafficGenerator implements AutoCloseable
             if (null != operation)
             {
                 operation.onAnswer(answer, orderId, System.nanoTime());
-                TrafficGenerator.this.onAnswer();
+                meter.onResponse();
             }
         }
 
@@ -282,6 +285,8 @@ final class TrafficGenerator implements AutoCloseable
             // Reports for the matched resting orders may come first.
             if (Bool.TRUE == report.lastOfCommand())
             {
+                Optional.ofNullable(pending.get(report.correlationId()))
+                    .ifPresent((command) -> command.onAcknowledged(report.eventSeq()));
                 onAnswer(report.correlationId(), TrackedCommand.Answer.APPLIED, report.orderId());
             }
         }

@@ -1,2 +1,2 @@
-/** Chaos runs: inject faults into a temporary exchange, and check for lost or duplicated data. */
+/** The fault harness. A run is a topology, a workload, faults and checks; each {@code chaos} command is a preset. */
 package io.lockstep.deploy.chaos;

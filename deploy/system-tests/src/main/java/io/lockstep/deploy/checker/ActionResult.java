@@ -1,5 +1,7 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.sbe.common.RejectCode;
+
 import java.util.Collections;
 import java.util.List;
 

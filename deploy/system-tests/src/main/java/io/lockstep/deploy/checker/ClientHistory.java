@@ -1,6 +1,9 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.process.CommandFailure;
+import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -13,7 +16,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import org.agrona.CloseHelper;
 
 /**
  * Every request, response and stream message of one seed's clients: decoded in memory, and as text in a file.
@@ -27,9 +29,9 @@ final class ClientHistory implements AutoCloseable
     private final AtomicLong lastRequestId = new AtomicLong();
     private final RunCounters tally = new RunCounters();
     private final long beginNs = System.nanoTime();
+    private final ResponseMeter meter = new ResponseMeter();
     private final Writer file;
     private boolean isClosed;
-    private volatile long lastAppliedNs = beginNs;
 
     ClientHistory(final Path path)
     {
@@ -54,7 +56,7 @@ final class ClientHistory implements AutoCloseable
         final Request request = attempt.request();
         if (!request.kind().isRead() && attempt.verdicts().get(0).isSuccess())
         {
-            lastAppliedNs = attempt.answeredNs();
+            meter.onResponse();
         }
         write("request " + request.id() + " sent at " + TimeUnit.NANOSECONDS.toMicros(attempt.sentNs() - beginNs) +
             ' ' + request.kind() + ' ' + request.protocol() + ' ' + request.timestampMs() + ' ' + request.actions() +
@@ -128,10 +130,10 @@ final class ClientHistory implements AutoCloseable
         }
     }
 
-    /** Returns the time since the last successful response to a write request. */
-    long silenceMs()
+    /** Counts the successful responses to write requests. */
+    ResponseMeter meter()
     {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastAppliedNs);
+        return meter;
     }
 
     Collection<Attempt> attempts()

@@ -1,8 +1,7 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
-import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
@@ -11,14 +10,14 @@ import org.agrona.CloseHelper;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -46,32 +45,29 @@ final class ClientPool implements AutoCloseable
     private final SbeTransport sbe;
     private final KafkaTransport kafka;
     private volatile int holdCount;
+    private volatile int thinkTimeMs;
     private volatile boolean isStopped;
 
     ClientPool(
-        final Instance instance, final HttpClient webSockets, final Markets markets, final ClientHistory history,
+        final Endpoints endpoints, final HttpClient webSockets, final Markets markets, final ClientHistory history,
         final Random random)
     {
         this.history = history;
-        final PortLayout ports = instance.settings().ports();
-        final ApiKey admin = ApiKey.read(instance.apiKeyFile("ADMIN"));
-        final ApiKey cashier = ApiKey.read(instance.apiKeyFile("CASHIER"));
-        final Set<Long> binanceAccounts = new HashSet<>();
+        final ApiKey admin = endpoints.apiKey("ADMIN");
+        final ApiKey cashier = endpoints.apiKey("CASHIER");
+        final GatewayJsonClient first = endpoints.gateway(1).client();
         for (int i = 0; i < Markets.CLIENTS; i++)
         {
-            if (createKey(new GatewayJsonClient(ports.gateway()), admin, markets.accountId(i), 1 == i % 2))
-            {
-                binanceAccounts.add(markets.accountId(i));
-            }
+            keys.put(markets.accountId(i), Markets.createKey(first, admin, markets.accountId(i), hasBinanceRule(i)));
         }
-        for (final int port : List.of(ports.gateway(1), ports.gateway(2)))
+        for (final Endpoints.Gateway gateway : endpoints.gateways())
         {
-            awaitKeys(new GatewayJsonClient(port));
-            gateways.add(new HttpTransport(port, (request) ->
+            awaitKeys(gateway.client());
+            gateways.add(new HttpTransport(gateway.http(), (request) ->
                 request.actions().get(0) instanceof Action.Money ? cashier : keys.get(request.accountId()), history));
         }
-        sbe = new SbeTransport(instance, history);
-        kafka = new KafkaTransport(ports.kafka(), history);
+        sbe = new SbeTransport(endpoints, history);
+        kafka = new KafkaTransport(endpoints.kafka(), history);
         for (int i = 0; i < Markets.CLIENTS; i++)
         {
             final long accountId = markets.accountId(i);
@@ -80,49 +76,25 @@ final class ClientPool implements AutoCloseable
             // User data streams cost more than all requests together, so only half the accounts subscribe. That half
             // covers both client order id rules and every clock skew.
             sockets.add(new WebSocketTransport(
-                webSockets, ports.gateway(home), accountId, keys.get(accountId), history, i % 4 < 2));
+                webSockets, endpoints.gateway(home), accountId, keys.get(accountId), history, i % 4 < 2));
             final Map<Protocol, Transport> transports = new HashMap<>(Map.of(
                 Protocol.HTTP, gateways.get(home - 1), Protocol.WEBSOCKET, sockets.get(i), Protocol.SBE, sbe,
                 Protocol.KAFKA, kafka));
             // These are the last idle client, and clients of both gateways and both client order id rules.
             if (1 == i % 5)
             {
-                fixClients.put(i, new FixTransport(instance, accountId, keys.get(accountId), history));
+                fixClients.put(i, new FixTransport(endpoints, accountId, keys.get(accountId), history));
                 transports.put(Protocol.FIX, fixClients.get(i));
             }
             scenarios.add(new ScenarioPlayer(new AccountClient(
-                accountId, binanceAccounts.contains(accountId), transports, gateways.get(2 - home), history, own),
+                accountId, hasBinanceRule(i), transports, gateways.get(2 - home), history, own),
                 markets, i, own));
         }
     }
 
-    /**
-     * Creates the account's API key. Returns true if the key has Binance's client order id rule, which frees an id when
-     * its order closes. An older gateway lacks that rule, and the key then gets the default rule.
-     */
-    private boolean createKey(
-        final GatewayJsonClient api, final ApiKey admin, final long accountId, final boolean isBinance)
+    private static boolean hasBinanceRule(final int client)
     {
-        final List<String> query = new ArrayList<>(List.of("accountId", "" + accountId, "permissions", "READ,TRADE"));
-        query.addAll(isBinance ? List.of("clientOrderIdRule", "BINANCE") : List.of());
-        final AtomicReference<GatewayJsonClient.Reply> reply = new AtomicReference<>();
-        // Retry: the gateway's read model may not contain the account yet.
-        Await.until(Transport.TIMEOUT_MS, () ->
-        {
-            reply.set(api.signed(admin, "POST", "/api/v1/admin/api-keys", query.toArray(String[]::new)));
-            return 200 == reply.get().code() || "400 -1104".equals(reply.get().rejection());
-        });
-        final Map<String, Object> json = reply.get().json();
-        if (200 == reply.get().code())
-        {
-            keys.put(accountId, new ApiKey(json.get("apiKey").toString(), json.get("secret").toString()));
-            return isBinance;
-        }
-        if (!isBinance)
-        {
-            throw new CommandFailure("no API key for account " + accountId + ": " + reply.get());
-        }
-        return createKey(api, admin, accountId, false);
+        return 1 == client % 2;
     }
 
     private void awaitKeys(final GatewayJsonClient api)
@@ -153,6 +125,8 @@ final class ClientPool implements AutoCloseable
             if (client >= IDLE_CLIENT_PROTOCOLS.size())
             {
                 scenarios.get(client).playNext();
+                LockSupport.parkNanos(
+                    TimeUnit.MILLISECONDS.toNanos(ThreadLocalRandom.current().nextInt(2 * thinkTimeMs + 1)));
             }
             else if (holdsSeen < holdCount)
             {
@@ -165,6 +139,12 @@ final class ClientPool implements AutoCloseable
                 Await.pause();
             }
         }
+    }
+
+    /** Sets the mean pause of each client between two of its scenarios. */
+    void thinkTimeMs(final int value)
+    {
+        thinkTimeMs = value;
     }
 
     void onAnswersHeld()

@@ -1,14 +1,11 @@
 package io.lockstep.deploy.checker;
 
-import io.lockstep.client.Checkpoint;
-import io.lockstep.client.EventTail;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLegs;
-import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.PortLayout;
-import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.chaos.topology.Endpoints;
+import io.lockstep.deploy.chaos.topology.NodeEventReader;
+import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
@@ -32,40 +29,21 @@ import java.util.concurrent.TimeUnit;
  */
 final class EventReader
 {
-    private static final int FRAGMENTS = 256;
-
-    private final Instance instance;
-    private final EventView event = new EventView();
+    private final NodeEventReader reader;
     private final EventBookModel books = new EventBookModel();
-    private Checkpoint checkpoint = Checkpoint.START;
     private EventLedger ledger;
-    private boolean isBetweenCommands = true;
 
-    EventReader(final Instance instance)
+    EventReader(final Endpoints endpoints)
     {
-        this.instance = instance;
+        reader = new NodeEventReader(endpoints, Topology.NODES);
     }
 
-    /** Reads at least up to event {@code toSeq}, and stops at the end of a command. */
+    /** @param toSeq the last event of a command. */
     EventLedger read(final long toSeq)
     {
         ledger = new EventLedger();
         books.forgetHistory();
-        final PortLayout ports = instance.settings().ports();
-        try (EventTail tail = EventTail.launch(new EventTail.Context()
-            .archives(ports.clusterArchives())
-            .responseHost(ports.clientHost())
-            .keyFile(instance.clusterKeyFile(Instance.GATEWAY))
-            .checkpoint(checkpoint)
-            .chainId(instance.settings().chainId())
-            .handler((buffer, offset, length, eventSeq, position, hash) -> onEvent(event.wrap(buffer, offset)))))
-        {
-            if (!Await.until(Await.TIMEOUT_MS, () -> pollTo(tail, toSeq)))
-            {
-                throw new CommandFailure("the event tail stalled at eventSeq " + tail.eventSeq() + " of " + toSeq);
-            }
-            checkpoint = tail.checkpoint();
-        }
+        reader.read(toSeq, this::onEvent);
         final EventLedger complete = ledger;
         ledger = null;
         return complete;
@@ -75,15 +53,6 @@ final class EventReader
     FeedChecker feedChecker()
     {
         return new FeedChecker(books.states, books.trades);
-    }
-
-    private boolean pollTo(final EventTail tail, final long toSeq)
-    {
-        while (tail.poll(FRAGMENTS) > 0)
-        {
-            Thread.onSpinWait();
-        }
-        return tail.eventSeq() >= toSeq && isBetweenCommands;
     }
 
     private void onEvent(final EventView view)
@@ -113,8 +82,7 @@ final class EventReader
         books.onEvent(view);
         LedgerLegs.forEach(view,
             (leg) -> ledger.onBalance(leg.accountId(), new Balance(leg.assetId(), leg.available(), leg.held())));
-        isBetweenCommands = 0 != view.header().lastOfCommand();
-        if (isBetweenCommands)
+        if (0 != view.header().lastOfCommand())
         {
             ledger.endCommand();
         }

@@ -27,7 +27,6 @@ final class FixConnection
 
     /** Each session has its own SenderCompID, because the gateway may not yet have noticed the end of the last. */
     private static final AtomicInteger SESSION_COUNT = new AtomicInteger();
-    private static final String HOST = "127.0.0.1";
     private static final int READ_BYTES = 16 * 1024;
 
     private final FixClientCodec codec = new FixClientCodec("C" + SESSION_COUNT.incrementAndGet());
@@ -54,13 +53,13 @@ final class FixConnection
     }
 
     /** Blocks until the session is open or has ended. */
-    void logOn(final int port, final SSLContext tls, final ApiKey key)
+    void logOn(final InetSocketAddress address, final SSLContext tls, final ApiKey key)
     {
         try
         {
-            socket.connect(new InetSocketAddress(HOST, port), Transport.TIMEOUT_MS);
+            socket.connect(address, Transport.TIMEOUT_MS);
             socket.setTcpNoDelay(true);
-            secured = tls.getSocketFactory().createSocket(socket, HOST, port, false);
+            secured = tls.getSocketFactory().createSocket(socket, address.getHostString(), address.getPort(), false);
             secured.getOutputStream().write(codec.logon(key));
             new Thread(history.guarded(this::read), "fix-reader").start();
             logon.completeOnTimeout(null, Transport.TIMEOUT_MS, TimeUnit.MILLISECONDS).join();

@@ -1,13 +1,14 @@
 package io.lockstep.deploy.checker;
 
-import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.ClientTls;
 
-import javax.net.ssl.SSLContext;
+import java.net.InetSocketAddress;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /**
  * One account's two sessions in plain FIX 4.4: order entry at one gateway, and drop copy at the other. The reports of
@@ -15,8 +16,8 @@ import java.util.function.Supplier;
  */
 final class FixTransport implements Transport
 {
-    private final int orderEntryPort;
-    private final int dropCopyPort;
+    private final InetSocketAddress orderEntryAddress;
+    private final InetSocketAddress dropCopyAddress;
     private final SSLContext tls;
     private final long accountId;
     private final ApiKey key;
@@ -24,12 +25,12 @@ final class FixTransport implements Transport
     private volatile FixConnection orderEntry;
     private volatile FixConnection dropCopy;
 
-    FixTransport(final Instance instance, final long accountId, final ApiKey key, final ClientHistory history)
+    FixTransport(final Endpoints endpoints, final long accountId, final ApiKey key, final ClientHistory history)
     {
         final int home = AccountClient.homeGateway(accountId);
-        this.orderEntryPort = instance.settings().ports().fixOrderEntry(home);
-        this.dropCopyPort = instance.settings().ports().fixDropCopy(3 - home);
-        this.tls = ClientTls.trusting(instance.fixCertificate());
+        this.orderEntryAddress = endpoints.gateway(home).fixOrderEntry();
+        this.dropCopyAddress = endpoints.gateway(3 - home).fixDropCopy();
+        this.tls = ClientTls.trusting(endpoints.fixCertificate());
         this.accountId = accountId;
         this.key = key;
         this.history = history;
@@ -41,12 +42,12 @@ final class FixTransport implements Transport
         if (null == orderEntry || !orderEntry.isOpen())
         {
             orderEntry = new FixConnection(accountId, false, history);
-            orderEntry.logOn(orderEntryPort, tls, key);
+            orderEntry.logOn(orderEntryAddress, tls, key);
         }
         if (null == dropCopy || !dropCopy.isOpen())
         {
             dropCopy = new FixConnection(accountId, true, history);
-            dropCopy.logOn(dropCopyPort, tls, key);
+            dropCopy.logOn(dropCopyAddress, tls, key);
         }
         return orderEntry.isOpen() && dropCopy.isOpen();
     }

@@ -3,11 +3,13 @@ package io.lockstep.deploy.checker;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.RequestSigner;
+import org.agrona.CloseHelper;
+
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +20,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import org.agrona.CloseHelper;
 
 /**
  * Sends HTTP over plain sockets. The JDK's clients retry silently when a connection breaks, which would hide a copy
@@ -30,16 +31,16 @@ final class HttpTransport implements Transport, AutoCloseable
     {
     }
 
-    private final int port;
+    private final InetSocketAddress address;
     private final Function<Request, ApiKey> keys;
     private final ClientHistory history;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
 
-    HttpTransport(final int port, final Function<Request, ApiKey> keys, final ClientHistory history)
+    HttpTransport(final InetSocketAddress address, final Function<Request, ApiKey> keys, final ClientHistory history)
     {
-        this.port = port;
+        this.address = address;
         this.keys = keys;
         this.history = history;
     }
@@ -82,7 +83,7 @@ final class HttpTransport implements Transport, AutoCloseable
 
     private Connection connect() throws IOException
     {
-        final Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        final Socket socket = new Socket(address.getAddress(), address.getPort());
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MS);
         final Connection connection = new Connection(socket, new BufferedInputStream(socket.getInputStream()));

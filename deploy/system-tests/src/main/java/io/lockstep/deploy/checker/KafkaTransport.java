@@ -35,10 +35,9 @@ final class KafkaTransport implements Transport, AutoCloseable
     private final Thread thread;
     private volatile boolean isClosed;
 
-    KafkaTransport(final int port, final ClientHistory history)
+    KafkaTransport(final String broker, final ClientHistory history)
     {
         this.history = history;
-        final String broker = "127.0.0.1:" + port;
         producer = new KafkaProducer<>(
             Map.of("bootstrap.servers", broker), new StringSerializer(), new StringSerializer());
         consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", broker, "isolation.level", "read_committed"),

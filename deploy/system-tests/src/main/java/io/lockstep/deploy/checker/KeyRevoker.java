@@ -1,8 +1,8 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
@@ -40,11 +40,10 @@ final class KeyRevoker implements AutoCloseable
     private final Thread thread;
     private volatile boolean isStopped;
 
-    KeyRevoker(final Instance instance, final long accountId, final ClientHistory history)
+    KeyRevoker(final Endpoints endpoints, final long accountId, final ClientHistory history)
     {
-        final PortLayout ports = instance.settings().ports();
-        this.gateways = List.of(new GatewayJsonClient(ports.gateway(1)), new GatewayJsonClient(ports.gateway(2)));
-        this.admin = ApiKey.read(instance.apiKeyFile("ADMIN"));
+        this.gateways = endpoints.gateways().stream().map(Endpoints.Gateway::client).toList();
+        this.admin = endpoints.apiKey("ADMIN");
         this.accountId = accountId;
         this.history = history;
         this.thread = new Thread(history.guarded(this::run), "key-revoker");

@@ -10,8 +10,7 @@ import io.lockstep.client.feed.Book;
 import io.lockstep.client.feed.BookLevel;
 import io.lockstep.client.feed.BookOrder;
 import io.lockstep.client.feed.FeedListener;
-import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.feed.FeedOrderExecutedDecoder;
@@ -53,21 +52,21 @@ final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
     private int changedBookCount;
 
     /** @param isReliable false to have Aeron skip lost datagrams, so that the reader must close the gaps. */
-    LossyFeedReader(final Instance instance, final boolean isReliable, final ClientHistory history, final long seed)
+    LossyFeedReader(final Endpoints endpoints, final boolean isReliable, final ClientHistory history, final long seed)
     {
         this.name = isReliable ? "feed-reader-reliable" : "feed-reader-unreliable";
         this.history = history;
         driver = MediaDriver.launch(new MediaDriver.Context()
-            .aeronDirectoryName(instance.aeronDir(name).toString())
+            .aeronDirectoryName(endpoints.instance().aeronDir(name).toString())
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(new SleepingMillisIdleStrategy(IDLE_MS))
             .reliableStream(isReliable)
             .receiveChannelEndpointSupplier(lossyEndpoints(new Random(seed))));
-        final PortLayout ports = instance.settings().ports();
         reader = FeedReader.launch(new FeedReader.Context()
-            .feeds("127.0.0.1:" + ports.feed(0) + ",127.0.0.1:" + ports.feed(1))
+            .feeds(endpoints.feeds())
+            .responseHost(endpoints.feedResponseHost())
             .aeronDirectoryName(driver.aeronDirectoryName())
             .errorHandler(this::onError)
             .listener(this));

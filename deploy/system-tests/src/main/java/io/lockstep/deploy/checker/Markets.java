@@ -1,11 +1,17 @@
 package io.lockstep.deploy.checker;
 
 import io.lockstep.client.InstrumentRequest;
-import io.lockstep.deploy.cluster.ClusterClients;
-import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.chaos.topology.Endpoints;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
+
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The assets, markets and accounts of one seed. All scales are 0, and tick and lot sizes are 1, so numbers are
@@ -13,10 +19,10 @@ import java.util.List;
  *
  * @param round how many seeds have run on this exchange before this one.
  */
-record Markets(int round)
+public record Markets(int round)
 {
-    static final int BASE = 1;
-    static final int QUOTE = 2;
+    public static final int BASE = 1;
+    public static final int QUOTE = 2;
     /** An asset that accounts hold only briefly, to provoke INSUFFICIENT_BALANCE. */
     static final int SCARCE = 3;
     static final int CLIENTS = 36;
@@ -35,18 +41,18 @@ record Markets(int round)
         return ASSET_CODES.indexOf(code) + 1;
     }
 
-    static String symbol(final int instrumentId)
+    public static String symbol(final int instrumentId)
     {
         return "M" + instrumentId;
     }
 
-    long accountId(final int client)
+    public long accountId(final int client)
     {
         return 1_000L * (round + 1) + client;
     }
 
     /** The instrument in which all clients trade. */
-    int shared()
+    public int shared()
     {
         return round * MARKETS + 1;
     }
@@ -63,9 +69,29 @@ record Markets(int round)
         return scarce() + 1 + client;
     }
 
-    void create(final Instance instance)
+    /**
+     * Creates an account's API key.
+     *
+     * @param hasBinanceRule true for Binance's client order id rule, which frees an id when its order closes.
+     */
+    public static ApiKey createKey(
+        final GatewayJsonClient api, final ApiKey admin, final long accountId, final boolean hasBinanceRule)
     {
-        try (BlockingClient admin = ClusterClients.connect(instance, "admin"))
+        final List<String> query = new ArrayList<>(List.of("accountId", "" + accountId, "permissions", "READ,TRADE"));
+        query.addAll(hasBinanceRule ? List.of("clientOrderIdRule", "BINANCE") : List.of());
+        final AtomicReference<GatewayJsonClient.Reply> reply = new AtomicReference<>();
+        // Retry: the gateway's read model may not contain the account yet.
+        if (!Await.until(Transport.TIMEOUT_MS, () -> 200 == reply.updateAndGet(
+            (last) -> api.signed(admin, "POST", "/api/v1/admin/api-keys", query.toArray(String[]::new))).code()))
+        {
+            throw new CommandFailure("no API key for account " + accountId + ": " + reply.get());
+        }
+        return new ApiKey(reply.get().json().get("apiKey").toString(), reply.get().json().get("secret").toString());
+    }
+
+    public void create(final Endpoints endpoints)
+    {
+        try (BlockingClient admin = endpoints.connect("admin"))
         {
             final MarketSetup setup = new MarketSetup(admin);
             ASSET_CODES.forEach((code) -> setup.createAsset(assetId(code), 0, code));

@@ -2,7 +2,6 @@ package io.lockstep.deploy.checker;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Counts a run's requests, faults and findings, and reports gaps in their coverage. Thread-safe. */
+/** Counts a run's requests and findings, and reports gaps in their coverage. Thread-safe. */
 final class RunCounters
 {
     /** Counters for repeated requests, outcomes and stream messages. */
@@ -88,13 +87,17 @@ final class RunCounters
             .filter((route) -> !succeeded.contains(route)).map(Route::toString).toList();
     }
 
-    /** Returns the required requests, faults and outcomes that this run has not covered. */
-    List<String> missing()
+    /**
+     * Returns the required requests and outcomes that this run has not covered.
+     *
+     * @param hasStalled whether the cluster was stalled for long enough that clients had to send copies.
+     */
+    List<String> missing(final boolean hasStalled)
     {
         // Unknown outcomes are not required: they depend on the timing of a fault.
-        final Set<Note> due = EnumSet.complementOf(EnumSet.of(Note.UNKNOWN_OUTCOMES));
-        return Stream.concat(missingRequests().stream(), Stream.concat(Stream.of(Fault.values()), due.stream())
-            .filter((key) -> 0 == sum(key)).map(RunCounters::name)).toList();
+        return Stream.concat(missingRequests().stream(), Stream.of(Note.values())
+            .filter((note) -> Note.UNKNOWN_OUTCOMES != note && (hasStalled || Note.SBE_RESENDS != note))
+            .filter((note) -> 0 == sum(note)).map(RunCounters::name)).toList();
     }
 
     String summary()
@@ -102,7 +105,7 @@ final class RunCounters
         final long wrongBooks = sum(Finding.Rule.WRONG_BOOK, Finding.Rule.BOOK_BEHIND);
         final Map<Boolean, Long> findings = Arrays.stream(Finding.Rule.values())
             .collect(Collectors.partitioningBy(Finding.Rule::isAboutStream, Collectors.summingLong(this::sum)));
-        return "requests " + requests() + ", faults " + sum(Fault.values()) + ", unknown outcomes " +
+        return "requests " + requests() + ", unknown outcomes " +
             sum(Note.UNKNOWN_OUTCOMES) + ", wrong answers " + (findings.get(false) - wrongBooks) +
             ", wrong books " + wrongBooks + ", missing reports " +
             sum(Finding.Rule.MISSING_REPORT, Finding.Rule.NOT_FINAL) + ", wrong reports " +
@@ -112,8 +115,7 @@ final class RunCounters
     List<String> details()
     {
         return List.of("ways in: " + list(Protocol.values()), "requests: " + list(RequestKind.values()),
-            "clients: " + list(Note.values()), "faults: " + list(Fault.values()),
-            "findings: " + list(Finding.Rule.values()), revocations());
+            "clients: " + list(Note.values()), "findings: " + list(Finding.Rule.values()), revocations());
     }
 
     private synchronized String revocations()

@@ -4,9 +4,8 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeListener;
+import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.instance.DirectoryTree;
-import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.client.BalanceReportDecoder;
@@ -52,9 +51,9 @@ final class SbeTransport implements Transport, AutoCloseable
     private final Thread thread;
     private volatile boolean isClosed;
 
-    SbeTransport(final Instance instance, final ClientHistory history)
+    SbeTransport(final Endpoints endpoints, final ClientHistory history)
     {
-        aeronDir = instance.aeronDir("tool-checker-" + ProcessHandle.current().pid());
+        aeronDir = endpoints.instance().aeronDir("tool-checker-" + ProcessHandle.current().pid());
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(aeronDir.toString())
             .threadingMode(ThreadingMode.SHARED)
@@ -65,7 +64,7 @@ final class SbeTransport implements Transport, AutoCloseable
         {
             for (final long errorMs : AccountClient.CLOCK_ERRORS_MS)
             {
-                sessionsByClockErrorMs.put(errorMs, new Session(instance, errorMs));
+                sessionsByClockErrorMs.put(errorMs, new Session(endpoints, errorMs));
             }
         }
         catch (final RuntimeException ex)
@@ -126,14 +125,9 @@ final class SbeTransport implements Transport, AutoCloseable
         /** From the latest CopyReport, which directly precedes the reply to a copy. */
         private long firstEventSeq;
 
-        Session(final Instance instance, final long clockErrorMs)
+        Session(final Endpoints endpoints, final long clockErrorMs)
         {
-            final PortLayout ports = instance.settings().ports();
-            client = ExchangeClient.connect(new ExchangeClient.Context()
-                .ingressEndpoints(ports.clusterIngress())
-                .egressChannel("aeron:udp?endpoint=" + ports.clientHost() + ":0|term-length=1m")
-                .aeronDirectoryName(aeronDir.toString())
-                .keyFile(instance.clusterKeyFile(Instance.GATEWAY))
+            client = ExchangeClient.connect(endpoints.session(aeronDir)
                 .connectTimeoutNs(TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS))
                 .epochNanoClock(() -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + clockErrorMs))
                 .listener(this));

@@ -1,9 +1,11 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.RequestSigner;
+
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -39,12 +41,12 @@ final class WebSocketTransport implements Transport
     private long lastId = SUBSCRIPTION_ID;
 
     WebSocketTransport(
-        final HttpClient client, final int port, final long accountId, final ApiKey key, final ClientHistory history,
-        final boolean readsStream)
+        final HttpClient client, final Endpoints.Gateway gateway, final long accountId, final ApiKey key,
+        final ClientHistory history, final boolean readsStream)
     {
         this.readsStream = readsStream;
         this.client = client;
-        this.address = URI.create("ws://127.0.0.1:" + port + "/ws-api/v3");
+        this.address = gateway.uri("ws", "/ws-api/v3");
         this.accountId = accountId;
         this.key = key;
         this.history = history;

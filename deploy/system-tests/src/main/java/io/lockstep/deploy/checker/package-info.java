@@ -1,5 +1,2 @@
-/**
- * {@code chaos clients}: records every response and stream message under faults, and checks this history against the
- * events.
- */
+/** The workload that records every response and stream message, and checks this history against the events. */
 package io.lockstep.deploy.checker;

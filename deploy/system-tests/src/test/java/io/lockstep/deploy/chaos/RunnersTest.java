@@ -23,7 +23,8 @@ class RunnersTest
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "chaos settlement --dir", "chaos cluster --dir", "chaos clients --dir", "chaos site --dir", "soak --report"})
+        "chaos settlement --dir", "chaos cluster --dir", "chaos clients --dir", "chaos site --dir",
+        "chaos installed --dir", "soak --report"})
     void shouldRejectADirectoryThatWouldBeDeleted(final String command) throws IOException
     {
         final Path letter =

@@ -74,7 +74,7 @@ class FixReportsTest
     @Test
     void shouldFailARunWithoutFix()
     {
-        assertTrue(new RunCounters().missing()
+        assertTrue(new RunCounters().missing(true)
             .containsAll(List.of("LIMIT over FIX", "CANCEL over FIX", "drop copy reports")));
     }
 

@@ -1,0 +1,86 @@
+package io.lockstep.deploy.chaos;
+
+import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.FaultPlan;
+import io.lockstep.deploy.chaos.fault.Workload;
+import io.lockstep.deploy.chaos.topology.LocalTopology;
+import io.lockstep.deploy.chaos.topology.Topology;
+import io.lockstep.deploy.checker.ClientWorkload;
+import io.lockstep.deploy.command.ChaosOptions;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.SinkControlClient;
+import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** {@code chaos clients}: the checked clients of every protocol. Each seed is a round with the whole plan. */
+final class ClientsPreset extends Preset
+{
+    private static final int REQUESTS = 50_000;
+    private static final int SHORT_REQUESTS = 8_000;
+    /**
+     * C1 only. The gateway is killed about once a minute and the bridge is nearly idle, so C2 would cost more than it
+     * saves.
+     */
+    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
+    private final FaultPlan plan;
+
+    ClientsPreset(final CommandSpec spec, final ChaosOptions options, final Progress progress)
+    {
+        super(spec, options, progress);
+        plan = plan(FaultPlan.Column.CLIENTS, Fault.CLOCK_SET);
+    }
+
+    @Override
+    Scenario scenario(final Instance instance, final LocalExchange exchange, final String reasonNotIsolated)
+    {
+        final Topology topology =
+            new LocalTopology(instance, exchange, reasonNotIsolated, "idle=park\n", () -> start(instance, exchange));
+        final ReplicaChecker replicas = new ReplicaChecker(topology, progress);
+        final Workload clients = new ClientWorkload(topology, progress, replicas::requireEqual,
+            new ClientWorkload.Pace(options.isShort() ? SHORT_REQUESTS : REQUESTS, 0));
+        return serial(topology, clients, plan,
+            IntStream.range(0, ((ChaosOptions.Clients)options.preset()).seeds())
+                .mapToObj((round) -> plan.shuffled(topology, new Random(options.seed() + round))).toList(),
+            (round) -> progress.say("faults of seed " + (options.seed() + round)));
+    }
+
+    /**
+     * Starts the exchange without a CQL store. The bridge only serves {@code balance.operations}, so its sinks are
+     * paused.
+     */
+    private static void start(final Instance instance, final LocalExchange exchange)
+    {
+        // A long queue timeout keeps a busy machine from shedding most orders. No JIT warm-up, so that restarts are
+        // quick.
+        exchange.writeSettings(Instance.GATEWAY,
+            "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
+        exchange.startGatewayWith(QUICK_COMPILER);
+        instance.setFix(true);
+        exchange.setGatewayCount(2);
+        exchange.setFeed(true);
+        exchange.start(Instance.KAFKA);
+        exchange.up(instance.processNames().stream().filter((name) -> name.startsWith(Instance.NODE) ||
+            Instance.gatewayNumber(name) > 0 || Instance.FEEDS.contains(name)).collect(Collectors.toSet()));
+        final SinkControlClient sinks = new SinkControlClient(instance);
+        sinks.give("cql", "pause", "chaos clients");
+        exchange.startBridge(QUICK_COMPILER);
+        final int port = instance.settings().ports().bridge();
+        if (!Await.until(Await.TIMEOUT_MS, () -> "RUNNING".equals(
+            Json.asObject(Json.object(StatusPageClient.get(port, "/status")).get("operations")).get("state"))))
+        {
+            throw new CommandFailure(
+                "the bridge is not consuming balance.operations; see " + instance.log(Instance.BRIDGE));
+        }
+        sinks.give("kafka", "pause", "chaos clients");
+    }
+}

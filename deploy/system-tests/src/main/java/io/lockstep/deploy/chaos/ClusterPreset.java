@@ -1,0 +1,68 @@
+package io.lockstep.deploy.chaos;
+
+import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.FaultPlan;
+import io.lockstep.deploy.chaos.topology.Facility;
+import io.lockstep.deploy.chaos.topology.LocalTopology;
+import io.lockstep.deploy.chaos.topology.Topology;
+import io.lockstep.deploy.command.ChaosCommand;
+import io.lockstep.deploy.command.ChaosOptions;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.InstanceSettings.Profile;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.process.Progress;
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code chaos cluster}: three nodes, steady orders over SBE, and every fault of a node. */
+final class ClusterPreset extends Preset
+{
+    private static final int CONTROL_POWER_CUTS = 20;
+
+    private final boolean isControl;
+    private final FaultPlan plan;
+
+    ClusterPreset(final CommandSpec spec, final ChaosOptions options, final Progress progress)
+    {
+        super(spec, options, progress);
+        isControl = ((ChaosOptions.Cluster)options.preset()).isControl();
+        plan = plan(FaultPlan.Column.CLUSTER, Fault.GATEWAY_KILLED, Fault.SECOND_GATEWAY_KILLED, Fault.FEED_KILLED,
+            Fault.BOTH_FEEDS_KILLED, Fault.CONNECTIONS_CUT);
+    }
+
+    /** A long run with power cuts is followed by their control. */
+    @Override
+    int runIsolated(final List<String> arguments)
+    {
+        final int code = super.runIsolated(arguments);
+        return 0 != code || isControl || options.isShort() || !plan.has(Fault.POWER_CUT) ? code :
+            super.runIsolated(Stream.concat(arguments.stream(), Stream.of(ChaosCommand.CONTROL)).toList());
+    }
+
+    @Override
+    InstanceSettings settings()
+    {
+        return isControl ? InstanceSettings.create(super.settings().ports(), Profile.FAST) : super.settings();
+    }
+
+    @Override
+    Scenario scenario(final Instance instance, final LocalExchange exchange, final String reasonNotIsolated)
+    {
+        final Runnable startNodes =
+            () -> exchange.up(Topology.NODES.stream().map(Instance::node).collect(Collectors.toSet()));
+        final Topology topology = new LocalTopology(instance, exchange, reasonNotIsolated, "", startNodes);
+        if (!isControl)
+        {
+            return serial(topology, new OrderWorkload(topology, progress, false), plan, rounds(plan, topology),
+                (round) -> progress.say("round " + (round + 1)));
+        }
+        final PowerCutControl control = new PowerCutControl(topology, journal, progress, startNodes);
+        return new Scenario(topology, Facility.POWER, control,
+            Collections.nCopies(options.isShort() ? 1 : CONTROL_POWER_CUTS, () -> control), List.of(), "");
+    }
+}

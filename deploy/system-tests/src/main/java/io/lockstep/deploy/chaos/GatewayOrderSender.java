@@ -1,0 +1,67 @@
+package io.lockstep.deploy.chaos;
+
+import io.lockstep.deploy.chaos.fault.ResponseMeter;
+import io.lockstep.deploy.chaos.topology.Endpoints;
+import io.lockstep.deploy.checker.Markets;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.tools.ApiKey;
+
+import java.net.HttpURLConnection;
+
+/**
+ * Sends one small order at a time over HTTP, on its own thread, as a bot would. Its history may be read once it is
+ * closed.
+ */
+final class GatewayOrderSender implements AutoCloseable
+{
+    private final ResponseMeter meter = new ResponseMeter();
+    private final Thread thread = new Thread(this::run, "http-orders");
+    private final GatewayJsonClient gateway;
+    private final CommandHistory history;
+    private final ApiKey key;
+    private volatile boolean isClosed;
+
+    GatewayOrderSender(final Endpoints endpoints, final CommandHistory history)
+    {
+        this.history = history;
+        gateway = endpoints.gateway(1).client();
+        key = Markets.createKey(gateway, endpoints.apiKey("ADMIN"), TrafficGenerator.SELLER, false);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Counts only accepted orders. */
+    ResponseMeter meter()
+    {
+        return meter;
+    }
+
+    private void run()
+    {
+        while (!isClosed)
+        {
+            final String id = history.nextId();
+            final TrackedCommand command = history.add(TrackedCommand.Kind.SELL, System.nanoTime());
+            // The price is above every bid, so the order expires at once.
+            final GatewayJsonClient.Reply reply = gateway.signed(key, "POST", "/api/v3/order",
+                "symbol", Markets.symbol(TrafficGenerator.INSTRUMENT), "side", "SELL", "type", "LIMIT", "quantity", "1",
+                "timeInForce", "IOC", "price", "" + 2 * TrafficGenerator.PRICE, "newClientOrderId", id);
+            if (HttpURLConnection.HTTP_OK == reply.code())
+            {
+                command.onAnswer(
+                    TrackedCommand.Answer.APPLIED, Json.number(reply.json().get("orderId")), System.nanoTime());
+                meter.onResponse();
+            }
+            Await.pause();
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        Await.until(Await.TIMEOUT_MS, () -> !thread.isAlive());
+    }
+}

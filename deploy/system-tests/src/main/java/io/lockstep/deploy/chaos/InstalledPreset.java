@@ -1,0 +1,121 @@
+package io.lockstep.deploy.chaos;
+
+import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.FaultPlan;
+import io.lockstep.deploy.chaos.fault.Workload;
+import io.lockstep.deploy.chaos.topology.DebianRoot;
+import io.lockstep.deploy.chaos.topology.InstalledTopology;
+import io.lockstep.deploy.chaos.topology.TestNetwork;
+import io.lockstep.deploy.checker.ClientWorkload;
+import io.lockstep.deploy.command.ChaosOptions;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.InstanceSettings.Profile;
+import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** {@code chaos installed}: the checked clients, on the product as installed. */
+final class InstalledPreset extends Preset
+{
+    /** Nine servers with their default JIT compilers share the cores with the clients, who therefore pause. */
+    private static final ClientWorkload.Pace PACE = new ClientWorkload.Pace(0, 1_000);
+    private static final int ROUNDS_TO_A_SLOW_ONE = 3;
+
+    private final ChaosOptions.Installed installed;
+    private final FaultPlan plan;
+
+    InstalledPreset(final CommandSpec spec, final ChaosOptions options, final Progress progress)
+    {
+        super(spec, options, progress);
+        installed = (ChaosOptions.Installed)options.preset();
+        final FaultPlan own = plan(FaultPlan.Column.INSTALLED, installed.isLight() && null != options.only() ?
+            new Fault[]{Fault.CONNECTIONS_CUT} : new Fault[0]);
+        plan = null == installed.release() || null != options.only() ? own : own.with(Fault.UPGRADED);
+        if (plan.has(Fault.UPGRADED) && (null == installed.release() || plan.numbers().get(Fault.UPGRADED) > 1))
+        {
+            throw new ParameterException(spec.commandLine(), "--only: upgraded needs --release, and must be 1");
+        }
+    }
+
+    @Override
+    String reasonNotIsolated()
+    {
+        final String reason = super.reasonNotIsolated();
+        if (!reason.isEmpty())
+        {
+            throw new CommandFailure("chaos installed " + reason);
+        }
+        deb();
+        if (null != installed.release())
+        {
+            existing("--release", installed.release());
+        }
+        DebianRoot.prepare(progress);
+        return reason;
+    }
+
+    private Path deb()
+    {
+        if (null != installed.deb())
+        {
+            return existing("--package", installed.deb());
+        }
+        final File built = Path.of(System.getProperty("lockstep.home"), "deploy/package/installers/target").toFile();
+        return Stream.ofNullable(built.listFiles((dir, name) -> name.endsWith(".deb"))).flatMap(Stream::of)
+            .max(Comparator.comparingLong(File::lastModified)).orElseThrow(() -> new CommandFailure("no .deb in " +
+            built + "; pass --package, or build it: mvn -DskipTests package -Ppackages -Djib.skip")).toPath();
+    }
+
+    private Path existing(final String option, final Path file)
+    {
+        if (!Files.isRegularFile(file))
+        {
+            throw new ParameterException(spec.commandLine(), option + ": must be a .deb file, not " + file);
+        }
+        return file.toAbsolutePath();
+    }
+
+    @Override
+    InstanceSettings settings()
+    {
+        return InstanceSettings.create(PortLayout.defaults().inSubnet(TestNetwork.SUBNET), Profile.DURABLE);
+    }
+
+    @Override
+    Scenario scenario(final Instance instance, final LocalExchange exchange, final String reasonNotIsolated)
+    {
+        final InstalledTopology topology =
+            new InstalledTopology(instance, exchange, progress, deb(), installed.release());
+        final Workload clients = installed.isLight() ? new OrderWorkload(topology, progress, true) :
+            new ClientWorkload(topology, progress, new ReplicaChecker(topology, progress)::requireEqual, PACE);
+        return serial(topology, clients, plan, rounds(plan, topology), (round) ->
+        {
+            final boolean isSlow = !installed.isLight() && 1 == round % ROUNDS_TO_A_SLOW_ONE;
+            topology.network().setSlow(isSlow);
+            progress.say("round " + (round + 1) + (isSlow ? ", with 2 ms of delay and 1 % loss between nodes" : ""));
+        }, () -> checkHosts(topology), new StoreChecker(topology, progress)::check);
+    }
+
+    private boolean checkHosts(final InstalledTopology topology)
+    {
+        if (null != installed.release() && !plan.has(Fault.UPGRADED))
+        {
+            return true;
+        }
+        topology.lockstep(Instance.FEEDS.get(1), "status");
+        final List<String> open = topology.unlistedSockets();
+        open.forEach((socket) -> progress.say("FAIL the firewall has no rule for a socket of " + socket));
+        return open.isEmpty();
+    }
+}

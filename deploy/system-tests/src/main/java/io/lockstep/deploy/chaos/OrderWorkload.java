@@ -1,0 +1,98 @@
+package io.lockstep.deploy.chaos;
+
+import io.lockstep.deploy.chaos.fault.ResponseMeter;
+import io.lockstep.deploy.chaos.fault.Workload;
+import io.lockstep.deploy.chaos.topology.Topology;
+import io.lockstep.deploy.process.Progress;
+import org.agrona.CloseHelper;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/** Steady commands, whose responses are compared with the events of every node. */
+final class OrderWorkload implements Workload
+{
+    private static final int COMMANDS_PER_SECOND = 400;
+
+    private final Topology topology;
+    private final Progress progress;
+    private final boolean usesGateway;
+    private final ReplicaChecker replicas;
+    private final List<CommandHistory> histories = new ArrayList<>();
+    private TrafficGenerator traffic;
+    private GatewayOrderSender http;
+    private Discrepancies found = Discrepancies.NONE;
+    private long commandCount;
+    private long answerCount;
+
+    /** @param usesGateway true to send orders over HTTP too. */
+    OrderWorkload(final Topology topology, final Progress progress, final boolean usesGateway)
+    {
+        this.topology = topology;
+        this.progress = progress;
+        this.usesGateway = usesGateway;
+        replicas = new ReplicaChecker(topology, progress);
+    }
+
+    @Override
+    public void start(final int round, final long seed)
+    {
+        if (0 == round)
+        {
+            TrafficGenerator.createMarket(topology.endpoints());
+        }
+        histories.clear();
+        traffic = new TrafficGenerator(
+            topology.endpoints(), history("c" + round), new Random(seed), COMMANDS_PER_SECOND, false);
+        http = usesGateway ? new GatewayOrderSender(topology.endpoints(), history("h" + round)) : null;
+    }
+
+    private CommandHistory history(final String prefix)
+    {
+        histories.add(new CommandHistory(prefix));
+        return histories.get(histories.size() - 1);
+    }
+
+    @Override
+    public Map<String, ResponseMeter> meters()
+    {
+        return null == http ? Map.of("over SBE", traffic.meter()) :
+            Map.of("over SBE", traffic.meter(), "over HTTP", http.meter());
+    }
+
+    @Override
+    public boolean check(final boolean isLast)
+    {
+        traffic.finish();
+        return compare().isNone();
+    }
+
+    /** Stops the clients at once, and compares their responses with all nodes. */
+    Discrepancies compare()
+    {
+        close();
+        found = replicas.compare(histories);
+        final long count = histories.stream().mapToLong(CommandHistory::size).sum();
+        commandCount += count;
+        answerCount += histories.stream().mapToLong(CommandHistory::answeredCount).sum();
+        progress.say(count + " commands compared with all nodes: " + found);
+        return found;
+    }
+
+    @Override
+    public List<String> summary()
+    {
+        return List.of(0 == commandCount ? "no command was compared" : commandCount + " commands, " + answerCount +
+            " answered: " + found + (found.isNone() ? ", state of all nodes equal" : ""));
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(traffic, http);
+        traffic = null;
+        http = null;
+    }
+}

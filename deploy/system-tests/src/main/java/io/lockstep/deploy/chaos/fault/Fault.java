@@ -1,0 +1,131 @@
+package io.lockstep.deploy.chaos.fault;
+
+import io.lockstep.deploy.chaos.topology.Facility;
+
+import java.util.Locale;
+
+/** Every fault of the harness. */
+public enum Fault
+{
+    /** The bridge halts at a named fail point. */
+    BRIDGE_DEAD_AT_POINT,
+    /** The bridge is killed at a random time, possibly during start-up. */
+    BRIDGE_KILLED,
+    /** The bridge is killed and its journal deleted. */
+    JOURNAL_WIPED,
+    /** The only broker is killed and restarted. */
+    KAFKA_KILLED,
+    /** The only broker is paused with SIGSTOP. */
+    KAFKA_ASLEEP,
+    /** The only CQL node is killed and restarted. */
+    DATABASE_KILLED,
+    /** The only CQL node is paused with SIGSTOP. */
+    DATABASE_ASLEEP,
+    /** One of several brokers is killed and restarted. */
+    BROKER_KILLED,
+    /** One of several brokers is paused with SIGSTOP. */
+    BROKER_PAUSED,
+    /** One broker's replication as a follower is blocked. */
+    BROKER_SLOW,
+    /** Every partition gets another leader. */
+    LEADERSHIP_MOVED,
+    /** A rolling restart of all brokers. */
+    BROKERS_RESTARTED,
+    /** One of several CQL nodes is killed and restarted. */
+    CQL_NODE_KILLED,
+    /** One of several CQL nodes is paused with SIGSTOP. */
+    CQL_NODE_PAUSED,
+    /** One of several CQL nodes responds late. */
+    CQL_NODE_SLOW,
+    /** A rolling restart of all CQL nodes. */
+    CQL_NODES_RESTARTED,
+    /** The leader is killed and restarted. */
+    LEADER_KILLED,
+    /** A follower is killed and restarted. */
+    FOLLOWER_KILLED,
+    /** Two nodes are killed at once, so the cluster loses its quorum. */
+    TWO_NODES_KILLED,
+    /** All nodes are killed at once. */
+    ALL_NODES_KILLED,
+    /** The leader gets SIGTERM and shuts down cleanly. */
+    LEADER_STOPPED,
+    /** The leader is paused with SIGSTOP. */
+    LEADER_ASLEEP,
+    /** A follower is paused with SIGSTOP. */
+    FOLLOWER_ASLEEP,
+    /** A network partition separates the leader from the followers; clients still reach all nodes. */
+    LEADER_CUT_OFF(Facility.NETWORK),
+    /** A network partition separates one follower from the other nodes. */
+    FOLLOWER_CUT_OFF(Facility.NETWORK),
+    /** One-way partition: the leader's datagrams to the followers are dropped. */
+    LEADER_UNHEARD(Facility.NETWORK),
+    /** One-way partition: the followers' datagrams to the leader are dropped. */
+    LEADER_DEAF(Facility.NETWORK),
+    /** A percentage of the datagrams between nodes is dropped. */
+    DATAGRAMS_LOST(Facility.NETWORK),
+    /** A node's disk is full for a while. */
+    DISK_FULL(Facility.DISKS),
+    /** A node is killed, and starts again with an empty disk. */
+    DISK_EMPTIED,
+    /** A node is killed while the nodes take a snapshot. */
+    SNAPSHOT_KILLED,
+    /** The wall clock of the leader or of all nodes jumps by up to an hour, and then back. */
+    CLOCK_SET(Facility.CLOCKS),
+    /** A file of a stopped node is corrupted. */
+    FILE_DAMAGED,
+    /** All nodes lose power at once, and with it all writes that were not fsynced. */
+    POWER_CUT(Facility.POWER),
+    /** The leader's machine loses power, and returns once the others serve. */
+    LEADER_HOST_LOST(Facility.POWER),
+    FOLLOWER_HOST_LOST(Facility.POWER),
+    /** A follower misses a second of commands, and then the leader's machine is lost. */
+    FOLLOWER_LAGS(Facility.POWER),
+    /** The leader appends commands to its log but cannot commit them. */
+    FOLLOWERS_PAUSED(Facility.LONG_LEADER_TIMEOUT),
+    /** Commands queue in the leader's socket buffer, and there is no election. */
+    LEADER_PAUSED(Facility.LONG_LEADER_TIMEOUT),
+    /** Two busy loops run for a minute. Any election is needless. */
+    CPU_STARVED,
+    GATEWAY_KILLED,
+    SECOND_GATEWAY_KILLED,
+    /** The clients close connections with requests in flight. */
+    CONNECTIONS_CUT,
+    /** The readers follow its twin. */
+    FEED_KILLED,
+    /** The readers miss packets, and need a snapshot. */
+    BOTH_FEEDS_KILLED,
+    /** An operator runs {@code node move-leader}. */
+    LEADER_MOVED(Facility.PACKAGE),
+    /** An operator runs {@code cluster replace} on a node's host. */
+    NODE_REPLACED(Facility.PACKAGE),
+    /** An operator upgrades all hosts from a release, one at a time. */
+    UPGRADED(Facility.PACKAGE),
+    /** All nodes and their data are destroyed, and an operator promotes the standby. */
+    SITE_LOST,
+    /** The topics are deleted and rebuilt. */
+    TOPICS_WIPED,
+    /** The keyspace is dropped and rebuilt. */
+    KEYSPACE_WIPED;
+
+    private final Facility facility;
+
+    Fault()
+    {
+        this(Facility.PROCESSES);
+    }
+
+    Fault(final Facility facility)
+    {
+        this.facility = facility;
+    }
+
+    public Facility facility()
+    {
+        return facility;
+    }
+
+    public String words()
+    {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

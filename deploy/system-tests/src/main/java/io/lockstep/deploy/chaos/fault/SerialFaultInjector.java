@@ -1,0 +1,121 @@
+package io.lockstep.deploy.chaos.fault;
+
+import io.lockstep.deploy.chaos.topology.InstalledTopology;
+import io.lockstep.deploy.chaos.topology.Topology;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.process.CommandFailure;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+/** Injects one fault at a time, waits for the full recovery, and records how long the clients waited. */
+public final class SerialFaultInjector implements FaultInjector
+{
+    private static final long STARVATION_MS = 60_000;
+    private static final int BUSY_LOOPS = 2;
+
+    private final Topology topology;
+    private final Workload workload;
+    private final FaultJournal journal;
+    private final Random random;
+    private final RecoveryMonitor recovery;
+    private final NodeFaultExecutor nodes;
+    private final Deque<Fault> faults;
+    private final int count;
+
+    public SerialFaultInjector(
+        final Topology topology, final Workload workload, final FaultJournal journal, final List<Fault> faults,
+        final Random random)
+    {
+        this.topology = topology;
+        this.workload = workload;
+        this.journal = journal;
+        this.faults = new ArrayDeque<>(faults);
+        this.random = random;
+        count = faults.size();
+        recovery = new RecoveryMonitor(topology, workload, journal.progress());
+        nodes = new NodeFaultExecutor(topology, workload, recovery, journal.progress(), random);
+    }
+
+    @Override
+    public boolean step(final long nowMs)
+    {
+        if (faults.isEmpty())
+        {
+            return false;
+        }
+        workload.awaitTurn(count - faults.size(), count);
+        final Fault fault = faults.remove();
+        if (topology.prepare(fault.facility()) || count == faults.size() + 1)
+        {
+            recovery.awaitRecovery();
+        }
+        final long termBefore = term();
+        workload.meters().values().forEach(ResponseMeter::takeLongestGapMs);
+        journal.onBegin(fault);
+        execute(fault);
+        recovery.awaitRecovery();
+        final Map<String, Long> waitsMs = new TreeMap<>();
+        workload.meters().forEach((way, meter) -> waitsMs.put(way, meter.takeLongestGapMs()));
+        journal.onRecovered(fault, waitsMs, term() - termBefore);
+        return true;
+    }
+
+    private long term()
+    {
+        return Topology.NODES.stream().map(topology::status).mapToLong(Topology::term).max().orElseThrow();
+    }
+
+    private void execute(final Fault fault)
+    {
+        switch (fault)
+        {
+            case GATEWAY_KILLED -> topology.kill(Instance.gateway(1));
+            case SECOND_GATEWAY_KILLED -> topology.kill(Instance.gateway(2));
+            case FEED_KILLED -> topology.kill(Instance.FEEDS.get(random.nextInt(Instance.FEEDS.size())));
+            case BOTH_FEEDS_KILLED -> Instance.FEEDS.forEach(topology::kill);
+            case CONNECTIONS_CUT -> workload.onFault(fault);
+            case CPU_STARVED -> starve();
+            case LEADER_MOVED -> moveLeader((InstalledTopology)topology);
+            case NODE_REPLACED -> ((InstalledTopology)topology)
+                .lockstep(Instance.node((topology.leader() + 1) % Topology.NODES.size()), "cluster replace");
+            case UPGRADED -> ((InstalledTopology)topology).upgrade(recovery::awaitRecovery);
+            default -> nodes.execute(fault);
+        }
+    }
+
+    private static void starve()
+    {
+        final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STARVATION_MS);
+        for (int i = 0; i < BUSY_LOOPS; i++)
+        {
+            final Thread loop = new Thread(() -> LongStream.generate(System::nanoTime).anyMatch((ns) -> ns > endNs));
+            loop.setDaemon(true);
+            loop.start();
+        }
+        RecoveryMonitor.pause(STARVATION_MS);
+    }
+
+    private void moveLeader(final InstalledTopology installed)
+    {
+        final int leader = topology.leader();
+        final int next = (leader + 1 + random.nextInt(2)) % Topology.NODES.size();
+        installed.lockstep(Instance.node(leader), "node move-leader --to " + next);
+        if (next != topology.leader())
+        {
+            throw new CommandFailure("move-leader --to " + next + " succeeded, but the leader is " + topology.leader());
+        }
+    }
+
+    @Override
+    public void cancelPending()
+    {
+        faults.clear();
+    }
+}

@@ -1,0 +1,95 @@
+package io.lockstep.deploy.chaos.topology;
+
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Foreground;
+import io.lockstep.deploy.process.LauncherScript;
+import io.lockstep.deploy.process.LogTail;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs programs to completion, and appends their output to one log. Thread-safe. */
+public final class CommandRunner
+{
+    private static final int LINES_SHOWN = 12;
+
+    private final Path log;
+
+    public CommandRunner(final Path log)
+    {
+        this.log = log;
+    }
+
+    /** @throws CommandFailure unless the exit code is 0. */
+    public void run(final String... command)
+    {
+        run(List.of(command));
+    }
+
+    void run(final List<String> command)
+    {
+        final int code = exitCode(command, log);
+        if (0 != code)
+        {
+            throw new CommandFailure(String.join(" ", command) + " exited with code " + code + "; " + log +
+                " ends with:\n    " + String.join("\n    ", LogTail.lastLines(log, LINES_SHOWN)));
+        }
+    }
+
+    /** Runs a command of this checkout's or package's launcher. */
+    public void lockstep(final String... arguments)
+    {
+        run(Stream.concat(Stream.of(LauncherScript.program()), Stream.of(arguments)).toList());
+    }
+
+    /** Returns the output, whatever the exit code. */
+    List<String> output(final String name, final List<String> command)
+    {
+        final Path file = log.resolveSibling(name + ".log");
+        DirectoryTree.delete(file);
+        exitCode(command, file);
+        try
+        {
+            return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Starts a program that runs until the namespaces end. Its standard input stays open. */
+    Process start(final List<String> command)
+    {
+        try
+        {
+            return builder(command, log).start();
+        }
+        catch (final IOException ex)
+        {
+            throw new CommandFailure("cannot run " + command.get(0) + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    private static int exitCode(final List<String> command, final Path output)
+    {
+        return Foreground.run(
+            command.get(0), builder(command, output).redirectInput(new File("/dev/null")), Await.TIMEOUT_MS);
+    }
+
+    private static ProcessBuilder builder(final List<String> command, final Path output)
+    {
+        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
+        builder.environment().put("LOCKSTEP_SKIP_BUILD", "1");
+        return builder;
+    }
+}

@@ -1,0 +1,54 @@
+package io.lockstep.deploy.chaos.topology;
+
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Programs;
+import io.lockstep.deploy.process.Progress;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** The root file system that all test hosts share: Debian 12 with systemd and Java. It is built once. Stateless. */
+public final class DebianRoot
+{
+    static final Path DIR = Path.of("/var/cache/lockstep/base");
+
+    /** Each program with its Debian package. */
+    private static final Map<String, String> PROGRAMS = Map.of(
+        "debootstrap", "debootstrap", "systemd-nspawn", "systemd-container", "nft", "nftables",
+        "mkfs.ext4", "e2fsprogs", "xfs_io", "xfsprogs", "vde_switch", "vde-switch", "wirefilter", "vde-wirefilter");
+
+    private DebianRoot()
+    {
+    }
+
+    /** Builds the root unless it exists. This needs Debian's mirror, so call it outside {@link NamespaceIsolation}. */
+    public static void prepare(final Progress progress)
+    {
+        final List<String> missing =
+            PROGRAMS.keySet().stream().filter((name) -> !Programs.has(name)).map(PROGRAMS::get).sorted().toList();
+        if (!missing.isEmpty())
+        {
+            throw new CommandFailure("test hosts need more programs: apt-get install " + String.join(" ", missing));
+        }
+        if (!Files.exists(DIR))
+        {
+            final Path log = DIR.resolveSibling("debootstrap.log");
+            Topology.write(log, "");
+            progress.say("building a Debian root in " + DIR + " once, which takes minutes; log: " + log);
+            new CommandRunner(log).run("flock", DIR + ".lock", "unshare", "--mount", "sh", "-ec", """
+                [ ! -e "$0" ] || exit 0
+                rm -rf "$0.new"
+                debootstrap --variant=minbase \
+                --include=systemd,systemd-sysv,dbus,nftables,iproute2,procps,adduser,curl,ca-certificates \
+                bookworm "$0.new"
+                mount -t proc proc "$0.new/proc"
+                DEBIAN_FRONTEND=noninteractive chroot "$0.new" \
+                apt-get install -y --no-install-recommends openjdk-17-jre-headless
+                umount "$0.new/proc"
+                mv "$0.new" "$0"
+                """, DIR.toString());
+        }
+    }
+}

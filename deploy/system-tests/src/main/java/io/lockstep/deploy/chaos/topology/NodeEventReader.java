@@ -1,0 +1,65 @@
+package io.lockstep.deploy.chaos.topology;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventTail;
+import io.lockstep.client.TailHaltedException;
+import io.lockstep.client.event.EventView;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Reads recorded events and verifies their hash chain. Each call resumes where the last one ended. Not thread-safe. */
+public final class NodeEventReader
+{
+    private static final int FRAGMENTS = 256;
+
+    private final Endpoints endpoints;
+    private final String archives;
+    private final EventView event = new EventView();
+    private Checkpoint checkpoint = Checkpoint.START;
+
+    /** @param nodes the nodes from which it may read. */
+    public NodeEventReader(final Endpoints endpoints, final List<Integer> nodes)
+    {
+        this.endpoints = endpoints;
+        archives = nodes.stream().map((node) -> endpoints.nodes().clusterArchives().split(",")[node])
+            .collect(Collectors.joining(","));
+    }
+
+    /** Reads up to and including {@code toSeq}, and returns that event's checkpoint. */
+    public Checkpoint read(final long toSeq, final Consumer<EventView> handler)
+    {
+        try (EventTail tail = EventTail.launch(new EventTail.Context()
+            .archives(archives)
+            .responseHost(endpoints.nodes().clientHost())
+            .keyFile(endpoints.gatewayKeyFile())
+            .checkpoint(checkpoint)
+            .chainId(endpoints.chainId())
+            .handler((buffer, offset, length, eventSeq, position, hash) -> handler.accept(event.wrap(buffer, offset)))))
+        {
+            if (!Await.until(Await.TIMEOUT_MS, () -> pollTo(tail, toSeq)))
+            {
+                throw new CommandFailure(archives + " served events up to " + tail.eventSeq() + ", expected " + toSeq);
+            }
+            checkpoint = tail.checkpoint();
+            return checkpoint;
+        }
+        catch (final TailHaltedException ex)
+        {
+            throw new CommandFailure("the events of " + archives + " cannot be read: " + ex.getMessage(), ex);
+        }
+    }
+
+    private static boolean pollTo(final EventTail tail, final long toSeq)
+    {
+        // Drain without pausing, or a long history would take minutes.
+        while (tail.eventSeq() < toSeq && tail.poll((int)Math.min(FRAGMENTS, toSeq - tail.eventSeq())) > 0)
+        {
+            Thread.onSpinWait();
+        }
+        return tail.eventSeq() >= toSeq;
+    }
+}

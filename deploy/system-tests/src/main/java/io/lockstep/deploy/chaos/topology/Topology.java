@@ -1,0 +1,207 @@
+package io.lockstep.deploy.chaos.topology;
+
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.StatusPageClient;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * The processes and machines of an exchange, and the controls through which faults act on them. A process is named as
+ * in {@link Instance}. Not thread-safe.
+ */
+public abstract class Topology implements AutoCloseable
+{
+    public static final List<Integer> NODES = List.of(0, 1, 2);
+    public static final int NO_LEADER = NodeStatus.NO_LEADER;
+
+    private final Set<Integer> nodesWithoutPower = new HashSet<>();
+
+    /**
+     * Starts the exchange, and waits until it is ready.
+     *
+     * @param first the facility that the first fault needs.
+     */
+    public abstract void start(Facility first);
+
+    public abstract Endpoints endpoints();
+
+    /** Why faults that need this facility cannot be injected; empty if they can. */
+    public abstract String reasonLacking(Facility facility);
+
+    /** Restarts the nodes if a fault needs them to run in another way. Returns true if it did. */
+    public abstract boolean prepare(Facility facility);
+
+    /** The processes that must be ready again after each fault, with the addresses of their status pages. */
+    public abstract Map<String, URI> statusPages();
+
+    public abstract boolean isRunning(String process);
+
+    /** Sends SIGKILL, and waits for the exit. */
+    public abstract void kill(String process);
+
+    /** Like {@link #kill}, and no service manager restarts the process until {@link #start(String)}. */
+    public abstract void halt(String process);
+
+    /** Sends SIGTERM without waiting. */
+    public abstract void stop(String process);
+
+    /**
+     * Starts a process that does not run, without waiting for it. A process that has failed is left to the service
+     * manager, if the topology has one.
+     */
+    public abstract void start(String process);
+
+    /** @param signal an option of kill(1), such as {@code -STOP}. */
+    public abstract void signal(String signal, String process);
+
+    /** Needs {@link Facility#NETWORK}. */
+    public abstract TestNetwork network();
+
+    /** Needs {@link Facility#DISKS}. */
+    public abstract TestDisk disk(int node);
+
+    public abstract Path dataDir(int node);
+
+    /** Runs {@code verify} with the bridge's configuration, and returns its output. */
+    public abstract List<String> verify();
+
+    /** Ends a node's machine, whose disk is already shut down. */
+    abstract void endMachine(int node);
+
+    abstract void startMachine(int node);
+
+    /** The machines vanish from the network, and lose all writes that were not fsynced. */
+    public final void cutPower(final List<Integer> nodes)
+    {
+        nodes.forEach((node) -> network().unplug(Instance.node(node)));
+        nodesWithoutPower.addAll(nodes);
+        // A process that outlived its disk would see I/O errors, which a real power cut never shows.
+        nodes.forEach((node) -> signal("-STOP", Instance.node(node)));
+        nodes.forEach((node) -> disk(node).shutDown());
+        nodes.forEach(this::endMachine);
+    }
+
+    public final void restorePower()
+    {
+        for (final int node : nodesWithoutPower)
+        {
+            network().plug(Instance.node(node));
+            startMachine(node);
+        }
+        nodesWithoutPower.clear();
+    }
+
+    public final void freeze(final String process)
+    {
+        signal("-STOP", process);
+    }
+
+    public final void thaw(final String process)
+    {
+        signal("-CONT", process);
+    }
+
+    /** The fields of a node's status page; empty if the node does not respond. */
+    public final Map<String, Object> status(final int node)
+    {
+        return nodesWithoutPower.contains(node) ? Map.of() : page(Instance.node(node));
+    }
+
+    /** The last eventSeq that each sink of the bridge has stored; 0 if unknown. */
+    public final long[] storedSeqs(final String... sinks)
+    {
+        final Map<String, Object> page = Json.object(StatusPageClient.get(bridgePage(), "/status"));
+        return Arrays.stream(sinks)
+            .mapToLong((sink) -> Math.max(0, Json.number(Json.asObject(page.get(sink)).get("eventSeq")))).toArray();
+    }
+
+    abstract URI bridgePage();
+
+    private Map<String, Object> page(final String process)
+    {
+        return Json.object(StatusPageClient.get(statusPages().get(process), "/status"));
+    }
+
+    /** The leader of the highest term, or {@link #NO_LEADER}. A deposed leader may not yet know of its successor. */
+    public final int leader()
+    {
+        final List<Map<String, Object>> pages = NODES.stream().map(this::status).toList();
+        return NODES.stream().filter((node) -> "LEADER".equals(pages.get(node).get("role")))
+            .max(Comparator.comparingLong((node) -> term(pages.get(node)))).orElse(NO_LEADER);
+    }
+
+    public static long term(final Map<String, Object> status)
+    {
+        return Json.number(status.get("leadershipTermId"));
+    }
+
+    public final boolean isNodeReady(final int node)
+    {
+        return Boolean.TRUE.equals(status(node).get("ready"));
+    }
+
+    /** Requests a snapshot from each node, without waiting for it. */
+    public final void beginSnapshot()
+    {
+        NODES.forEach((node) -> write(dataDir(node).resolve("take-snapshot"), ""));
+    }
+
+    /** Corrupts a file of a halted node, and describes the damage. */
+    public final String damageFile(final int node, final Random random)
+    {
+        return FileCorrupter.of(dataDir(node), random);
+    }
+
+    /** Deletes all data of a halted node. */
+    public final void erase(final int node)
+    {
+        files(dataDir(node)).forEach(DirectoryTree::delete);
+    }
+
+    static List<Path> files(final Path dir)
+    {
+        try (var all = Files.list(dir))
+        {
+            return all.toList();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    static void write(final Path file, final String text)
+    {
+        try
+        {
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, text);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    static URI page(final String host, final int port)
+    {
+        return URI.create("http://" + host + ":" + port);
+    }
+
+    @Override
+    public abstract void close();
+}

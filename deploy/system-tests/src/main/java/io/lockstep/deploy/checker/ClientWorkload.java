@@ -1,0 +1,199 @@
+package io.lockstep.deploy.checker;
+
+import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.ResponseMeter;
+import io.lockstep.deploy.chaos.fault.Workload;
+import io.lockstep.deploy.chaos.topology.Endpoints;
+import io.lockstep.deploy.chaos.topology.Topology;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import org.agrona.CloseHelper;
+
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Concurrent clients of every protocol, whose history is checked against the events. Each round has new accounts and
+ * markets.
+ */
+public final class ClientWorkload implements Workload
+{
+    private static final int FINDINGS_SHOWN_BY_RULE = 3;
+    private static final long STALL_TIMEOUT_MS = 120_000;
+    /** The clients recover from each fault for this many requests before the next. */
+    private static final int REQUESTS_BETWEEN_FAULTS = 300;
+
+    private final Topology topology;
+    private final Progress progress;
+    private final LongSupplier agreedEventSeq;
+    private final Pace pace;
+    private final HttpClient webSockets = HttpClient.newBuilder().executor(Runnable::run).build();
+    private final RunCounters total = new RunCounters();
+    private final List<LossyFeedReader> readers = new ArrayList<>();
+    private EventReader events;
+    private Path historyFile;
+    private ClientHistory history;
+    private ClientPool clients;
+    private KeyRevoker revoker;
+    private Random random;
+    private boolean hasStalled;
+
+    /**
+     * @param requests the least number in each round. Its faults are spread over them.
+     * @param thinkTimeMs the mean pause of a client between two of its scenarios.
+     */
+    public record Pace(int requests, int thinkTimeMs)
+    {
+    }
+
+    /** @param agreedEventSeq requires that all nodes are equal, and returns their last eventSeq. */
+    public ClientWorkload(
+        final Topology topology, final Progress progress, final LongSupplier agreedEventSeq, final Pace pace)
+    {
+        this.topology = topology;
+        this.progress = progress;
+        this.agreedEventSeq = agreedEventSeq;
+        this.pace = pace;
+    }
+
+    @Override
+    public void start(final int round, final long seed)
+    {
+        final Endpoints endpoints = topology.endpoints();
+        if (0 == round)
+        {
+            // Earlier events, such as those of a smoke test, belong to no request of these clients.
+            events = new EventReader(endpoints);
+            events.read(agreedEventSeq.getAsLong());
+        }
+        final Markets markets = new Markets(round);
+        markets.create(endpoints);
+        random = new Random(seed);
+        hasStalled = false;
+        historyFile = endpoints.instance().log("history-" + seed);
+        history = new ClientHistory(historyFile);
+        readers.add(new LossyFeedReader(endpoints, true, history, seed));
+        readers.add(new LossyFeedReader(endpoints, false, history, seed));
+        readers.forEach(LossyFeedReader::start);
+        clients = new ClientPool(endpoints, webSockets, markets, history, random);
+        revoker = new KeyRevoker(endpoints, markets.accountId(0), history);
+        clients.thinkTimeMs(pace.thinkTimeMs());
+        clients.start();
+        revoker.start();
+    }
+
+    @Override
+    public Map<String, ResponseMeter> meters()
+    {
+        return Map.of("to any client", history.meter());
+    }
+
+    @Override
+    public void awaitTurn(final int index, final int count)
+    {
+        awaitRequests(pace.requests() * (index + 1L) / (count + 2));
+        history.write("fault " + (index + 1) + " of " + count + " begins");
+    }
+
+    private void awaitRequests(final long least)
+    {
+        final long count = Math.max(least, history.tally().requests() + REQUESTS_BETWEEN_FAULTS);
+        while (history.tally().requests() < count)
+        {
+            if (history.meter().silenceMs() > STALL_TIMEOUT_MS)
+            {
+                throw new CommandFailure("no request has succeeded for " + STALL_TIMEOUT_MS + " ms " +
+                    history.failures().stream().limit(FINDINGS_SHOWN_BY_RULE).toList());
+            }
+            Await.pause();
+        }
+    }
+
+    @Override
+    public void onFault(final Fault fault)
+    {
+        if (Fault.CONNECTIONS_CUT == fault)
+        {
+            clients.cutConnections(random);
+        }
+        else
+        {
+            hasStalled = true;
+            clients.onAnswersHeld();
+        }
+    }
+
+    @Override
+    public boolean check(final boolean isLast)
+    {
+        final RunCounters tally = history.tally();
+        clients.thinkTimeMs(0);
+        awaitRequests(pace.requests());
+        Await.until(STALL_TIMEOUT_MS / 2, () -> tally.missingRequests().isEmpty());
+        final List<Finding> findings = new ArrayList<>(revoker.finish());
+        clients.finish();
+        stopClients();
+        history.streams().forEach((stream) -> tally.add(RunCounters.Note.STREAM_MESSAGES,
+            stream.reports.size() + stream.positions.size() + stream.updates.size() + stream.lists.size()));
+        findings.addAll(
+            HistoryChecker.findings(history.attempts(), history.streams(), events.read(agreedEventSeq.getAsLong())));
+        readers.forEach((reader) -> findings.addAll(reader.findings(events.feedChecker())));
+        findings.forEach(this::report);
+
+        final List<String> failures = Stream.concat(history.failures().stream().limit(FINDINGS_SHOWN_BY_RULE),
+            tally.missing(hasStalled).stream().map((what) -> "never happened: " + what)).toList();
+        failures.forEach(progress::say);
+        progress.say("checked: " + tally.summary());
+        total.add(tally);
+        close();
+        if (!findings.isEmpty() || !failures.isEmpty())
+        {
+            progress.say("history of all requests, responses, stream messages and findings: " + historyFile);
+            return false;
+        }
+        DirectoryTree.delete(historyFile);
+        return true;
+    }
+
+    private void report(final Finding finding)
+    {
+        history.write("finding: " + finding);
+        history.tally().add(finding.rule(), 1);
+        if (history.tally().sum(finding.rule()) <= FINDINGS_SHOWN_BY_RULE)
+        {
+            progress.say(finding.toString());
+        }
+    }
+
+    @Override
+    public List<String> summary()
+    {
+        return 0 == total.requests() ? List.of("no request was checked") : Stream.concat(
+            total.details().stream(), Stream.of(total.summary() + ", state of all nodes equal")).toList();
+    }
+
+    private void stopClients()
+    {
+        CloseHelper.closeAll(revoker, clients);
+        revoker = null;
+        clients = null;
+    }
+
+    @Override
+    public void close()
+    {
+        stopClients();
+        CloseHelper.closeAll(readers);
+        readers.clear();
+        CloseHelper.close(history);
+        history = null;
+    }
+}
