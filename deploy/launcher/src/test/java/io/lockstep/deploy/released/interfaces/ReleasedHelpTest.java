@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -44,6 +45,9 @@ class ReleasedHelpTest
         "GatewayServer", List.of("client-gateway/gateway", "io.lockstep.gateway.GatewayServer"),
         "LiveMarket", List.of("client-gateway/market", "io.lockstep.market.LiveMarket"),
         "SettlementBridge", List.of("settlement-bridge", "io.lockstep.settlement.SettlementBridge"));
+    /** Building the commands and starting a JVM take most of the time, and every release asks for the same help. */
+    private static final CommandLine LOCKSTEP = new CommandLine(Lockstep.class);
+    private static final Map<List<String>, String> OUTPUTS = new HashMap<>();
 
     @TempDir
     Path folder;
@@ -97,7 +101,7 @@ class ReleasedHelpTest
             arguments.add("--help");
             return run(System.getProperty("java.class.path"), Lockstep.class.getName(), arguments);
         }
-        final CommandLine line = find(new CommandLine(Lockstep.class), command);
+        final CommandLine line = find(LOCKSTEP, command);
         assertNotNull(line, "gone: " + command);
         return line.getUsageMessage(CommandLine.Help.Ansi.OFF);
     }
@@ -150,9 +154,11 @@ class ReleasedHelpTest
             Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
             "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", classpath, mainClass));
         command.addAll(arguments);
-        final Process process = new ProcessBuilder(command)
-            .redirectErrorStream(true).redirectOutput(output.toFile()).start();
-        process.waitFor();
-        return Files.readString(output, StandardCharsets.UTF_8);
+        if (!OUTPUTS.containsKey(command))
+        {
+            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start().waitFor();
+            OUTPUTS.put(command, Files.readString(output, StandardCharsets.UTF_8));
+        }
+        return OUTPUTS.get(command);
     }
 }
