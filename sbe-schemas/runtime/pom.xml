@@ -6,9 +6,12 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>runtime</artifactId>
   <name>Lockstep :: Runtime</name>
-  <description>Configuration, metrics and idle strategies that all processes share</description>
+  <description>Configuration, networking, logging, metrics and idle strategies that all processes share</description>
   <dependencies>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
+    <dependency><groupId>io.aeron</groupId><artifactId>aeron-archive</artifactId></dependency>
+    <!-- Optional, so that users of the client keep their own logging. -->
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

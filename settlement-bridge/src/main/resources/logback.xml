@@ -16,6 +16,9 @@
     <neverBlock>true</neverBlock>
     <appender-ref ref="stdout"/>
   </appender>
+  <appender name="counted" class="io.lockstep.logging.RepeatCountingAppender">
+    <appender-ref ref="async"/>
+  </appender>
   <logger name="org.apache.kafka" level="WARN"/>
   <!-- Warns on every poll while a broker is down; the sink reports that once. -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="ERROR"/>
@@ -31,6 +34,6 @@
   <!-- A line for each event, with its ids. -->
   <logger name="io.lockstep.settlement.events" level="${LOCKSTEP_LOG_COMMANDS:-OFF}"/>
   <root level="INFO">
-    <appender-ref ref="async"/>
+    <appender-ref ref="counted"/>
   </root>
 </configuration>

@@ -19,9 +19,12 @@
     <neverBlock>true</neverBlock>
     <appender-ref ref="stdout"/>
   </appender>
+  <appender name="counted" class="io.lockstep.logging.RepeatCountingAppender">
+    <appender-ref ref="async"/>
+  </appender>
   <!-- A line for each command, with its ids. -->
   <logger name="io.lockstep.gateway.commands" level="${LOCKSTEP_LOG_COMMANDS:-OFF}"/>
   <root level="${LOCKSTEP_LOG_LEVEL:-INFO}">
-    <appender-ref ref="async"/>
+    <appender-ref ref="counted"/>
   </root>
 </configuration>

@@ -5,7 +5,10 @@
     <target>System.err</target>
     <encoder><pattern>%msg%n</pattern></encoder>
   </appender>
-  <root level="INFO">
+  <appender name="counted" class="io.lockstep.logging.RepeatCountingAppender">
     <appender-ref ref="text"/>
+  </appender>
+  <root level="INFO">
+    <appender-ref ref="counted"/>
   </root>
 </configuration>

@@ -17,7 +17,10 @@
     <discardingThreshold>0</discardingThreshold>
     <neverBlock>true</neverBlock>
   </appender>
-  <root level="INFO">
+  <appender name="counted" class="io.lockstep.logging.RepeatCountingAppender">
     <appender-ref ref="async"/>
+  </appender>
+  <root level="INFO">
+    <appender-ref ref="counted"/>
   </root>
 </configuration>

@@ -19,7 +19,10 @@
     <neverBlock>true</neverBlock>
     <appender-ref ref="stdout"/>
   </appender>
-  <root level="${LOCKSTEP_LOG_LEVEL:-INFO}">
+  <appender name="counted" class="io.lockstep.logging.RepeatCountingAppender">
     <appender-ref ref="async"/>
+  </appender>
+  <root level="${LOCKSTEP_LOG_LEVEL:-INFO}">
+    <appender-ref ref="counted"/>
   </root>
 </configuration>

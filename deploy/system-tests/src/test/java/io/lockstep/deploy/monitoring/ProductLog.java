@@ -10,6 +10,7 @@ import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.joran.spi.JoranException;
+import io.lockstep.logging.RepeatCountingAppender;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,10 +32,11 @@ final class ProductLog extends AppenderBase<ILoggingEvent>
         configurator.setContext(context);
         configurator.doConfigure(logback.toFile());
         logger = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-        final AsyncAppender async = (AsyncAppender)logger.getAppender("async");
+        final RepeatCountingAppender counted = (RepeatCountingAppender)logger.getAppender("counted");
+        final AsyncAppender async = (AsyncAppender)counted.getAppender("async");
         encoder = ((ConsoleAppender<ILoggingEvent>)async.iteratorForAppenders().next()).getEncoder();
-        logger.detachAppender(async);
-        async.stop();
+        logger.detachAppender(counted);
+        counted.stop();
         setContext(context);
         start();
         logger.addAppender(this);
