@@ -33,6 +33,7 @@ public final class ChallengeAuthenticator implements Authenticator
 
     private final SecureRandom random = new SecureRandom();
     private final Long2ObjectHashMap<Pending> pendingBySessionId = new Long2ObjectHashMap<>();
+    private final RejectedLogonLog rejections = new RejectedLogonLog(LOG::warn);
     private final Principals principals;
     /** Null for an archive, whose sessions carry no commands. */
     private final LongSupplier featureLevel;
@@ -40,14 +41,16 @@ public final class ChallengeAuthenticator implements Authenticator
     private static final class Pending
     {
         private final byte[] nonce = new byte[NONCE_LENGTH];
+        private final String name;
         private final Principals.Entry entry;
         private final long startMs;
         private boolean isAnswered;
         /** Null unless the answer was right. */
         private byte[] encodedPrincipal;
 
-        private Pending(final Principals.Entry entry, final long startMs)
+        private Pending(final String name, final Principals.Entry entry, final long startMs)
         {
+            this.name = name;
             this.entry = entry;
             this.startMs = startMs;
         }
@@ -81,7 +84,7 @@ public final class ChallengeAuthenticator implements Authenticator
         {
             final String id = null == encodedCredentials ? "" :
                 new String(encodedCredentials, StandardCharsets.US_ASCII);
-            final Pending pending = new Pending(principals.get(id), nowMs);
+            final Pending pending = new Pending(RejectedLogonLog.printable(id), principals.get(id), nowMs);
             random.nextBytes(pending.nonce);
             if (null != featureLevel && featureLevel.getAsLong() >= ProofLogon.FEATURE_LEVEL && hasRoom(pending.entry))
             {
@@ -120,18 +123,21 @@ public final class ChallengeAuthenticator implements Authenticator
         {
             pending.isAnswered = true;
             pending.encodedPrincipal =
-                null == encodedCredentials ? null : authenticate(pending.entry, pending.nonce, encodedCredentials);
+                null == encodedCredentials ? null : authenticate(pending, encodedCredentials, nowMs);
         }
     }
 
     /** Returns the encoded principal, or null to reject the session. */
-    private byte[] authenticate(final Principals.Entry entry, final byte[] challenge, final byte[] response)
+    private byte[] authenticate(final Pending pending, final byte[] response, final long nowMs)
     {
+        final Principals.Entry entry = pending.entry;
+        final byte[] challenge = pending.nonce;
         final byte[] secret = null == entry ? NO_SECRET : entry.secret();
         final boolean hasProof = ProofLogon.isAccepted(secret, challenge, response);
         final boolean isPlain = MessageDigest.isEqual(ChallengeResponse.respond(secret, challenge), response);
         if (null == entry || !(hasProof || isPlain))
         {
+            rejections.onRejected(null == featureLevel ? "archive" : "cluster", pending.name, null != entry, nowMs);
             return null;
         }
         if (hasProof)

@@ -1,0 +1,53 @@
+package io.lockstep.node.security;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Tells the operator why a logon failed, which its client must not learn. A client chooses its name, so counting equal
+ * lines would not bound the log; the rate does. Not thread-safe.
+ */
+final class RejectedLogonLog
+{
+    static final int LINES_PER_MINUTE = 10;
+
+    private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
+    private static final int MAX_NAME_LENGTH = 64;
+
+    private final Consumer<String> log;
+    private long minuteStartMs;
+    private int lineCount;
+    private long omittedCount;
+
+    RejectedLogonLog(final Consumer<String> log)
+    {
+        this.log = log;
+    }
+
+    /** Cuts a claimed name at a colon too, in case a client sends its whole key line. */
+    static String printable(final String name)
+    {
+        return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH))
+            .replaceAll("[^!-~]", "?").replaceFirst(":.*", ":...");
+    }
+
+    void onRejected(final String service, final String name, final boolean isKnown, final long nowMs)
+    {
+        if (Math.abs(nowMs - minuteStartMs) >= MINUTE_MS)
+        {
+            minuteStartMs = nowMs;
+            lineCount = 0;
+        }
+        if (LINES_PER_MINUTE == lineCount)
+        {
+            omittedCount++;
+            return;
+        }
+        lineCount++;
+        log.accept("rejected a logon to the " + service + " as '" + name + "': " + (isKnown ?
+            "its secret is not the one in principals.file; correct the client's key file" :
+            "principals.file has no such principal; correct the client's key file, or add it and restart the nodes") +
+            (0 == omittedCount ? "" : " (" + omittedCount + " rejections before this one were not logged)"));
+        omittedCount = 0;
+    }
+}
