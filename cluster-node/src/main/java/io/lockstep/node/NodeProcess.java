@@ -1,8 +1,13 @@
 package io.lockstep.node;
 
+import io.lockstep.node.security.Principals;
+import io.lockstep.preflight.Preflight;
+import io.lockstep.preflight.ProcessPlan;
+import io.lockstep.settings.SettingsException;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs a node as a process: handles arguments, logging, signals and the exit code. */
@@ -39,15 +44,19 @@ final class NodeProcess
             System.out.print(NodeMetrics.LIST.help());
             return CLEAN;
         }
+        if (Preflight.isAsked(args))
+        {
+            return Preflight.report(args, (file) -> plan(NodeConfiguration.read(file)), System.out);
+        }
         try
         {
             final NodeConfiguration configuration = NodeConfiguration.read(Path.of(args[0]));
             QuarantineMarker.check(configuration.dataDir());
-            MemoryEstimator.warnings().forEach(NodeLog.LOG::warn);
+            Preflight.atStart(plan(configuration), NodeLog.LOG::info, NodeLog.LOG::warn);
             ExchangeNode.warmUp(configuration);
             return ElectionJoinGate.pass(configuration, isStopping::get) ? runNode(configuration, barrier) : CLEAN;
         }
-        catch (final ConfigurationException ex)
+        catch (final ConfigurationException | SettingsException ex)
         {
             System.err.println(ex.getMessage());
             return UNUSABLE_CONFIGURATION;
@@ -59,10 +68,21 @@ final class NodeProcess
         }
     }
 
+    private static ProcessPlan plan(final NodeConfiguration node)
+    {
+        return new ProcessPlan(
+            ProcessPlan.Role.NODE, "cluster.members", node.self().host(),
+            node.members().stream().filter((member) -> member != node.self())
+            .map((member) -> ProcessPlan.Node.ofMember(member.host(), member.basePort(), false)).toList(),
+            node.udp(), Path.of(node.aeronDirectoryName()), List.of(Principals.keyFile(node.principalsFile())),
+            MemoryEstimator.warnings());
+    }
+
     private static String usage()
     {
         return "Usage: ExchangeNode CONFIG.properties\n" +
             "       ExchangeNode --metrics    lists the metrics and their meaning\n" +
+            "       ExchangeNode --preflight=CONFIG.properties    checks this host and its paths to the nodes\n" +
             "Runs one node of the exchange until SIGTERM.\n\n" +
             "Keys of CONFIG.properties:\n\n" + NodeConfiguration.KEYS.help();
     }

@@ -2,6 +2,8 @@ package io.lockstep.settlement;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.preflight.Preflight;
+import io.lockstep.settings.SettingsException;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.KeyRange;
 import io.lockstep.settlement.cql.RetentionValidator;
@@ -146,13 +148,18 @@ public final class SettlementBridge implements AutoCloseable
             System.out.print(BridgeMetrics.LIST.help());
             return;
         }
+        if (Preflight.isAsked(args))
+        {
+            System.exit(Preflight.report(args, (file) -> SettlementConfiguration.load(file).plan(), System.out));
+        }
         final SettlementConfiguration configuration = ConfigurationLoader.load(
             "SettlementBridge", "Writes the cluster's events to Kafka and a CQL store until SIGTERM.", args);
         try
         {
+            Preflight.atStart(configuration.plan(), LOG::info, LOG::warn);
             RetentionValidator.requireAtStart(configuration);
         }
-        catch (final ConfigurationException ex)
+        catch (final ConfigurationException | SettingsException ex)
         {
             System.err.println(ex.getMessage());
             flushLog();

@@ -6,9 +6,11 @@ import io.lockstep.gateway.api.order.PublicIdLookup;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.AddressAllowList;
+import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.net.UdpSettings;
+import io.lockstep.preflight.ProcessPlan;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -17,7 +19,9 @@ import io.lockstep.settings.Settings;
 import io.lockstep.settings.StoreCredentials;
 
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -347,6 +351,27 @@ public final class GatewayConfiguration
     {
         return UDP.of(values).avoidingNodes(values.get(ARCHIVES)).avoiding(httpPort())
             .avoiding(fix.ports().values().stream().mapToInt(Integer::intValue).toArray());
+    }
+
+    /** @param withApiKeys false at a start, which reads that file anyway. */
+    ProcessPlan plan(final boolean withApiKeys)
+    {
+        final List<ProcessPlan.KeyFile> keys = new ArrayList<>();
+        keys.add(new ProcessPlan.KeyFile(KEY_FILE.name(), keyFile(), PrincipalKey::read));
+        if (null != values.get(FEED_KEY_FILE))
+        {
+            keys.add(new ProcessPlan.KeyFile(FEED_KEY_FILE.name(), values.get(FEED_KEY_FILE), PrincipalKey::read));
+        }
+        if (withApiKeys && !Files.notExists(apiKeysFile()))
+        {
+            keys.add(new ProcessPlan.KeyFile(API_KEYS_FILE.name(), apiKeysFile(), (file) ->
+            {
+                ApiKeyFile.load(file);
+                return null;
+            }));
+        }
+        return ProcessPlan.ofClient(ProcessPlan.Role.GATEWAY, egressHost(),
+            ProcessPlan.Node.ofClient(ingress(), values.get(ARCHIVES)), udp(), values.get(AERON_DIR), keys);
     }
 
     long replyTimeoutMs()

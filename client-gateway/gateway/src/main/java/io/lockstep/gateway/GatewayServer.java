@@ -17,6 +17,7 @@ import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.StreamPublisher;
 import io.lockstep.gateway.websocket.WebSocketAcceptor;
+import io.lockstep.preflight.Preflight;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import org.agrona.CloseHelper;
@@ -57,6 +58,7 @@ public final class GatewayServer implements AutoCloseable
     private static final int HISTORY_QUEUE_LENGTH = 64;
     private static final String USAGE = """
         Usage: GatewayServer [--print-config] CONFIG.properties
+               GatewayServer --preflight=CONFIG.properties
                GatewayServer --metrics
                GatewayServer --help
 
@@ -264,6 +266,10 @@ public final class GatewayServer implements AutoCloseable
             System.out.print(USAGE + GatewayConfiguration.KEYS.help());
             return 0;
         }
+        if (Preflight.isAsked(args))
+        {
+            return Preflight.report(args, (file) -> GatewayConfiguration.load(file).plan(true), System.out);
+        }
         final boolean isPrint = 2 == args.length && "--print-config".equals(args[0]);
         if (!isPrint && 1 != args.length)
         {
@@ -280,6 +286,7 @@ public final class GatewayServer implements AutoCloseable
                 return 0;
             }
             configuration.warnings().forEach(LOGGER::warn);
+            Preflight.atStart(configuration.plan(false), LOGGER::info, LOGGER::warn);
             serve(configuration);
             return 0;
         }

@@ -1,6 +1,7 @@
 package io.lockstep.node.security;
 
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.preflight.ProcessPlan;
 import io.lockstep.service.Principal;
 import io.lockstep.service.Role;
 import io.lockstep.settings.PropertiesParser;
@@ -72,6 +73,12 @@ public final class Principals
         {
             throw new SettingsException("principals.file: " + SettingsException.unreadable(file, ex).getMessage());
         }
+    }
+
+    /** The file as a preflight check reads it, with the key of the node principal. */
+    public static ProcessPlan.KeyFile keyFile(final Path file)
+    {
+        return new ProcessPlan.KeyFile("principals.file", file, (path) -> read(path).nodeCredentials());
     }
 
     /** A node principal and one administrator, whose secrets exist only in this object. */

@@ -7,6 +7,7 @@ import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.NodeConfiguration.Member;
 import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.node.security.Principals;
+import io.lockstep.preflight.ProcessPlan;
 import io.lockstep.service.Role;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
@@ -115,6 +116,16 @@ public record StandbyConfiguration(
         {
             throw new ConfigurationException(ex.getMessage());
         }
+    }
+
+    ProcessPlan plan()
+    {
+        return new ProcessPlan(
+            ProcessPlan.Role.STANDBY, HOST.name(), self.host(),
+            nodes.stream().map((node) -> ProcessPlan.Node.ofMember(node.host(), node.basePort(), true)).toList(),
+            asMember(dataDir).udp(), Path.of(aeronDirectoryName),
+            List.of(Principals.keyFile(principalsFile),
+            new ProcessPlan.KeyFile(FENCE_PRINCIPAL.name(), principalsFile, (file) -> fenceCredentials())), List.of());
     }
 
     ChallengeResponse fenceCredentials()

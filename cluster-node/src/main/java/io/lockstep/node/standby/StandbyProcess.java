@@ -2,6 +2,8 @@ package io.lockstep.node.standby;
 
 import io.lockstep.node.ProcessBootstrap;
 import io.lockstep.node.ConfigurationException;
+import io.lockstep.preflight.Preflight;
+import io.lockstep.settings.SettingsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +46,12 @@ public final class StandbyProcess
             System.out.println("--metrics".equals(args[0]) ? StandbyStatusServer.METRICS.help() : usage());
             return 0;
         }
+        if (Preflight.isAsked(args))
+        {
+            return Preflight.report(args, (file) -> StandbyConfiguration.read(file).plan(), System.out);
+        }
         final Logger log = LoggerFactory.getLogger(StandbyProcess.class);
-        try (Standby standby = new Standby(StandbyConfiguration.read(Path.of(args[0]))))
+        try (Standby standby = start(StandbyConfiguration.read(Path.of(args[0])), log))
         {
             log.info("the standby is running, http port {}", standby.httpPort());
             while (!isStopping.get() && !standby.hasFailed())
@@ -54,7 +60,7 @@ public final class StandbyProcess
             }
             return standby.hasFailed() ? 1 : 0;
         }
-        catch (final ConfigurationException ex)
+        catch (final ConfigurationException | SettingsException ex)
         {
             System.err.println(ex.getMessage());
             return 2;
@@ -66,10 +72,17 @@ public final class StandbyProcess
         }
     }
 
+    private static Standby start(final StandbyConfiguration configuration, final Logger log) throws IOException
+    {
+        Preflight.atStart(configuration.plan(), log::info, log::warn);
+        return new Standby(configuration);
+    }
+
     private static String usage()
     {
         return "Usage: StandbyProcess CONFIG.properties\n" +
             "       StandbyProcess --metrics    lists the metrics and their meaning\n" +
+            "       StandbyProcess --preflight=CONFIG.properties    checks this host and its paths to the nodes\n" +
             "Follows a cluster from another site until SIGTERM.\n\n" +
             "Keys of CONFIG.properties:\n\n" + StandbyConfiguration.KEYS.help();
     }

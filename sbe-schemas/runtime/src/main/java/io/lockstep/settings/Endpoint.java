@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +47,14 @@ public record Endpoint(String host, int port)
             endpoints.add(endpoint);
         }
         return endpoints.isEmpty() ? null : List.copyOf(endpoints);
+    }
+
+    /** Returns the endpoints of a valid list of {@code id=host:port}, in the order of ids. */
+    public static List<Endpoint> ofMembers(final String members)
+    {
+        return Arrays.stream(members.split(",")).map((member) -> member.split("=", 2))
+            .sorted(Comparator.comparingInt((member) -> Integer.parseInt(member[0].strip())))
+            .map((member) -> parse(member[1])).toList();
     }
 
     /** Normalises a comma-separated list of {@code id=host:port}. Returns null for invalid text. */

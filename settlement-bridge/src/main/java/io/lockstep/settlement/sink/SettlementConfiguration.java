@@ -1,6 +1,8 @@
 package io.lockstep.settlement.sink;
 
+import io.lockstep.client.PrincipalKey;
 import io.lockstep.net.UdpSettings;
+import io.lockstep.preflight.ProcessPlan;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -24,6 +26,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The configuration of the bridge and its tools: a properties file, fully validated before anything is opened.
@@ -236,6 +239,15 @@ public final class SettlementConfiguration
     public UdpSettings udp()
     {
         return UDP.of(values).avoidingNodes(values.get(CLUSTER_ARCHIVES)).avoiding(httpPort());
+    }
+
+    public ProcessPlan plan()
+    {
+        return ProcessPlan.ofClient(
+            ProcessPlan.Role.BRIDGE, clusterEgressHost(),
+            ProcessPlan.Node.ofClient(clusterIngress(), values.get(CLUSTER_ARCHIVES)), udp(), values.get(AERON_DIR),
+            Stream.of(CLUSTER_KEY_FILE, OPERATIONS_KEY_FILE).filter((key) -> null != values.get(key))
+            .map((key) -> new ProcessPlan.KeyFile(key.name(), values.get(key), PrincipalKey::read)).toList());
     }
 
     public Path clusterKeyFile()

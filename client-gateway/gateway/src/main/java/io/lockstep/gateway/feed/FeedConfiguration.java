@@ -1,6 +1,8 @@
 package io.lockstep.gateway.feed;
 
+import io.lockstep.client.PrincipalKey;
 import io.lockstep.net.UdpSettings;
+import io.lockstep.preflight.ProcessPlan;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -166,6 +168,13 @@ public final class FeedConfiguration
     UdpSettings udp()
     {
         return UDP.of(values).avoidingNodes(values.get(ARCHIVES)).avoiding(feedPort(), feedPort() + 1, httpPort());
+    }
+
+    ProcessPlan plan()
+    {
+        return ProcessPlan.ofClient(
+            ProcessPlan.Role.FEED, egressHost(), ProcessPlan.Node.ofClient(ingress(), values.get(ARCHIVES)), udp(),
+            aeronDir(), List.of(new ProcessPlan.KeyFile(KEY_FILE.name(), keyFile(), PrincipalKey::read)));
     }
 
     /** Null if there is no event archive. */

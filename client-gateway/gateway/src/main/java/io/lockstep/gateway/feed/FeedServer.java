@@ -15,6 +15,7 @@ import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.idle.AgentIdleStrategy;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.preflight.Preflight;
 import io.lockstep.projection.feed.PacketSink;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -47,6 +48,7 @@ public final class FeedServer implements AutoCloseable
     private static final int MAX_BODY_BYTES = 1_024;
     private static final String USAGE = """
         Usage: FeedServer [--print-config] CONFIG.properties
+               FeedServer --preflight=CONFIG.properties
                FeedServer --metrics
                FeedServer --help
 
@@ -205,6 +207,10 @@ public final class FeedServer implements AutoCloseable
                 "--help".equals(args[0]) ? USAGE + FeedConfiguration.KEYS.help() : FeedMetrics.LIST.help());
             return 0;
         }
+        if (Preflight.isAsked(args))
+        {
+            return Preflight.report(args, (file) -> FeedConfiguration.load(file).plan(), System.out);
+        }
         final boolean isPrint = 2 == args.length && "--print-config".equals(args[0]);
         if (!isPrint && 1 != args.length)
         {
@@ -220,6 +226,7 @@ public final class FeedServer implements AutoCloseable
                 return 0;
             }
             configuration.warnings().forEach(LOGGER::warn);
+            Preflight.atStart(configuration.plan(), LOGGER::info, LOGGER::warn);
             return serve(configuration, isStopping);
         }
         catch (final IllegalArgumentException | IOException | UncheckedIOException ex)

@@ -97,6 +97,12 @@ public final class ToolCommandFactory
         return java(sources, "cluster-node", mainClass, arguments);
     }
 
+    /** Runs a main class of {@code client-gateway/gateway}. */
+    public static List<String> gateway(final SourceTree sources, final String mainClass, final List<String> arguments)
+    {
+        return java(sources, "client-gateway/gateway", mainClass, arguments);
+    }
+
     private static List<String> java(
         final SourceTree sources, final String module, final String mainClass, final List<String> arguments)
     {

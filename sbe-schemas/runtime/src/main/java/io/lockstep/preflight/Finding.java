@@ -1,0 +1,45 @@
+package io.lockstep.preflight;
+
+/**
+ * The result of one check.
+ *
+ * @param topic what was checked, such as {@code names}.
+ * @param text one line: the cause, and after a semicolon the cure.
+ */
+record Finding(Level level, String topic, String text)
+{
+    enum Level
+    {
+        OK("ok"),
+        /** The peer cannot answer, which is no fault of this host. */
+        NOT_CHECKED("not checked"),
+        WARNING("warning"),
+        /** Fails the command. A process starts anyway, because the fault may pass. */
+        FAILED("FAILED"),
+        /** Also stops a start. The service is not restarted then, so the fault must be certain and lasting. */
+        FATAL("FAILED");
+
+        private final String label;
+
+        Level(final String label)
+        {
+            this.label = label;
+        }
+
+        Finding of(final String topic, final String text)
+        {
+            return new Finding(this, topic, text);
+        }
+    }
+
+    boolean isAtLeast(final Level least)
+    {
+        return level.compareTo(least) >= 0;
+    }
+
+    @Override
+    public String toString()
+    {
+        return level.label + ": " + topic + ": " + text;
+    }
+}

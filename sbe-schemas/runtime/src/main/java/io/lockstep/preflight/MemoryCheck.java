@@ -1,0 +1,68 @@
+package io.lockstep.preflight;
+
+import com.sun.management.OperatingSystemMXBean;
+
+import java.io.File;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+
+import static io.lockstep.preflight.Finding.Level.FAILED;
+import static io.lockstep.preflight.Finding.Level.OK;
+import static io.lockstep.preflight.Finding.Level.WARNING;
+
+/** Checks the heap, and the shared memory that holds the media driver's buffers. */
+final class MemoryCheck
+{
+    private static final int MIB_SHIFT = 20;
+    /** The three terms of one replay or log, and the driver's own files. */
+    private static final long MIN_FREE_MIB = 56;
+    /** What a process needs besides its heap. */
+    private static final long OFF_HEAP_MIB = 512;
+
+    private MemoryCheck()
+    {
+    }
+
+    static List<Finding> check(final ProcessPlan plan)
+    {
+        File folder = plan.aeronDir().toAbsolutePath().getParent().toFile();
+        while (!folder.exists())
+        {
+            folder = folder.getParentFile();
+        }
+        final OperatingSystemMXBean machine = (OperatingSystemMXBean)ManagementFactory.getOperatingSystemMXBean();
+        final List<Finding> findings = new ArrayList<>();
+        findings.add(sharedMemory(folder.toString(), folder.getTotalSpace() >> MIB_SHIFT,
+            folder.getUsableSpace() >> MIB_SHIFT, plan.role().sharedMemoryMib()));
+        plan.heapWarnings().forEach((warning) -> findings.add(WARNING.of("heap", warning)));
+        if (plan.heapWarnings().isEmpty())
+        {
+            findings.add(
+                heap(Runtime.getRuntime().maxMemory() >> MIB_SHIFT, machine.getTotalMemorySize() >> MIB_SHIFT));
+        }
+        return findings;
+    }
+
+    /** The buffers are sparse files, so a process starts with too little, and crashes once it touches them. */
+    static Finding sharedMemory(final String folder, final long totalMib, final long freeMib, final long wantedMib)
+    {
+        final String topic = "shared memory";
+        final String state = folder + " has " + totalMib + " MiB, of which " + freeMib + " are free";
+        final String cure = "enlarge it to " + wantedMib + " MiB (size= of its mount, or shm_size of a container)";
+        if (freeMib < MIN_FREE_MIB)
+        {
+            return FAILED.of(topic, state + ", and one stream needs " + MIN_FREE_MIB + "; " +
+                (totalMib < wantedMib ? cure : "delete what stopped processes left there, or enlarge it"));
+        }
+        return totalMib < wantedMib ?
+            WARNING.of(topic, state + ", but the process may need " + wantedMib + "; " + cure) : OK.of(topic, state);
+    }
+
+    static Finding heap(final long heapMib, final long machineMib)
+    {
+        final String state = "the heap may grow to " + heapMib + " MiB, and the machine has " + machineMib;
+        return heapMib + OFF_HEAP_MIB <= machineMib ? OK.of("heap", state) : WARNING.of("heap", state +
+            ", but the process needs " + OFF_HEAP_MIB + " besides its heap; add memory, or lower the heap");
+    }
+}

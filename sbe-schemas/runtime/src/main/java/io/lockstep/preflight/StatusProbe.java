@@ -1,0 +1,53 @@
+package io.lockstep.preflight;
+
+import io.lockstep.settings.Endpoint;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * What a node's status port tells.
+ *
+ * @param isReady whether it has finished its election. Only then does it listen on all its ports.
+ * @param aheadMs by how much its clock is at least ahead of this host's; negative if behind. The header {@code Date}
+ *     has whole seconds, so the true offset may be a second more.
+ */
+record StatusProbe(boolean isReady, long aheadMs)
+{
+    private static final long DATE_STEP_MS = 1_000;
+    private static final int MAX_PAGE_BYTES = 65_536;
+
+    /** Returns null if no node answers there. */
+    static StatusProbe ask(final Endpoint status, final int timeoutMs)
+    {
+        try
+        {
+            final HttpURLConnection connection = (HttpURLConnection)URI.create("http://" + status + "/status").toURL()
+                .openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout(timeoutMs);
+            connection.setReadTimeout(timeoutMs);
+            final long sentMs = System.currentTimeMillis();
+            try (InputStream body = connection.getInputStream())
+            {
+                final long receivedMs = System.currentTimeMillis();
+                final String page = new String(body.readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8);
+                final long dateMs = connection.getDate();
+                return 0 == dateMs || !page.contains("\"nodeId\":") ? null : new StatusProbe(
+                    page.contains("\"ready\":true"),
+                    Math.max(0, dateMs - receivedMs) + Math.min(0, dateMs + DATE_STEP_MS - sentMs));
+            }
+            finally
+            {
+                connection.disconnect();
+            }
+        }
+        catch (final IOException | IllegalArgumentException ex)
+        {
+            return null;
+        }
+    }
+}
