@@ -101,6 +101,12 @@ public final class SettingValues
         return (T)values.get(setting);
     }
 
+    /** Returns whether the configuration has the key, even if its value is the default. */
+    public boolean isSet(final Setting<?> setting)
+    {
+        return entries.containsKey(setting);
+    }
+
     /** Returns the value of a setting whose rule limits it to the int range. */
     public int getInt(final Setting<Long> setting)
     {
