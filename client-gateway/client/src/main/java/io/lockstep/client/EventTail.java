@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -48,6 +49,7 @@ public final class EventTail implements AutoCloseable
     private ArchivedEventCursor archived;
     private ExecutorService fileLoader;
     private long followingSinceNs;
+    private int preferredNode = Aeron.NULL_VALUE;
     private String problem;
     private Throwable handlerFailure;
     private String haltMessage;
@@ -109,6 +111,7 @@ public final class EventTail implements AutoCloseable
         }
 
         final long nowNs = context.nanoClock().nanoTime();
+        followPreference(nowNs);
         final boolean isBetweenNodes = null == node && null == archived;
         if (isBetweenNodes && !selector.isDue(nowNs))
         {
@@ -215,6 +218,21 @@ public final class EventTail implements AutoCloseable
         CloseHelper.quietCloseAll(node, archived);
         node = null;
         archived = null;
+    }
+
+    /** Acts only on a change, so that the tail can still fail over from a preferred node that is unusable. */
+    private void followPreference(final long nowNs)
+    {
+        final int preferred = context.preferredNode.getAsInt();
+        if (preferred != preferredNode && null == archived)
+        {
+            preferredNode = preferred;
+            if (selector.select(preferred, nowNs))
+            {
+                leaveNode();
+                state = State.CONNECTING;
+            }
+        }
     }
 
     private int attempt(final Aeron aeron, final long nowNs)
@@ -401,6 +419,7 @@ public final class EventTail implements AutoCloseable
         private String archives;
         private Path eventArchive;
         private int[] nodeOrder = {};
+        private IntSupplier preferredNode = () -> Aeron.NULL_VALUE;
         private String responseHost = "127.0.0.1";
         private int controlStreamId = 10;
         private Checkpoint checkpoint = Checkpoint.START;
@@ -458,6 +477,16 @@ public final class EventTail implements AutoCloseable
         int[] nodeOrder()
         {
             return nodeOrder;
+        }
+
+        /**
+         * Sets the source of a node id, which every poll reads. When the id changes, the tail moves to that node at
+         * once. Given the leader's id, the tail leaves a lost leader without waiting for a timeout. Default: -1, none.
+         */
+        public Context preferredNode(final IntSupplier preferredNode)
+        {
+            this.preferredNode = preferredNode;
+            return this;
         }
 
         /** Sets the host name or address at which the nodes can reach this process. Default: 127.0.0.1. */
@@ -603,6 +632,7 @@ public final class EventTail implements AutoCloseable
             Arguments.given("leaderPresent", leaderPresent, null);
             Arguments.given("checkpoint", checkpoint, null);
             Arguments.given("nodeOrder", nodeOrder, null);
+            Arguments.given("preferredNode", preferredNode, null);
             Arguments.given("responseHost", responseHost, null);
             Arguments.range("nodeTimeoutNs", nodeTimeoutNs, 1, Long.MAX_VALUE / 4);
             Arguments.range("stallTimeoutNs", stallTimeoutNs, 1, Long.MAX_VALUE / 4);

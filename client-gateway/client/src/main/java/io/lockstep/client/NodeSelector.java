@@ -47,6 +47,21 @@ final class NodeSelector
         return endpoints[currentNode()];
     }
 
+    /** Makes a node the current one, without a backoff. Returns false if it is current already, or unknown. */
+    boolean select(final int node, final long nowNs)
+    {
+        for (int i = 0; i < order.length; i++)
+        {
+            if (order[i] == node && i != orderIndex)
+            {
+                orderIndex = i;
+                retryAtNs = nowNs;
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether the backoff between two rounds has elapsed. */
     boolean isDue(final long nowNs)
     {

@@ -157,6 +157,27 @@ class EventTailTest
     }
 
     @Test
+    void shouldMoveToThePreferredNodeWithoutATimeoutAndStillFailOver()
+    {
+        final ArchiveNode first = node().recorded(SCRIPT.head(100));
+        node().recorded(SCRIPT);
+        final ArchiveNode third = node().recorded(SCRIPT.head(200));
+        final int[] preferred = {-1};
+        tail = EventTail.launch(context(Checkpoint.START).nodeOrder(0, 2, 1).preferredNode(() -> preferred[0])
+            .nodeTimeoutNs(SECONDS.toNanos(3_600)).stallTimeoutNs(SECONDS.toNanos(3_600)));
+        pollTo(100);
+
+        first.hang();
+        preferred[0] = 2;
+        pollTo(200);
+        assertEquals(2, tail.currentNode());
+
+        third.stopRecording();
+        pollTo(300);
+        assertEquals(1, tail.currentNode());
+    }
+
+    @Test
     void shouldMoveOnWhenRecordingStops()
     {
         final ArchiveNode first = node().recorded(SCRIPT.head(150));

@@ -155,6 +155,11 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         return answers;
     }
 
+    int leaderId()
+    {
+        return answers.leaderId();
+    }
+
     /** Receives the events. It must be called on the agent's thread. */
     ModelUpdater feed()
     {

@@ -86,6 +86,7 @@ public final class ClusterConnection implements AutoCloseable
                     .checkpoint(checkpoint)
                     .handler(handler)
                     .leaderPresent(session::isConnected)
+                    .preferredNode(agent::leaderId)
                     .errorHandler(errorHandler))));
             agent.attach(new ExchangeClientLink(client), events);
             final IdleStrategy waking = wakeups.newAgent((streamId) -> true).timeoutNs(agent::idleTimeoutNs);

@@ -44,6 +44,7 @@ final class OutcomeAssembler implements ExchangeListener
     private long probeSentNs;
     private long probeIntervalNs = Long.MAX_VALUE;
     private long progressEventSeq;
+    private int leaderId = -1;
     private long progressNs;
     private boolean isProbeDue = true;
     private volatile long seenEventSeq;
@@ -404,7 +405,14 @@ final class OutcomeAssembler implements ExchangeListener
     public void onConnected(final int leaderMemberId)
     {
         LOGGER.info("connected to the cluster; the leader is node {}", leaderMemberId);
+        leaderId = leaderMemberId;
         isProbeDue = true;
+    }
+
+    /** The last known leader; -1 before the first session. */
+    int leaderId()
+    {
+        return leaderId;
     }
 
     @Override
