@@ -14,11 +14,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The {@code node} command: kills or starts one cluster node, to exercise failover. */
+/** The {@code node} command: kills or starts one cluster node, or moves the leader. */
 @Command(
     name = "node",
     mixinStandardHelpOptions = true,
-    description = "Kill a node to simulate a crash, or restart it.")
+    subcommands = MoveLeaderCommand.class,
+    description = "Move the leader, kill a node to simulate a crash, or restart it.")
 public final class NodeCommand implements Runnable
 {
     @Spec
@@ -31,7 +32,7 @@ public final class NodeCommand implements Runnable
     @Override
     public void run()
     {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: kill or start");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: kill, start or move-leader");
     }
 
     @Command(name = "kill", mixinStandardHelpOptions = true, description = "Kill a node with SIGKILL.")
