@@ -10,18 +10,25 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Runs short tasks on the consensus module's thread between duty cycles. Only that thread may modify Aeron's recording
- * log, because it caches the log in memory. Any thread may submit a task, but only one at a time.
+ * log, because it caches the log in memory. Thread-safe.
  */
 public final class ConsensusThreadExecutor
 {
     private static final long TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
 
     private final AtomicReference<FutureTask<Void>> next = new AtomicReference<>();
+    private volatile Runnable afterEachCycle;
 
     /** Wraps the consensus module's idle strategy so that it runs the pending task first. */
     public IdleStrategy runWith(final IdleStrategy idleStrategy)
     {
         return new DutyCycleHook(this::runNext, idleStrategy);
+    }
+
+    /** Sets the one task that runs after every duty cycle. It must be very cheap when it has no work. */
+    public void runAfterEachCycle(final Runnable task)
+    {
+        afterEachCycle = task;
     }
 
     private void runNext()
@@ -35,6 +42,11 @@ public final class ConsensusThreadExecutor
                 task.run();
             }
         }
+        final Runnable always = afterEachCycle;
+        if (null != always)
+        {
+            always.run();
+        }
     }
 
     /**
@@ -42,7 +54,7 @@ public final class ConsensusThreadExecutor
      *
      * @throws IllegalStateException if the task fails or the consensus module does not run it in time.
      */
-    void run(final Runnable action) throws InterruptedException
+    synchronized void run(final Runnable action) throws InterruptedException
     {
         final FutureTask<Void> task = new FutureTask<>(action, null);
         next.set(task);

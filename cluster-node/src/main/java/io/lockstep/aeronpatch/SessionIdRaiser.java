@@ -2,8 +2,9 @@ package io.lockstep.aeronpatch;
 
 import io.aeron.cluster.ConsensusModule;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+
+import static io.lockstep.aeronpatch.Reflection.read;
 
 /**
  * Makes a consensus module skip session ids. Aeron identifies the sender of a command only by its session id and the
@@ -25,22 +26,14 @@ public final class SessionIdRaiser
         {
             try
             {
-                final Object sessions = field(field(consensusModule, "conductor"), "sessionManager");
-                final Method load = sessions.getClass().getDeclaredMethod("loadNextSessionId", long.class);
-                load.setAccessible(true);
-                load.invoke(sessions, Math.max(floor, (Long)field(sessions, "nextSessionId")));
+                final Object sessions = read(read(consensusModule, "conductor"), "sessionManager");
+                final Method load = Reflection.method(sessions.getClass(), "loadNextSessionId", long.class);
+                load.invoke(sessions, Math.max(floor, (Long)read(sessions, "nextSessionId")));
             }
             catch (final ReflectiveOperationException ex)
             {
                 throw new IllegalStateException("cannot reach Aeron's next session id: " + ex, ex);
             }
         });
-    }
-
-    private static Object field(final Object owner, final String name) throws ReflectiveOperationException
-    {
-        final Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
     }
 }

@@ -37,6 +37,7 @@ final class ElectionJoinGate
 
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(20);
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
 
@@ -65,6 +66,7 @@ final class ElectionJoinGate
         {
             NodeLog.LOG.info("node {} {}", configuration.nodeId(), waiting);
             final long beginNs = System.nanoTime();
+            long reportNs = beginNs;
             while (!isStopping.getAsBoolean())
             {
                 final List<String> others = standings(configuration);
@@ -78,6 +80,13 @@ final class ElectionJoinGate
                         "node {} timed out waiting for its peers; joining those that are running",
                         configuration.nodeId());
                     return true;
+                }
+                if (System.nanoTime() - reportNs >= REPORT_INTERVAL_NS)
+                {
+                    reportNs = System.nanoTime();
+                    NodeLog.LOG.info("node {}{} still {}; {} of them answer", configuration.nodeId(),
+                        hasLog(configuration) ? "" : " has no data and", waiting,
+                        others.size() - Collections.frequency(others, ""));
                 }
                 LockSupport.parkNanos(POLL_INTERVAL_NS);
             }

@@ -7,7 +7,10 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.EndOfStreamInjector;
+import io.lockstep.aeronpatch.FormerLeaderGuard;
+import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.SnapshotRegistrar;
 import io.lockstep.aeronpatch.TornEventTruncator;
 import io.lockstep.aeronpatch.TornRecordingRepairer;
@@ -25,6 +28,7 @@ import io.lockstep.node.storage.EventRecordings;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
+import io.lockstep.node.storage.RebuildReporter;
 import io.lockstep.node.storage.RestoreGuard;
 import io.lockstep.node.storage.SnapshotJob;
 import io.lockstep.node.storage.SnapshotProcessRunner;
@@ -80,6 +84,9 @@ public final class ExchangeNode implements AutoCloseable
     private DiskPurger diskPurge;
     private EventArchiver eventArchiver;
     private FailureDetector failureDetector;
+    private HostLossDetector hostLossDetector;
+    private LeaderMover leaderMover;
+    private RebuildReporter rebuildReporter;
     private volatile boolean isClosing;
 
     ExchangeNode(
@@ -111,7 +118,7 @@ public final class ExchangeNode implements AutoCloseable
             TornRecordingRepairer.repair(contexts.archiveDir().toPath(), Profile.DURABLE == configuration.profile());
             archive = Archive.launch(contexts.archive());
             eventDisk = contexts.eventDisk(archive);
-            NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
+            rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
             consensusModule = ConsensusModule.launch(contexts.consensusModule(status::featureLevel));
@@ -121,17 +128,15 @@ public final class ExchangeNode implements AutoCloseable
             snapshotSchedule.start();
             divergenceMonitor.start();
             startPurging(contexts);
-            failureDetector = new FailureDetector(configuration, (member) -> onEnd(member, contexts.endOfStream()));
-            failureDetector.start();
+            watchLeader(contexts);
             watchdog.setDaemon(true);
             watchdog.start();
         }
         catch (final RuntimeException ex)
         {
             isClosing = true;
-            CloseHelper.quietCloseAll(
-                failureDetector, divergenceMonitor, diskPurge, eventArchiver, snapshotSchedule, backgroundSnapshot,
-                container, consensusModule, eventDisk, archive, statusServer, mediaDriver, lock);
+            closeBackgroundTasks();
+            CloseHelper.quietCloseAll(container, consensusModule, eventDisk, archive, statusServer, mediaDriver, lock);
             throw ex;
         }
     }
@@ -259,14 +264,37 @@ public final class ExchangeNode implements AutoCloseable
         }
     }
 
-    private void onEnd(final NodeConfiguration.Member member, final EndOfStreamInjector endOfStream)
+    private void watchLeader(final NodeContexts contexts)
     {
-        final NodeStatus.Leader leader = status.leader();
-        if (null != leader && configuration.members().get(leader.memberId()) == member)
+        final ConsensusInternals consensus = new ConsensusInternals(consensusModule, contexts.consensusTasks());
+        contexts.consensusTasks().runAfterEachCycle(new FormerLeaderGuard(consensusModule));
+        failureDetector = new FailureDetector(configuration, (member) ->
         {
-            NodeLog.LOG.warn("the leader, node {}, has stopped; triggering an election", leader.memberId());
-            endOfStream.send(leader.logSessionId(), counters.all());
+            final ConsensusInternals.Leader leader = consensus.followedLeader();
+            if (null != leader && configuration.members().get(leader.memberId()) == member)
+            {
+                abandon(leader, "has stopped", contexts.endOfStream());
+            }
+        });
+        failureDetector.start();
+        final NodeConfiguration.Peers peers = configuration.peers();
+        if (peers.hostTimeout().compareTo(peers.leaderTimeout()) < 0)
+        {
+            hostLossDetector = new HostLossDetector(
+                configuration.members(), peers.hostTimeout().toNanos(), consensus::followedLeader,
+                consensusModule.context().clusterClock()::timeNanos,
+                (leader) -> abandon(leader, "is silent and its host does not answer", contexts.endOfStream()));
+            hostLossDetector.start();
         }
+        leaderMover = new LeaderMover(
+            configuration, counters, consensus, (OrderedNominationDelay)consensusModule.context().random());
+        leaderMover.start(statusServer);
+    }
+
+    private void abandon(final ConsensusInternals.Leader leader, final String why, final EndOfStreamInjector injector)
+    {
+        NodeLog.LOG.warn("the leader, node {}, {}; triggering an election", leader.memberId(), why);
+        injector.send(leader.logSessionId(), counters.all());
     }
 
     /**
@@ -298,6 +326,7 @@ public final class ExchangeNode implements AutoCloseable
         while (!isClosing && !hasFailed())
         {
             isPinned = isPinned || pinAgents();
+            rebuildReporter.onPosition(status.logPosition());
             final String ended = watch.findEnded();
             if (null != ended && !isClosing)
             {
@@ -363,8 +392,7 @@ public final class ExchangeNode implements AutoCloseable
         final boolean isLeader = !hasFailed() && Cluster.Role.LEADER == role();
         wakeupGroup.startPolling();
         statusServer.onStopping();
-        CloseHelper.quietCloseAll(
-            failureDetector, divergenceMonitor, diskPurge, eventArchiver, snapshotSchedule, backgroundSnapshot);
+        closeBackgroundTasks();
         CloseHelper.quietClose(consensusModule);
         statusServer.onRetired();
         if (isLeader)
@@ -377,6 +405,13 @@ public final class ExchangeNode implements AutoCloseable
             linger(SHOW_DIFFERENCE_NS);
         }
         CloseHelper.quietCloseAll(statusServer, mediaDriver, lock);
+    }
+
+    private void closeBackgroundTasks()
+    {
+        CloseHelper.quietCloseAll(
+            failureDetector, hostLossDetector, leaderMover, divergenceMonitor, diskPurge, eventArchiver,
+            snapshotSchedule, backgroundSnapshot);
     }
 
     private static void linger(final long durationNs)
@@ -394,8 +429,7 @@ public final class ExchangeNode implements AutoCloseable
         isClosing = true;
         wakeupGroup.startPolling();
         statusServer.onStopping();
-        CloseHelper.quietCloseAll(
-            failureDetector, divergenceMonitor, diskPurge, eventArchiver, snapshotSchedule, backgroundSnapshot);
+        closeBackgroundTasks();
         CloseHelper.quietClose(eventDisk);
         // Close the HTTP port right after the driver, as happens when a process is killed.
         CloseHelper.quietCloseAll(mediaDriver, statusServer, archive, container, consensusModule, lock);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Supplier;
 
@@ -55,6 +56,7 @@ public record NodeConfiguration(
 
     private static final int MAX_PORT = 65_535;
     private static final int HTTP_OFFSET = 6;
+    private static final long DEFAULT_HOST_TIMEOUT_MS = 300;
 
     private static final Setting<Long> NODE_ID =
         KEYS.addRequired("node.id", Rule.number(0, 99, ""), "index of this node in cluster.members, from 0");
@@ -109,6 +111,11 @@ public record NodeConfiguration(
         "leader.timeout.ms", Rule.number(300, 600_000, "milliseconds"), "1000",
         "leader heartbeat timeout, after which an election starts; set the same on all nodes. A disk or processor " +
         "stall longer than this causes a needless election. A process that exits is detected at once");
+    private static final Setting<Long> HOST_TIMEOUT = KEYS.addOptional(
+        "leader.host.timeout.ms", Rule.number(300, 600_000, "milliseconds"),
+        DEFAULT_HOST_TIMEOUT_MS + ", or leader.timeout.ms if that is set",
+        "shorter timeout for a silent leader whose host does not answer on the status port either; set the same on " +
+        "all nodes. A network outage or a virtual machine's pause longer than this causes an election");
 
     /**
      * Settings that concern the other nodes.
@@ -116,9 +123,29 @@ public record NodeConfiguration(
      * @param required the number of peers that must be running before this node's process joins, see
      *     {@link ElectionJoinGate}.
      * @param leaderTimeout the leader heartbeat timeout, after which an election starts.
+     * @param hostTimeout the timeout for a leader whose host does not answer, see {@link HostLossDetector}.
      */
-    public record Peers(int required, Duration leaderTimeout)
+    public record Peers(int required, Duration leaderTimeout, Duration hostTimeout)
     {
+        private static Peers of(final int required, final SettingValues values)
+        {
+            final long leaderTimeoutMs = values.get(LEADER_TIMEOUT);
+            // Whoever has set a leader timeout expects no earlier election, for instance during a live migration.
+            final long hostTimeoutMs = Objects.requireNonNullElse(
+                values.get(HOST_TIMEOUT), values.isSet(LEADER_TIMEOUT) ? leaderTimeoutMs : DEFAULT_HOST_TIMEOUT_MS);
+            if (hostTimeoutMs > leaderTimeoutMs)
+            {
+                throw values.error(HOST_TIMEOUT,
+                    "must be at most " + LEADER_TIMEOUT.name() + ", " + leaderTimeoutMs + ", not " + hostTimeoutMs);
+            }
+            return new Peers(required, Duration.ofMillis(leaderTimeoutMs), Duration.ofMillis(hostTimeoutMs));
+        }
+
+        /** Short, because each step of an election may wait for a message that is resent only at this interval. */
+        long heartbeatIntervalNs()
+        {
+            return Math.min(leaderTimeout.toNanos() / 50, hostTimeout.toNanos() / 15);
+        }
     }
 
     /**
@@ -209,6 +236,11 @@ public record NodeConfiguration(
             return endpoint(5);
         }
 
+        int httpPort()
+        {
+            return basePort + HTTP_OFFSET;
+        }
+
         String httpEndpoint()
         {
             return endpoint(HTTP_OFFSET);
@@ -278,9 +310,9 @@ public record NodeConfiguration(
             values.get(PRINCIPALS_FILE).toAbsolutePath(),
             Upkeep.of(values),
             Tuning.of(values),
-            new Peers(
+            Peers.of(
                 requiredPeers(values, members.size() - 1, null == httpPort || basePort + HTTP_OFFSET == httpPort),
-                Duration.ofMillis(values.get(LEADER_TIMEOUT))));
+                values));
     }
 
     private static int requiredPeers(final SettingValues values, final int others, final boolean isFound)

@@ -269,9 +269,7 @@ final class NodeContexts implements StorageContext
             .maxConcurrentSessions(MAX_SESSIONS)
             .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(10))
             .leaderHeartbeatTimeoutNs(leaderTimeoutNs)
-            // Short intervals speed up elections: each election step may wait for a message that is resent only once
-            // per heartbeat or status interval.
-            .leaderHeartbeatIntervalNs(leaderTimeoutNs / 50)
+            .leaderHeartbeatIntervalNs(configuration.peers().heartbeatIntervalNs())
             .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(500))
             .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(20))
             .random(new OrderedNominationDelay(configuration.nodeId(), () -> context.electionCounter().get()))

@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
@@ -88,6 +89,12 @@ public final class StatusServer implements AutoCloseable
         server.createContext("/lifeline", lifelines::add);
         server.createContext("/metrics", this::onMetrics);
         server.start();
+    }
+
+    /** Adds a page of a component that starts after this server. */
+    void addPage(final String path, final HttpHandler handler)
+    {
+        server.createContext(path, handler);
     }
 
     int port()

@@ -218,7 +218,6 @@ public final class ExchangeClusteredService implements DeferringService
         {
             events.onNewLeadershipTerm(leadershipTermId);
             status.onTermStart(mark());
-            status.onLeader(leaderMemberId, logSessionId);
             closeNotifier.onNewTerm(timestamp);
             armTick(timestamp);
             status.onCommand(logPosition);

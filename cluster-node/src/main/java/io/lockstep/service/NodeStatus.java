@@ -33,17 +33,7 @@ public final class NodeStatus
     private volatile boolean isMarkWanted;
     private volatile LogCheckpoint mark;
     private volatile LogCheckpoint termStart;
-    private volatile Leader leader;
     private volatile Integer abortedSnapshot;
-
-    /**
-     * The leader of the latest leadership term that the service has applied.
-     *
-     * @param logSessionId the session id of the leader's log publication.
-     */
-    public record Leader(int memberId, int logSessionId)
-    {
-    }
 
     void onStarted()
     {
@@ -109,17 +99,6 @@ public final class NodeStatus
     public LogCheckpoint termStart()
     {
         return termStart;
-    }
-
-    void onLeader(final int memberId, final int logSessionId)
-    {
-        leader = new Leader(memberId, logSessionId);
-    }
-
-    /** The current leader; null before the first leadership term. */
-    public Leader leader()
-    {
-        return leader;
     }
 
     void onStateHash(final long stateHash, final long logPosition)

@@ -29,6 +29,19 @@ class OrderedNominationDelayTest
     }
 
     @Test
+    void shouldLetAPreferredMemberGoFirstInOneElection()
+    {
+        final OrderedNominationDelay other = new OrderedNominationDelay(0, electionCount::get);
+        final OrderedNominationDelay preferred = new OrderedNominationDelay(2, electionCount::get);
+        other.prefer(2);
+        preferred.prefer(2);
+        electionCount.incrementAndGet();
+        assertTrue(preferred.nextDouble() < other.nextDouble());
+        electionCount.incrementAndGet();
+        assertTrue(other.nextDouble() < preferred.nextDouble());
+    }
+
+    @Test
     void shouldLeaveItToChanceWhenTheFirstWasNotElected()
     {
         final OrderedNominationDelay order = new OrderedNominationDelay(0, electionCount::get);

@@ -55,6 +55,17 @@ class NodeConfigurationTest
     }
 
     @Test
+    void shouldNotUndercutAnExplicitLeaderTimeoutUnlessAsked()
+    {
+        final Properties properties = minimal();
+        assertEquals(300, NodeConfiguration.of(properties).peers().hostTimeout().toMillis());
+        properties.setProperty("leader.timeout.ms", "1000");
+        assertEquals(1000, NodeConfiguration.of(properties).peers().hostTimeout().toMillis());
+        properties.setProperty("leader.host.timeout.ms", "400");
+        assertEquals(400, NodeConfiguration.of(properties).peers().hostTimeout().toMillis());
+    }
+
+    @Test
     void shouldBeOnThePageOfAllKeys() throws IOException
     {
         ConfigurationPage.assertShows("node", NodeConfiguration.KEYS);
@@ -80,7 +91,7 @@ class NodeConfigurationTest
         "datagram.bytes, 1344", "datagram.bytes, 65505", "datagram.bytes, 1410", "datagram.bytes, 8k",
         "http.port, 65536", "snapshot.interval.minutes, -1", "snapshot.interval.minutes, 1h", "start.requires.peers, 3",
         "nodeid, 1", "threading, dedicated", "cpu.pins, sender:1", "cpu.pins, archive", "cpu.pins, archive:-1",
-        "cpu.pins, 'archive:1,archive:2'", "warm.up.ms, 60001"})
+        "cpu.pins, 'archive:1,archive:2'", "warm.up.ms, 60001", "leader.host.timeout.ms, 1001"})
     void shouldNameTheKeyThatIsWrong(final String key, final String value)
     {
         final Properties properties = minimal();

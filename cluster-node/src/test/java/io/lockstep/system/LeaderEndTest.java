@@ -1,5 +1,6 @@
 package io.lockstep.system;
 
+import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
@@ -7,6 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -19,7 +22,7 @@ class LeaderEndTest
     private static final int NODES = 3;
 
     @Test
-    void shouldElectAsSoonAsTheLeadersProcessHasEnded()
+    void shouldElectAsSoonAsTheLeadersProcessHasEnded() throws IOException
     {
         try (TestCluster cluster = TestCluster.prepare(NODES))
         {
@@ -35,6 +38,12 @@ class LeaderEndTest
             cluster.kill(first);
             final int second = cluster.awaitReady();
             assertNotEquals(first, second);
+            cluster.start(first);
+            cluster.awaitReady();
+            // A node that starts from a snapshot of the current term never replays the event that names the leader.
+            Files.createFile(cluster.dataDir(second).resolve("take-snapshot"));
+            Await.until("a snapshot", () -> cluster.node(first).snapshotCount() > 0);
+            cluster.stop(first);
             cluster.start(first);
             cluster.awaitReady();
             trading.stateHash();

@@ -3,23 +3,28 @@ package io.lockstep.node.storage;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ReplicationParams;
+import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import org.agrona.IoUtil;
+import org.agrona.collections.MutableLong;
+import org.agrona.concurrent.status.CountersReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,15 +39,20 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     /** This marker file exists during a copy. If it exists at start-up, the directory's data is incomplete. */
     private static final String MARK = "copying";
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** Long enough for an election and for several of the backup's retries, which are 30 s apart. */
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
     private static final Pattern LOG_POSITION = Pattern.compile("\"logPosition\":(\\d+)");
 
     private final AtomicReference<ClusterMember> source = new AtomicReference<>();
     private final StorageContext storage;
+    private final Duration stallTimeout;
+    private volatile Throwable lastFailure;
     private volatile long snapshotPosition = Long.MAX_VALUE;
     private volatile long logPosition;
 
-    private NodeRebuilder(final StorageContext storage)
+    private NodeRebuilder(final StorageContext storage, final Duration stallTimeout)
     {
+        this.stallTimeout = stallTimeout;
         this.storage = storage;
     }
 
@@ -64,44 +74,73 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     }
 
     /**
-     * Rebuilds the node if it has no data and a peer has a snapshot, and blocks until done. The archive must be
-     * running.
+     * If the node has no data and a peer has a snapshot, copies the data and blocks until done. Without a snapshot no
+     * log is purged, so the node gets all of it when it joins. The archive must be running.
+     *
+     * @return the reporter of the log replay that follows.
      */
-    public static void ifEmpty(final int nodeId, final StorageContext storage)
+    public static RebuildReporter ifEmpty(final int nodeId, final StorageContext storage)
     {
-        if (!RecordingLogFile.exists(storage.clusterDir()) &&
-            storage.askPeers("/status").stream().anyMatch(NodeRebuilder::hasSnapshot))
+        if (RecordingLogFile.exists(storage.clusterDir()))
+        {
+            return new RebuildReporter(nodeId, 0);
+        }
+        final List<String> statuses = storage.askPeers("/status");
+        final long endPosition = logPosition(statuses);
+        if (canCopy(statuses))
         {
             LOG.info("node {} has no data; copying it from another node", nodeId);
             copy(storage);
         }
+        else if (endPosition > 0)
+        {
+            LOG.info("node {} has no data; replaying the leader's log up to position {}", nodeId, endPosition);
+        }
+        return new RebuildReporter(nodeId, endPosition);
     }
 
-    private static boolean hasSnapshot(final String status)
+    /** A node serves a copy only outside an election. Peers that form a quorum will end theirs without this node. */
+    static boolean canCopy(final List<String> statuses)
     {
-        return status.contains("\"ready\":true") && !status.contains("\"snapshotLogPosition\":-1,");
+        final List<String> sources = statuses.stream()
+            .filter((status) -> !status.isEmpty() && !status.contains("\"snapshotLogPosition\":-1,")).toList();
+        return sources.size() > (statuses.size() + 1) / 2 ||
+            sources.stream().anyMatch((status) -> status.contains("\"ready\":true"));
     }
 
-    /** Fills an empty data directory from a peer. The local archive must be running. */
+    /**
+     * Fills an empty data directory from a peer. The local archive must be running.
+     *
+     * @throws IllegalStateException if the copy makes no progress for some minutes.
+     */
     public static void copy(final StorageContext storage)
+    {
+        copy(storage, STALL_TIMEOUT);
+    }
+
+    /** As {@link #copy(StorageContext)}, with the longest time without progress. */
+    public static void copy(final StorageContext storage, final Duration stallTimeout)
     {
         final File mark = storage.dataDir().resolve(MARK).toFile();
         IoUtil.createEmptyFile(mark, 1);
-        new NodeRebuilder(storage).run();
+        new NodeRebuilder(storage, stallTimeout).run();
         RestoreGuard.adopt(storage);
         IoUtil.delete(mark, false);
     }
 
     private void run()
     {
-        final ClusterBackup backup = ClusterBackup.launch(storage.clusterBackup(this));
+        // The backup retries after an error, so the error is not the node's.
+        final ClusterBackup.Context context = storage.clusterBackup(this).errorHandler(this::onFailure);
+        final ClusterBackup backup = ClusterBackup.launch(context);
         try
         {
-            await(() -> logPosition >= snapshotPosition);
+            await("copying the snapshot", () -> recordedPosition(context.aeron().countersReader()),
+                Long.MAX_VALUE, () -> Long.MAX_VALUE != snapshotPosition);
+            awaitLog(snapshotPosition);
             copyEvents(source.get().archiveEndpoint());
             // The log must reach at least as far as the events, or it would appear to have lost commands.
-            final long end = otherLogPosition();
-            await(() -> logPosition >= end);
+            awaitLog(logPosition(storage.askPeers("/status")));
         }
         finally
         {
@@ -110,17 +149,44 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         LOG.info("copied the data of node {} up to log position {}", source.get().id(), logPosition);
     }
 
-    private static void await(final BooleanSupplier condition)
+    private void awaitLog(final long endPosition)
     {
-        while (!condition.getAsBoolean())
+        await("copying the log", () -> logPosition, endPosition, () -> logPosition >= endPosition);
+    }
+
+    private void await(
+        final String step, final LongSupplier position, final long endPosition, final BooleanSupplier isDone)
+    {
+        final ProgressMonitor progress = new ProgressMonitor(step, System::nanoTime);
+        while (!isDone.getAsBoolean())
         {
+            if (progress.update(position.getAsLong(), endPosition).compareTo(stallTimeout) > 0)
+            {
+                throw new IllegalStateException(step + " made no progress for " + stallTimeout.toSeconds() + " s" +
+                    (null == lastFailure ? "" : " (" + lastFailure.getMessage() + ")") +
+                    "; check that the nodes run and have a leader, and that the firewall opens all their ports");
+            }
             LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
     }
 
-    private long otherLogPosition()
+    /** The furthest position of the local archive's active recordings. The backup does not report on snapshots. */
+    private static long recordedPosition(final CountersReader counters)
     {
-        return storage.askPeers("/status").stream().map(LOG_POSITION::matcher)
+        final MutableLong position = new MutableLong();
+        counters.forEach((counterId, typeId, key, label) ->
+        {
+            if (RecordingPos.RECORDING_POSITION_TYPE_ID == typeId)
+            {
+                position.set(Math.max(position.get(), counters.getCounterValue(counterId)));
+            }
+        });
+        return position.get();
+    }
+
+    private static long logPosition(final List<String> statuses)
+    {
+        return statuses.stream().map(LOG_POSITION::matcher)
             .filter(Matcher::find).mapToLong((found) -> Long.parseLong(found.group(1))).max().orElse(0);
     }
 
@@ -137,7 +203,12 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
                 from.context().controlRequestStreamId(),
                 from.context().controlRequestChannel(),
                 new ReplicationParams().stopPosition(position).replicationChannel(storage.replicationChannel()));
-            await(() ->
+            final LongSupplier copiedPosition = () ->
+            {
+                final long copied = EventRecordings.newestId(to);
+                return Aeron.NULL_VALUE == copied ? 0 : to.getMaxRecordedPosition(copied);
+            };
+            await("copying the events", copiedPosition, position, () ->
             {
                 to.checkForErrorResponse();
                 final long copied = EventRecordings.newestId(to);
@@ -154,7 +225,17 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     @Override
     public void onPossibleFailure(final Exception ex)
     {
-        LOG.warn("retrying the copy from another node: {}", ex.getMessage());
+        onFailure(ex);
+    }
+
+    /** Most failures arrive twice, through the listener and through the error handler. */
+    private void onFailure(final Throwable failure)
+    {
+        if (failure != lastFailure)
+        {
+            lastFailure = failure;
+            LOG.warn("retrying the copy from another node: {}", failure.getMessage());
+        }
     }
 
     @Override

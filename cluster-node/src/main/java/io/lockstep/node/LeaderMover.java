@@ -1,0 +1,195 @@
+package io.lockstep.node;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.aeron.cluster.service.Cluster;
+import io.lockstep.aeronpatch.ConsensusInternals;
+import io.lockstep.aeronpatch.OrderedNominationDelay;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Moves the leadership to node N when an operator creates the file {@code move-leader-to-N} in any node's data
+ * directory. That node asks the followers, and then the leader, to let N stand first in the next election. The leader
+ * also resigns. The election is an ordinary one, so N wins only if its log is complete.
+ * <p>
+ * File permissions control access. A call of {@link #NOTIFY_PAGE} carries no authority: the node that is called
+ * fetches the request from the configured address of a member, which has one only while it acts on a file.
+ */
+final class LeaderMover implements AutoCloseable
+{
+    /** Shows the term to end and the next leader, while this node acts on a file. Otherwise it is empty. */
+    static final String REQUEST_PAGE = "/leader-request";
+    /** Makes this node fetch the request of the member in the query. */
+    static final String NOTIFY_PAGE = "/leader-notify";
+
+    private static final String FILE_PREFIX = "move-leader-to-";
+    private static final String ACCEPTED = "accepted\n";
+    private static final long POLL_INTERVAL_MS = 250;
+
+    private final Thread thread = new Thread(this::run, "leader-mover");
+    private final BlockingQueue<HttpExchange> notifications = new ArrayBlockingQueue<>(4);
+    private final NodeConfiguration configuration;
+    private final NodeCounters counters;
+    private final ConsensusInternals consensus;
+    private final OrderedNominationDelay nomination;
+    private volatile Map<Long, Long> request = Map.of();
+    private volatile boolean isClosed;
+
+    LeaderMover(
+        final NodeConfiguration configuration,
+        final NodeCounters counters,
+        final ConsensusInternals consensus,
+        final OrderedNominationDelay nomination)
+    {
+        this.configuration = configuration;
+        this.counters = counters;
+        this.consensus = consensus;
+        this.nomination = nomination;
+        thread.setDaemon(true);
+    }
+
+    void start(final StatusServer server)
+    {
+        // A file from before the start is outdated.
+        for (int target = 0; target < configuration.members().size(); target++)
+        {
+            takeFile(target);
+        }
+        server.addPage(NOTIFY_PAGE, this::enqueue);
+        server.addPage(REQUEST_PAGE, (exchange) ->
+            StatusServer.respond(exchange, HttpURLConnection.HTTP_OK, "text/plain", PeerHttpClient.text(request)));
+        thread.start();
+    }
+
+    /** The status server has one thread, which must not wait for a peer. */
+    private void enqueue(final HttpExchange exchange) throws IOException
+    {
+        if (!notifications.offer(exchange))
+        {
+            StatusServer.respond(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "text/plain", "busy\n");
+        }
+    }
+
+    private void run()
+    {
+        while (!isClosed)
+        {
+            try
+            {
+                final HttpExchange exchange = notifications.poll(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+                if (null != exchange)
+                {
+                    onNotification(exchange);
+                }
+                for (int target = 0; target < configuration.members().size(); target++)
+                {
+                    if (takeFile(target))
+                    {
+                        move(target);
+                    }
+                }
+            }
+            catch (final InterruptedException ex)
+            {
+                return;
+            }
+            catch (final IOException | RuntimeException ex)
+            {
+                NodeLog.LOG.warn("cannot move the leader: {}", ex.toString());
+            }
+        }
+    }
+
+    private boolean takeFile(final int target)
+    {
+        return configuration.dataDir().resolve(FILE_PREFIX + target).toFile().delete();
+    }
+
+    private void move(final int target) throws InterruptedException
+    {
+        final long termId = termId();
+        final ConsensusInternals.Leader followed = consensus.followedLeader();
+        final int leader = null == followed ? configuration.nodeId() : followed.memberId();
+        if (termId < 0 || leader == target)
+        {
+            NodeLog.LOG.warn("not moving the leader to node {}: {}",
+                target, termId < 0 ? "an election is running" : "it leads already");
+            return;
+        }
+        request = Map.of(termId, (long)target);
+        try
+        {
+            final int count = configuration.members().size();
+            for (int i = 1; i <= count; i++)
+            {
+                // The leader comes last.
+                final int node = (leader + i) % count;
+                if (!(node == configuration.nodeId() ? accept(termId, target) : notifyPeer(node)))
+                {
+                    NodeLog.LOG.warn("node {} did not confirm the move of the leader to node {}; it is down, " +
+                        "in an election, taking a snapshot, or of an older release", node, target);
+                    return;
+                }
+            }
+        }
+        finally
+        {
+            request = Map.of();
+        }
+    }
+
+    private boolean notifyPeer(final int node)
+    {
+        return ACCEPTED.equals(
+            PeerHttpClient.get(configuration.members().get(node), NOTIFY_PAGE + "?from=" + configuration.nodeId()));
+    }
+
+    private void onNotification(final HttpExchange exchange) throws IOException, InterruptedException
+    {
+        try (exchange)
+        {
+            final String query = String.valueOf(exchange.getRequestURI().getQuery());
+            final int from = query.matches("from=\\d{1,2}") ? Integer.parseInt(query.substring("from=".length())) : -1;
+            boolean isAccepted = false;
+            if (from >= 0 && from < configuration.members().size())
+            {
+                final String page = PeerHttpClient.get(configuration.members().get(from), REQUEST_PAGE);
+                for (final Map.Entry<Long, Long> entry : PeerHttpClient.numbers(page).entrySet())
+                {
+                    isAccepted = accept(entry.getKey(), entry.getValue().intValue());
+                }
+            }
+            StatusServer.respond(exchange, isAccepted ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_CONFLICT,
+                "text/plain", isAccepted ? ACCEPTED : "no node has a request for this term\n");
+        }
+    }
+
+    private boolean accept(final long termId, final int target) throws InterruptedException
+    {
+        if (termId != termId())
+        {
+            return false;
+        }
+        NodeLog.LOG.info("an operator moves the leader to node {}", target);
+        nomination.prefer(target);
+        return null != consensus.followedLeader() || consensus.resign(termId, "resigning in favour of node " + target);
+    }
+
+    /** Returns -1 during an election, and during shutdown, when the counters may be unmapped. */
+    private synchronized long termId()
+    {
+        return isClosed || Cluster.Role.CANDIDATE == counters.role() ? -1 : counters.leadershipTermId();
+    }
+
+    @Override
+    public synchronized void close()
+    {
+        isClosed = true;
+        thread.interrupt();
+    }
+}
