@@ -171,12 +171,16 @@ final class LeaderMover implements AutoCloseable
 
     private boolean accept(final long termId, final int target) throws InterruptedException
     {
-        if (termId != termId())
+        synchronized (this)
         {
-            return false;
+            if (termId < 0 || termId != termId())
+            {
+                return false;
+            }
+            // This reads a counter too, so it must not overlap with close().
+            nomination.prefer(target);
         }
         NodeLog.LOG.info("an operator moves the leader to node {}", target);
-        nomination.prefer(target);
         return null != consensus.followedLeader() || consensus.resign(termId, "resigning in favour of node " + target);
     }
 

@@ -42,9 +42,10 @@ class LeaderEndTest
             cluster.awaitReady();
             // A node that starts from a snapshot of the current term never replays the event that names the leader.
             Files.createFile(cluster.dataDir(second).resolve("take-snapshot"));
-            Await.until("a snapshot", () -> cluster.node(first).snapshotCount() > 0);
-            cluster.stop(first);
-            cluster.start(first);
+            final int third = NODES - first - second;
+            Await.until("a snapshot", () -> cluster.node(third).snapshotCount() > 0);
+            cluster.stop(third);
+            cluster.start(third);
             cluster.awaitReady();
             trading.stateHash();
 
