@@ -17,8 +17,11 @@ final class BundleScript
         """;
     /** Two builds may have one version, so the checksum says whether this package is installed. */
     private static final String INSTALL = """
+        export DEBIAN_FRONTEND=noninteractive PATH="$PATH:/usr/sbin:/sbin"
+        try() { apt-get install -qy -o Dpkg::Options::=--force-confold "$@" < /dev/null; }
+        get() { try "$@" || { apt-get update -q && try "$@"; }; }
         sum=%1$s
-        if [ ! -x /usr/bin/lockstep ] || [ "$(cat /etc/lockstep/package.sha256 2> /dev/null)" != "$sum" ]%4$s; then
+        if [ ! -x /usr/bin/lockstep ] || [ "$(cat /etc/lockstep/package.sha256 2> /dev/null)" != "$sum" ]; then
           folder=$(mktemp -d)
           trap 'rm -rf "$folder"' EXIT
           chmod 755 "$folder"
@@ -26,13 +29,11 @@ final class BundleScript
           tail -n +LINE "$0" | head -c %2$d > "$deb"
           chmod 644 "$deb"
           [ "$(sha256sum < "$deb")" = "$sum  -" ] || fail "$0 is damaged; copy it again"
-          export DEBIAN_FRONTEND=noninteractive
-          get() { apt-get install -qy -o Dpkg::Options::=--force-confold "$@" < /dev/null; }
-          get_all() { get --reinstall "$deb"%3$s; }
-          get_all || { apt-get update -q && get_all; }
+          get --reinstall "$deb"
           echo "$sum" > /etc/lockstep/package.sha256
           rm -rf "$folder"
         fi
+        command -v nft > /dev/null || get nftables
         """;
     private static final String JOIN = """
         command -v lockstep > /dev/null || fail "install the package first: apt install ./lockstep_VERSION_all.deb"
@@ -46,9 +47,8 @@ final class BundleScript
     /** @param deb the package that follows the script, or null. */
     static String text(final String host, final Path deb, final boolean hasTunnel) throws IOException
     {
-        final String install = null == deb ? "" : INSTALL.formatted(
-            Digest.of(List.of(deb)), Files.size(deb), " && get nftables" + (hasTunnel ? " wireguard-tools" : ""),
-            hasTunnel ? " ||\n  ! command -v wg-quick > /dev/null" : "");
+        final String install = null == deb ? "" : INSTALL.formatted(Digest.of(List.of(deb)), Files.size(deb)) +
+            (hasTunnel ? "command -v wg-quick > /dev/null || get wireguard-tools\n" : "");
         final String script = START.formatted(host) + install + JOIN;
         return script.replace("+LINE", "+" + (script.lines().count() + 1));
     }

@@ -65,11 +65,15 @@ public final class ClusterDirectory
                 bundle.roles().stream().map(Role::word).collect(Collectors.joining("+")) + "; " + change);
         });
         writeGuestTunnels(cluster, assembler);
-        previous.hosts().stream().filter((host) -> !bundles.containsKey(host)).forEach((host) ->
+        for (final String host : previous.hosts())
         {
-            DirectoryTree.delete(bundle(host));
-            out.accept(host + " has left the cluster. If it still runs, stop it there: apt remove lockstep");
-        });
+            // Without a bundle, the description was copied from another site, whose hosts must keep running.
+            if (!bundles.containsKey(host) && Files.exists(bundle(host)))
+            {
+                DirectoryTree.delete(bundle(host));
+                out.accept(host + " has left the cluster. If it still runs, stop it there: apt remove lockstep");
+            }
+        }
         return cluster;
     }
 

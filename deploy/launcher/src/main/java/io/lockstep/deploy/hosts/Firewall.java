@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 public final class Firewall
 {
     static final String TABLE = "lockstep";
-    /** Linux's default range of ephemeral ports, from which Aeron's senders take theirs. */
-    static final int FIRST_EPHEMERAL = 32_768;
-    static final int LAST_EPHEMERAL = 60_999;
 
+    /** Linux's default range of ephemeral ports, from which Aeron's senders take theirs. */
+    private static final int FIRST_EPHEMERAL = 32_768;
+    private static final int LAST_EPHEMERAL = 60_999;
     /** WireGuard's customary port is in that range, and the operator's SSH may depend on it. */
     private static final String USUAL_VPN_PORT = "51820";
 
@@ -62,8 +62,15 @@ public final class Firewall
             """.formatted(host, TABLE, String.join("\n", rules).indent(4));
     }
 
+    static boolean closesEphemeral(final ClusterDescription cluster, final int port)
+    {
+        return port >= FIRST_EPHEMERAL && port <= LAST_EPHEMERAL && sparedUdp(cluster).stream()
+            .map((range) -> range.split("-"))
+            .noneMatch((ends) -> port >= Integer.parseInt(ends[0]) && port <= Integer.parseInt(ends[ends.length - 1]));
+    }
+
     /** The ephemeral ports and ranges that are left to other services. */
-    static List<String> sparedUdp(final ClusterDescription cluster)
+    private static List<String> sparedUdp(final ClusterDescription cluster)
     {
         return Stream.concat(Stream.of(USUAL_VPN_PORT), cluster.list(ClusterDescription.SPARED_UDP).stream()).toList();
     }

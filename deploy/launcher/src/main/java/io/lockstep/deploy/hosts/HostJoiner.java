@@ -60,6 +60,12 @@ public final class HostJoiner
         }
         // A reload leaves no moment without rules, and keeps the tunnel's sessions.
         converge(FIREWALL_UNIT, "reload", List.of(at(HostFiles.FIREWALL)));
+        final List<Integer> closed = OtherListeners.closedBy(bundle.cluster(), system);
+        if (!closed.isEmpty())
+        {
+            out.accept("warning: other programs use the UDP ports " + closed + ", which now take only replies; if " +
+                "one is a server's, add it to lockstep cluster init with --spare-udp");
+        }
         if (bundle.files().containsKey(HostFiles.TUNNEL))
         {
             final String ownAddress = bundle.cluster().clusterAddress(bundle.host());

@@ -206,6 +206,7 @@ public final class Instance
 
     public void save(final InstanceSettings settings)
     {
+        requireNoCluster();
         final Properties properties = new Properties();
         settings.writeTo(properties);
         try
@@ -330,6 +331,7 @@ public final class Instance
      */
     public boolean delete()
     {
+        requireNoCluster();
         OWN_FILES.forEach((name) -> DirectoryTree.delete(dir.resolve(name)));
         final String[] others = dir.toFile().list();
         if (null != others && 0 == others.length)
@@ -337,6 +339,15 @@ public final class Instance
             DirectoryTree.delete(dir);
         }
         return !Files.exists(dir);
+    }
+
+    /** A local exchange there would use a cluster's keys, and purging it would delete them. */
+    private void requireNoCluster()
+    {
+        if (Files.exists(dir.resolve(CLUSTER_FILE)))
+        {
+            throw new CommandFailure(dir + " has the keys of a cluster; use another --dir for a local exchange");
+        }
     }
 
     /** The directory of the pid files. */

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.Credentials;
+import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
@@ -113,6 +114,33 @@ class ClusterDirectoryTest
         assertEquals("1376", after.properties(Role.NODE.settingsFile()).get("datagram.bytes"));
         assertTrue(after.files().get(HostFiles.TUNNEL).text().contains("Endpoint = 192.0.2.13:"));
         assertEquals("1", Bundle.read(directory(dir).bundle("n3")).properties(Role.NODE.settingsFile()).get("node.id"));
+    }
+
+    @Test
+    void shouldKeepALocalExchangeOutOfTheDirectory()
+    {
+        directory(dir).init(full());
+        final Instance instance = new Instance(dir);
+
+        assertFails("keys of a cluster",
+            () -> instance.save(InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.FAST)));
+        assertFails("keys of a cluster", instance::delete);
+        assertFails("For a cluster, see its --help", instance::settings);
+    }
+
+    @Test
+    void shouldPrepareAnotherSiteWithoutDismissingTheFirstSitesHosts(@TempDir final Path site) throws IOException
+    {
+        final String chain = directory(dir).init(full()).get(ClusterDescription.CHAIN_ID);
+        DirectoryTree.copy(dir.resolve("keys"), site.resolve("keys"));
+        Files.copy(dir.resolve(ClusterDescription.FILE), site.resolve(ClusterDescription.FILE));
+        final List<String> lines = new ArrayList<>();
+
+        final ClusterDescription other = new ClusterDirectory(site, lines::add)
+            .init(full().hosts(Role.NODE, List.of("m0=192.0.2.60", "m1=192.0.2.61", "m2=192.0.2.62")));
+
+        assertEquals(chain, other.get(ClusterDescription.CHAIN_ID));
+        assertFalse(lines.toString().contains("has left"), lines.toString());
     }
 
     /** Alice's keys in RFC 7748, section 6.1. */

@@ -115,6 +115,20 @@ class HostJoinerTest
     }
 
     @Test
+    void shouldNameAnotherServicesPortThatTheFirewallCloses()
+    {
+        host.write("/proc/net/udp", """
+              sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid
+               1: 00000000:A2A9 00000000:0000 07 00000000:00000000 00:00000000 00000000     0
+               2: 0A0200C0:A2AA 010200C0:0035 01 00000000:00000000 00:00000000 00000000     0
+               3: 00000000:007B 00000000:0000 07 00000000:00000000 00:00000000 00000000     0
+            """);
+
+        assertTrue(host.join(bundle(full())).toString().contains("UDP ports [41641], "));
+        assertFalse(host.join(bundle(full().spareUdp(List.of("41000-42000")))).toString().contains("warning"));
+    }
+
+    @Test
     void shouldRejectAnotherHostsBundle()
     {
         assertRejected(TestClusters.bundle(dir.resolve("exchange"), full(), "n1"), "bundle of n1 at 192.0.2.11");
