@@ -22,6 +22,7 @@ import io.lockstep.deploy.command.LossCommand;
 import io.lockstep.deploy.command.NodeCommand;
 import io.lockstep.deploy.command.OpenCommand;
 import io.lockstep.deploy.command.PlayCommand;
+import io.lockstep.deploy.command.PreflightCommand;
 import io.lockstep.deploy.command.PromoteCommand;
 import io.lockstep.deploy.command.ProveBalanceCommand;
 import io.lockstep.deploy.command.ProveLiabilitiesCommand;
@@ -75,7 +76,7 @@ import java.util.Locale;
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,
         DrillCommand.class, PromoteCommand.class, LossCommand.class, HaltCommand.class, ResumeCommand.class,
         RestoreCommand.class, CloseCommand.class, OpenCommand.class,
-        BadDayCommand.class, ClusterCommand.class})
+        BadDayCommand.class, ClusterCommand.class, PreflightCommand.class})
 public final class Lockstep implements Runnable
 {
     @Spec

@@ -6,6 +6,7 @@ import io.lockstep.deploy.hosts.HostSystem;
 import io.lockstep.deploy.process.CommandFailure;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -16,8 +17,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "join",
     mixinStandardHelpOptions = true,
-    description = "Install this host's bundle, load its firewall, and start its services. Run it as root, on the " +
-        "hosts in any order. A repeated run restarts only what a changed bundle or package affects.")
+    description = "Install this host's bundle, load its firewall, start its services, and run the preflight check. " +
+        "Run it as root, on the hosts in any order. A repeated run restarts only what a changed bundle or package " +
+        "affects.")
 final class ClusterJoinCommand implements Runnable
 {
     @Spec
@@ -53,6 +55,12 @@ final class ClusterJoinCommand implements Runnable
         if (!isHeld)
         {
             joiner.start();
+        }
+        out.flush();
+        // It fails no join, because a peer's firewall may not know this host until that peer has its new bundle.
+        if (0 != new CommandLine(new PreflightCommand()).setOut(out).execute())
+        {
+            out.println("warning: a check failed. Repeat it once all hosts have their bundles: lockstep preflight");
         }
         out.println(bundle.host() + (joiner.hasChanged() ? " has joined" : " is up to date") +
             (isHeld ? "; no process was started" : "; see the cluster with: lockstep status"));
