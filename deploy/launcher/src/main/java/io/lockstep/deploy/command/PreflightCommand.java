@@ -108,6 +108,8 @@ public final class PreflightCommand implements Callable<Integer>
                 read(SERVICE_ENVIRONMENT).forEach((key, value) ->
                     builder.environment().put("" + key, value.toString().strip().replaceAll("^[\"']|[\"']$", "")));
             }
+            // An archive of the few classes that the check loads would displace the service's.
+            builder.environment().remove("LOCKSTEP_CLASSES");
             if ("root".equals(System.getProperty("user.name")) && hasServiceUser())
             {
                 command.addAll(0, List.of(
