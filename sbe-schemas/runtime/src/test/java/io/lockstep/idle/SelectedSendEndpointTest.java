@@ -21,12 +21,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 class SelectedSendEndpointTest
 {
-    private static final int MESSAGES = 3_000;
+    private static final int MESSAGES = 20_000;
 
     private final AtomicInteger longestBytes = new AtomicInteger();
     private int received;
 
-    /** The messages fill several terms, so some datagrams end with a padding frame. */
+    /** 22 short frames fill 1,408 bytes. The messages span several terms, so some datagrams end with padding. */
     @Test
     @Timeout(30)
     void aStreamWithALargerMtuIsSentInDatagramsOfTheDriversMtu(@TempDir final Path dir)
@@ -46,7 +46,7 @@ class SelectedSendEndpointTest
             while (received < MESSAGES)
             {
                 message.putInt(0, sent);
-                if (sent < MESSAGES && publication.offer(message, 0, 0 == sent % 100 ? 1_344 : 4 + sent % 3 * 32) > 0)
+                if (sent < MESSAGES && publication.offer(message, 0, 0 == sent % 100 ? 1_344 : 4) > 0)
                 {
                     sent++;
                 }
