@@ -38,8 +38,8 @@ final class MemoryCheck
         plan.heapWarnings().forEach((warning) -> findings.add(WARNING.of("heap", warning)));
         if (plan.heapWarnings().isEmpty())
         {
-            findings.add(
-                heap(Runtime.getRuntime().maxMemory() >> MIB_SHIFT, machine.getTotalMemorySize() >> MIB_SHIFT));
+            findings.add(heap(
+                plan.role(), Runtime.getRuntime().maxMemory() >> MIB_SHIFT, machine.getTotalMemorySize() >> MIB_SHIFT));
         }
         return findings;
     }
@@ -59,10 +59,12 @@ final class MemoryCheck
             WARNING.of(topic, state + ", but the process may need " + wantedMib + "; " + cure) : OK.of(topic, state);
     }
 
-    static Finding heap(final long heapMib, final long machineMib)
+    /** A node only reserves its maximum heap, and checks the memory against its state instead. */
+    static Finding heap(final ProcessPlan.Role role, final long heapMib, final long machineMib)
     {
         final String state = "the heap may grow to " + heapMib + " MiB, and the machine has " + machineMib;
-        return heapMib + OFF_HEAP_MIB <= machineMib ? OK.of("heap", state) : WARNING.of("heap", state +
+        final boolean fits = ProcessPlan.Role.NODE == role || heapMib + OFF_HEAP_MIB <= machineMib;
+        return fits ? OK.of("heap", state) : WARNING.of("heap", state +
             ", but the process needs " + OFF_HEAP_MIB + " besides its heap; add memory, or lower the heap");
     }
 }

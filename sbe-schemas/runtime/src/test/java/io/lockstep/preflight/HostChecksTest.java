@@ -48,8 +48,9 @@ class HostChecksTest
         assertEquals(OK, MemoryCheck.sharedMemory("/dev/shm", 1_024, 900, 1_024).level());
         assertEquals(WARNING, MemoryCheck.sharedMemory("/dev/shm", 64, 64, 1_024).level());
         assertEquals(FAILED, MemoryCheck.sharedMemory("/dev/shm", 1_024, 10, 1_024).level());
-        assertEquals(OK, MemoryCheck.heap(1_024, 1_536).level());
-        assertEquals(WARNING, MemoryCheck.heap(1_024, 1_535).level());
+        assertEquals(OK, MemoryCheck.heap(ProcessPlan.Role.GATEWAY, 1_024, 1_536).level());
+        assertEquals(WARNING, MemoryCheck.heap(ProcessPlan.Role.GATEWAY, 1_024, 1_535).level());
+        assertEquals(OK, MemoryCheck.heap(ProcessPlan.Role.NODE, 4_096, 2_048).level());
     }
 
     @Test
