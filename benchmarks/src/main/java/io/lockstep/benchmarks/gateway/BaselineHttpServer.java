@@ -1,6 +1,6 @@
 package io.lockstep.benchmarks.gateway;
 
-import io.lockstep.benchmarks.load.WebSocketClients;
+import io.lockstep.tools.AsyncConnection;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -44,7 +44,7 @@ final class BaselineHttpServer
     public static void main(final String[] args) throws IOException
     {
         // Call this first: it redirects Netty's log, so that standard output has only the port.
-        final EventLoopGroup group = WebSocketClients.threads(Integer.parseInt(args[1]));
+        final EventLoopGroup group = AsyncConnection.eventLoops(Integer.parseInt(args[1]));
         final ByteBuf body = Unpooled.unreleasableBuffer(Unpooled.wrappedBuffer(Files.readAllBytes(Path.of(args[0]))));
         final Channel server = new ServerBootstrap().group(group).channel(NioServerSocketChannel.class)
             .childOption(ChannelOption.TCP_NODELAY, true)

@@ -1,7 +1,7 @@
 package io.lockstep.benchmarks.gateway;
 
-import io.lockstep.benchmarks.load.HttpConnection;
 import io.lockstep.benchmarks.load.LoadInstrument;
+import io.lockstep.tools.HttpConnection;
 import io.lockstep.tools.ToolException;
 import org.agrona.CloseHelper;
 
@@ -28,6 +28,7 @@ final class DepthBench implements AutoCloseable
 {
     private static final String PATH =
         "/api/v3/depth?symbol=" + LoadInstrument.HTTP_SYMBOL + "&limit=" + LoadInstrument.BOOK_LEVELS;
+    private static final int TIMEOUT_MS = 30_000;
     private static final int OK = 200;
 
     private final int connections;
@@ -70,10 +71,7 @@ final class DepthBench implements AutoCloseable
         try (HttpConnection connection = new HttpConnection(gateway, false, null))
         {
             connection.send(request(gateway));
-            while (!connection.poll())
-            {
-                Thread.onSpinWait();
-            }
+            connection.await(TIMEOUT_MS);
             requireOk(connection);
             return connection.response().body();
         }

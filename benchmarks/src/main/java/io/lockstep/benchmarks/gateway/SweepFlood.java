@@ -3,15 +3,11 @@ package io.lockstep.benchmarks.gateway;
 import io.lockstep.benchmarks.load.GatewaySetup;
 import io.lockstep.benchmarks.load.LoadInstrument;
 import io.lockstep.benchmarks.load.LoadOptions;
-import io.lockstep.benchmarks.load.WebSocketClients;
 import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.AsyncConnection;
 import io.lockstep.tools.ToolException;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
+import io.lockstep.tools.WebSocketClientConnection;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler.ClientHandshakeStateEvent;
 
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +15,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -38,9 +33,9 @@ final class SweepFlood implements AutoCloseable
     private static final int BATCH_ORDERS = 20;
     private static final int FUNDED_ORDERS = 10_000_000;
     private static final long RETRY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long CONNECT_TIMEOUT_S = 10;
+    private static final long CONNECT_TIMEOUT_MS = 10_000;
 
-    private final EventLoopGroup group = WebSocketClients.threads(1);
+    private final EventLoopGroup group = AsyncConnection.eventLoops(1);
     private final LongAdder reports = new LongAdder();
     private final GatewaySetup accounts;
     private final ApiKey maker;
@@ -98,13 +93,13 @@ final class SweepFlood implements AutoCloseable
     long run(final BooleanSupplier isRunning) throws Exception
     {
         long sweeps = 0;
-        Channel stream = null;
+        WebSocketClientConnection stream = null;
         try
         {
             for (; isRunning.getAsBoolean(); fillBook(isRunning))
             {
                 // Resubscribe if the gateway has disconnected the stream as a slow consumer.
-                stream = null != stream && stream.isActive() ? stream : subscribe();
+                stream = null != stream && stream.isWritable() ? stream : subscribe();
                 final String status = sweep();
                 if (null == status)
                 {
@@ -124,7 +119,7 @@ final class SweepFlood implements AutoCloseable
         {
             if (null != stream)
             {
-                stream.close();
+                stream.cut();
             }
         }
     }
@@ -159,34 +154,12 @@ final class SweepFlood implements AutoCloseable
             GatewaySetup.decimal(icebergCount * LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE);
     }
 
-    private Channel subscribe() throws Exception
+    private WebSocketClientConnection subscribe() throws IOException
     {
         final String listenKey = accounts.post(taker, "/api/v3/userDataStream", "recvWindow=5000").get("listenKey");
-        final CompletableFuture<Channel> opened = new CompletableFuture<>();
-        WebSocketClients.of(group, url, "/ws/" + listenKey, () -> new SimpleChannelInboundHandler<TextWebSocketFrame>()
-        {
-            @Override
-            public void userEventTriggered(final ChannelHandlerContext context, final Object event)
-            {
-                if (ClientHandshakeStateEvent.HANDSHAKE_COMPLETE == event)
-                {
-                    opened.complete(context.channel());
-                }
-            }
-
-            @Override
-            protected void channelRead0(final ChannelHandlerContext context, final TextWebSocketFrame frame)
-            {
-                reports.increment();
-            }
-
-            @Override
-            public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
-            {
-                context.close();
-            }
-        }).connect();
-        return opened.get(CONNECT_TIMEOUT_S, TimeUnit.SECONDS);
+        final WebSocketClientConnection stream = new WebSocketClientConnection(group);
+        stream.open(url, "/ws/" + listenKey, CONNECT_TIMEOUT_MS, (message) -> reports.increment());
+        return stream;
     }
 
     @Override

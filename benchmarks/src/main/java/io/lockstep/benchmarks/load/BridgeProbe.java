@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.load;
 
+import io.lockstep.tools.HttpConnection;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;

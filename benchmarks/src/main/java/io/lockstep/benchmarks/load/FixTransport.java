@@ -2,29 +2,20 @@ package io.lockstep.benchmarks.load;
 
 import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.ApiKey;
-import io.lockstep.tools.FixClientCodec;
+import io.lockstep.tools.AsyncConnection;
+import io.lockstep.tools.FixClientConnection;
 import io.lockstep.tools.FixReply;
 import io.lockstep.tools.ToolException;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.ssl.SslHandler;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -34,18 +25,17 @@ import java.util.concurrent.TimeUnit;
  */
 final class FixTransport implements OrderTransport
 {
-    private static final long LOGON_TIMEOUT_S = 30;
+    private static final long LOGON_TIMEOUT_MS = 30_000;
     private static final int BUSY = -1001;
     private static final String REMOVED_LIQUIDITY = "2";
     private static final String CANCEL_SUFFIX = "c";
     private static final String QUANTITY = GatewaySetup.decimal(LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE);
 
-    private final EventLoopGroup group = WebSocketClients.threads(1);
+    private final EventLoopGroup group = AsyncConnection.eventLoops(1);
     private final List<Session> sessions = new ArrayList<>();
     private final Queue<Received> inbox = new ConcurrentLinkedQueue<>();
     /** Commands in flight by ClOrdID, oldest first. */
     private final Map<String, Sent> waiting = new LinkedHashMap<>();
-    private final SSLContext tls;
     private final long answerTimeoutNs;
     private CommandOutcomeListener listener;
     private String runId;
@@ -58,47 +48,10 @@ final class FixTransport implements OrderTransport
     {
     }
 
-    private final class Session extends SimpleChannelInboundHandler<ByteBuf>
+    private final class Session
     {
-        /** Unique, because the gateway may not yet have noticed the end of the previous run's session. */
-        private final FixClientCodec codec = new FixClientCodec(Integer.toHexString((int)System.nanoTime()));
-        private final CompletableFuture<String> logonFailure = new CompletableFuture<>();
-        private Channel channel;
+        private final FixClientConnection connection = new FixClientConnection(group);
         private ScheduledCommand lastAnswered;
-
-        @Override
-        protected void channelRead0(final ChannelHandlerContext context, final ByteBuf bytes)
-        {
-            final List<FixReply> replies = new ArrayList<>();
-            codec.decode(bytes.nioBuffer(), replies::add);
-            if (logonFailure.isDone())
-            {
-                inbox.add(new Received(this, replies));
-            }
-            else if (!replies.isEmpty())
-            {
-                logonFailure.complete("A".equals(replies.get(0).type()) ? null : replies.get(0).toString());
-            }
-        }
-
-        @Override
-        public void channelInactive(final ChannelHandlerContext context)
-        {
-            logonFailure.complete("the gateway closed the connection");
-        }
-
-        /** Closes the connection. Its commands in flight then time out, which voids the run. */
-        @Override
-        public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
-        {
-            logonFailure.complete(cause.toString());
-            context.close();
-        }
-
-        void write(final byte[] message)
-        {
-            channel.writeAndFlush(Unpooled.wrappedBuffer(message));
-        }
     }
 
     /**
@@ -110,39 +63,22 @@ final class FixTransport implements OrderTransport
     FixTransport(
         final String host, final int port, final SSLContext tls, final List<ApiKey> keys, final long answerTimeoutNs)
     {
-        this.tls = tls;
         this.answerTimeoutNs = answerTimeoutNs;
-        for (final ApiKey key : keys)
+        try
         {
-            final String failure = logOn(host, port, key);
-            if (null != failure)
+            for (final ApiKey key : keys)
             {
-                close();
-                throw new ToolException("no FIX session with " + host + ':' + port + ": " + failure);
+                final Session session = new Session();
+                session.connection.logOn(new InetSocketAddress(host, port), tls, key, LOGON_TIMEOUT_MS,
+                    (replies) -> inbox.add(new Received(session, replies)));
+                sessions.add(session);
             }
         }
-    }
-
-    /** Returns the reason of a failure, or null. */
-    private String logOn(final String host, final int port, final ApiKey key)
-    {
-        final Session session = new Session();
-        final ChannelFuture connected = new Bootstrap().group(group).channel(NioSocketChannel.class)
-            .option(ChannelOption.TCP_NODELAY, true).handler(session).connect(host, port).awaitUninterruptibly();
-        if (!connected.isSuccess())
+        catch (final IOException ex)
         {
-            return connected.cause().getMessage();
+            close();
+            throw new ToolException("no FIX session with " + host + ':' + port + ": " + ex.getMessage(), ex);
         }
-        session.channel = connected.channel();
-        if (null != tls)
-        {
-            final SSLEngine engine = tls.createSSLEngine(host, port);
-            engine.setUseClientMode(true);
-            session.channel.pipeline().addFirst(new SslHandler(engine));
-        }
-        sessions.add(session);
-        session.write(session.codec.logon(key));
-        return session.logonFailure.completeOnTimeout("timed out", LOGON_TIMEOUT_S, TimeUnit.SECONDS).join();
     }
 
     @Override
@@ -157,7 +93,7 @@ final class FixTransport implements OrderTransport
     public boolean send(final ScheduledCommand command)
     {
         final Session session = sessions.get(command.accountIndex);
-        if (!session.channel.isWritable())
+        if (!session.connection.isWritable())
         {
             return false;
         }
@@ -168,8 +104,8 @@ final class FixTransport implements OrderTransport
         fields.addAll(isCancel ? List.of("41=" + orderId) : List.of(
             Side.BUY == command.side ? "54=1" : "54=2", "40=2", "59=1", "38=" + QUANTITY,
             "44=" + GatewaySetup.decimal(command.price, LoadInstrument.PRICE_SCALE)));
-        session.write(session.codec.encode(isCancel ? "F" : "D", fields));
-        waiting.put(id, new Sent(id, command, session, session.codec.seqNum(), System.nanoTime()));
+        final long seqNum = session.connection.send(isCancel ? "F" : "D", fields);
+        waiting.put(id, new Sent(id, command, session, seqNum, System.nanoTime()));
         return true;
     }
 
@@ -204,7 +140,6 @@ final class FixTransport implements OrderTransport
     {
         switch (reply.type())
         {
-            case "1" -> session.write(session.codec.heartbeat(reply));
             case "8", "9" -> onReport(session, reply);
             case "3", "j" -> waiting.values().stream()
                 .filter((sent) -> sent.session() == session && sent.seqNum() == reply.number(45))

@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.load;
 
 import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.HttpConnection;
 import io.lockstep.tools.RequestSigner;
 import org.agrona.CloseHelper;
 

@@ -1,12 +1,11 @@
 package io.lockstep.benchmarks.load;
 
+import io.lockstep.tools.AsyncConnection;
 import io.lockstep.tools.ToolException;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.ChannelHandlerContext;
+import io.lockstep.tools.WebSocketClientConnection;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,7 +32,7 @@ final class TradeStreamSubscribers implements AutoCloseable
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final EventLoopGroup group = WebSocketClients.threads(1);
+    private final EventLoopGroup group = AsyncConnection.eventLoops(1);
     private final EpochMicroClock clock = new SystemEpochMicroClock();
     private final AtomicInteger ready = new AtomicInteger();
     private final AtomicInteger lost = new AtomicInteger();
@@ -41,25 +40,14 @@ final class TradeStreamSubscribers implements AutoCloseable
     private Histogram ages = new Histogram(3);
     private long fromUs = Long.MAX_VALUE;
 
-    /** The handler of one connection. */
-    private final class Reader extends SimpleChannelInboundHandler<TextWebSocketFrame>
+    /** Reads one connection. */
+    private final class Reader
     {
         private long trades;
 
-        @Override
-        public void userEventTriggered(final ChannelHandlerContext context, final Object event)
+        void onMessage(final ByteBuf bytes)
         {
-            if (WebSocketClientProtocolHandler.ClientHandshakeStateEvent.HANDSHAKE_COMPLETE == event)
-            {
-                // The response to this request confirms that the subscription is active.
-                context.writeAndFlush(new TextWebSocketFrame(QUESTION));
-            }
-        }
-
-        @Override
-        protected void channelRead0(final ChannelHandlerContext context, final TextWebSocketFrame frame)
-        {
-            final String message = frame.content().toString(StandardCharsets.US_ASCII);
+            final String message = bytes.toString(StandardCharsets.US_ASCII);
             final int at = message.indexOf(TIME);
             if (at < 0)
             {
@@ -68,18 +56,6 @@ final class TradeStreamSubscribers implements AutoCloseable
             }
             final int begin = at + TIME.length();
             onTrade(this, Long.parseLong(message, begin, message.indexOf(',', begin), 10));
-        }
-
-        @Override
-        public void channelInactive(final ChannelHandlerContext context)
-        {
-            lost.incrementAndGet();
-        }
-
-        @Override
-        public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
-        {
-            context.close();
         }
     }
 
@@ -95,22 +71,28 @@ final class TradeStreamSubscribers implements AutoCloseable
     /** Opens {@code count} connections in sequence, and waits until all are subscribed. */
     TradeStreamSubscribers(final URI gateway, final int count)
     {
-        final Bootstrap bootstrap = WebSocketClients.of(group, gateway, PATH, () ->
+        try
         {
-            final Reader reader = new Reader();
-            readers.add(reader);
-            return reader;
-        });
-        for (int i = 0; i < count; i++)
-        {
-            bootstrap.connect().syncUninterruptibly();
+            for (int i = 0; i < count; i++)
+            {
+                final Reader reader = new Reader();
+                final WebSocketClientConnection connection = new WebSocketClientConnection(group);
+                connection.onClose((cause) -> lost.incrementAndGet());
+                connection.open(gateway, PATH, TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NS), reader::onMessage);
+                // The response to this request confirms that the subscription is active.
+                connection.send(QUESTION);
+                readers.add(reader);
+            }
+            if (!await(() -> ready.get() == count || lost.get() > 0) || lost.get() > 0)
+            {
+                throw new IOException("a subscription was not confirmed");
+            }
         }
-        if (!await(() -> ready.get() == count || lost.get() > 0) || lost.get() > 0)
+        catch (final IOException ex)
         {
-            final int subscribed = ready.get();
             close();
-            throw new ToolException("only " + subscribed + " of " + count + " readers could subscribe; the gateway's " +
-                "websocket.max.connections must allow them");
+            throw new ToolException("only " + ready.get() + " of " + count + " readers could subscribe (" +
+                ex.getMessage() + "); the gateway's websocket.max.connections must allow them", ex);
         }
     }
 

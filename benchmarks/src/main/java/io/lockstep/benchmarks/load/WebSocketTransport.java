@@ -5,15 +5,12 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.AsyncConnection;
 import io.lockstep.tools.RequestSigner;
 import io.lockstep.tools.ToolException;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
+import io.lockstep.tools.WebSocketClientConnection;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -25,23 +22,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Sends signed orders over the gateway's WebSocket API, round robin over the connections and pipelined on each. One
- * event loop reads all responses, and queues them for the run's thread.
+ * event loop reads all responses, and queues them for the run's thread. The commands of a lost connection time out,
+ * which voids the run.
  */
 final class WebSocketTransport implements OrderTransport
 {
     private static final String PATH = "/ws-api/v3?returnRateLimits=false";
-    private static final long CONNECT_TIMEOUT_S = 30;
+    private static final long CONNECT_TIMEOUT_MS = 30_000;
     private static final JsonFactory JSON = new JsonFactory();
     private static final String QUANTITY =
         BigDecimal.valueOf(LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE).toPlainString();
 
-    private final EventLoopGroup group = WebSocketClients.threads(1);
-    private final List<Channel> channels = new ArrayList<>();
+    private final EventLoopGroup group = AsyncConnection.eventLoops(1);
+    private final List<WebSocketClientConnection> sockets = new ArrayList<>();
     private final Queue<byte[]> answers = new ConcurrentLinkedQueue<>();
     /** Commands in flight by request id, oldest first. */
     private final Map<Long, Sent> waiting = new LinkedHashMap<>();
@@ -55,40 +52,6 @@ final class WebSocketTransport implements OrderTransport
     {
     }
 
-    private final class Reader extends SimpleChannelInboundHandler<TextWebSocketFrame>
-    {
-        private final CountDownLatch ready;
-
-        private Reader(final CountDownLatch ready)
-        {
-            this.ready = ready;
-        }
-
-        @Override
-        public void userEventTriggered(final ChannelHandlerContext context, final Object event)
-        {
-            if (WebSocketClientProtocolHandler.ClientHandshakeStateEvent.HANDSHAKE_COMPLETE == event)
-            {
-                ready.countDown();
-            }
-        }
-
-        @Override
-        protected void channelRead0(final ChannelHandlerContext context, final TextWebSocketFrame frame)
-        {
-            final byte[] message = new byte[frame.content().readableBytes()];
-            frame.content().readBytes(message);
-            answers.add(message);
-        }
-
-        /** Closes the connection. Its commands in flight then time out, which voids the run. */
-        @Override
-        public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
-        {
-            context.close();
-        }
-    }
-
     /**
      * Opens all connections, and blocks until they are ready.
      *
@@ -99,29 +62,19 @@ final class WebSocketTransport implements OrderTransport
     {
         this.signers = keys.stream().map(RequestSigner::new).toList();
         this.answerTimeoutNs = answerTimeoutNs;
-        final CountDownLatch ready = new CountDownLatch(connections);
-        final Bootstrap bootstrap = WebSocketClients.of(group, url, PATH, () -> new Reader(ready));
-        for (int i = 0; i < connections; i++)
-        {
-            channels.add(bootstrap.connect().syncUninterruptibly().channel());
-        }
-        if (!isOpen(ready))
-        {
-            close();
-            throw new ToolException("timed out opening " + connections + " WebSocket connections");
-        }
-    }
-
-    private static boolean isOpen(final CountDownLatch ready)
-    {
         try
         {
-            return ready.await(CONNECT_TIMEOUT_S, TimeUnit.SECONDS);
+            for (int i = 0; i < connections; i++)
+            {
+                final WebSocketClientConnection socket = new WebSocketClientConnection(group);
+                socket.open(url, PATH, CONNECT_TIMEOUT_MS, (message) -> answers.add(ByteBufUtil.getBytes(message)));
+                sockets.add(socket);
+            }
         }
-        catch (final InterruptedException ex)
+        catch (final IOException ex)
         {
-            Thread.currentThread().interrupt();
-            return false;
+            close();
+            throw new ToolException("cannot open " + connections + " WebSocket connections: " + ex.getMessage(), ex);
         }
     }
 
@@ -138,13 +91,13 @@ final class WebSocketTransport implements OrderTransport
     public boolean send(final ScheduledCommand command)
     {
         final long id = nextId++;
-        final Channel channel = channels.get((int)(id % channels.size()));
-        if (!channel.isWritable())
+        final WebSocketClientConnection socket = sockets.get((int)(id % sockets.size()));
+        if (!socket.isWritable())
         {
             return false;
         }
         waiting.put(id, new Sent(command, System.nanoTime()));
-        channel.writeAndFlush(new TextWebSocketFrame(request(id, command)));
+        socket.send(request(id, command));
         return true;
     }
 

@@ -18,7 +18,6 @@ public final class FixClientCodec
     private static final char SOH = '\u0001';
     private static final String TRAILER = SOH + "10=";
     private static final int TRAILER_LENGTH = TRAILER.length() + 4;
-    private static final int HEARTBEAT_INTERVAL_S = 60;
     private static final DateTimeFormatter TIMESTAMP =
         DateTimeFormatter.ofPattern("uuuuMMdd-HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -40,18 +39,6 @@ public final class FixClientCodec
     public static long epochMs(final String timestamp)
     {
         return TIMESTAMP.parse(timestamp, Instant::from).toEpochMilli();
-    }
-
-    public byte[] logon(final ApiKey key)
-    {
-        return encode(
-            "A", List.of("98=0", "108=" + HEARTBEAT_INTERVAL_S, "141=Y", "553=" + key.name(), "554=" + key.secret()));
-    }
-
-    /** The Heartbeat that answers a TestRequest. */
-    public byte[] heartbeat(final FixReply testRequest)
-    {
-        return encode("0", List.of("112=" + testRequest.get(112)));
     }
 
     /** Encodes the session's next message. The fields have the form {@code tag=value}. */

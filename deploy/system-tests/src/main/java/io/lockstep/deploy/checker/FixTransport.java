@@ -22,8 +22,8 @@ final class FixTransport implements Transport
     private final long accountId;
     private final ApiKey key;
     private final ClientHistory history;
-    private volatile FixConnection orderEntry;
-    private volatile FixConnection dropCopy;
+    private volatile RecordedFixSession orderEntry;
+    private volatile RecordedFixSession dropCopy;
 
     FixTransport(final Endpoints endpoints, final long accountId, final ApiKey key, final ClientHistory history)
     {
@@ -41,12 +41,12 @@ final class FixTransport implements Transport
     {
         if (null == orderEntry || !orderEntry.isOpen())
         {
-            orderEntry = new FixConnection(accountId, false, history);
+            orderEntry = new RecordedFixSession(accountId, false, history);
             orderEntry.logOn(orderEntryAddress, tls, key);
         }
         if (null == dropCopy || !dropCopy.isOpen())
         {
-            dropCopy = new FixConnection(accountId, true, history);
+            dropCopy = new RecordedFixSession(accountId, true, history);
             dropCopy.logOn(dropCopyAddress, tls, key);
         }
         return orderEntry.isOpen() && dropCopy.isOpen();
@@ -77,7 +77,7 @@ final class FixTransport implements Transport
 
     void cut()
     {
-        for (final FixConnection connection : new FixConnection[]{orderEntry, dropCopy})
+        for (final RecordedFixSession connection : new RecordedFixSession[]{orderEntry, dropCopy})
         {
             if (null != connection)
             {

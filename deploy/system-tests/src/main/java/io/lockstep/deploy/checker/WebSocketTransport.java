@@ -4,15 +4,18 @@ import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.AsyncConnection;
 import io.lockstep.tools.RequestSigner;
+import io.lockstep.tools.WebSocketClientConnection;
+import io.netty.channel.EventLoopGroup;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +33,8 @@ final class WebSocketTransport implements Transport
     }
 
     private static final long SUBSCRIPTION_ID = 0;
+    private static final EventLoopGroup EVENT_LOOP = AsyncConnection.eventLoops(1);
 
-    private final HttpClient client;
     private final URI address;
     private final long accountId;
     private final ApiKey key;
@@ -45,8 +48,7 @@ final class WebSocketTransport implements Transport
         final ClientHistory history, final boolean readsStream)
     {
         this.readsStream = readsStream;
-        this.client = client;
-        this.address = gateway.uri("ws", "/ws-api/v3");
+        this.address = gateway.uri("ws", "");
         this.accountId = accountId;
         this.key = key;
         this.history = history;
@@ -63,8 +65,9 @@ final class WebSocketTransport implements Transport
         session = fresh;
         try
         {
-            fresh.socket = client.newWebSocketBuilder().buildAsync(address, fresh)
-                .get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            fresh.socket.onClose((cause) -> history.guarded(fresh::end).run());
+            fresh.socket.open(address, "/ws-api/v3", TIMEOUT_MS,
+                (bytes) -> history.guarded(() -> fresh.onMessage(bytes.toString(StandardCharsets.UTF_8))).run());
             if (!readsStream)
             {
                 return true;
@@ -76,7 +79,7 @@ final class WebSocketTransport implements Transport
                 return true;
             }
         }
-        catch (final ExecutionException | TimeoutException ex)
+        catch (final IOException | ExecutionException | TimeoutException ex)
         {
             history.write("account " + accountId + " has no connection: " + ex);
         }
@@ -123,13 +126,12 @@ final class WebSocketTransport implements Transport
         }
     }
 
-    private final class Session implements WebSocket.Listener
+    private final class Session
     {
         private final StreamRecording stream = new StreamRecording(accountId);
         private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
         private final CompletableFuture<Boolean> isSubscribed = new CompletableFuture<>();
-        private final StringBuilder message = new StringBuilder();
-        private volatile WebSocket socket;
+        private final WebSocketClientConnection socket = new WebSocketClientConnection(EVENT_LOOP);
         private volatile boolean isBroken;
         /** The latest balance update whose outboundAccountPosition has also arrived. */
         private volatile StreamRecording.BalanceUpdate lastCompleteUpdate;
@@ -138,10 +140,10 @@ final class WebSocketTransport implements Transport
         {
             call.parameters().put("apiKey", key.name());
             call.parameters().put("signature", new RequestSigner(key).signature(call.query(UnaryOperator.identity())));
-            final String text = "{\"id\":" + id + ",\"method\":\"" + call.webSocketMethod() + "\",\"params\":" +
-                GatewayCall.json(call.parameters()) + '}';
-            if (isBroken || socket.sendText(text, true).orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .handle((sent, error) -> null != error).join() || isBroken)
+            socket.send("{\"id\":" + id + ",\"method\":\"" + call.webSocketMethod() + "\",\"params\":" +
+                GatewayCall.json(call.parameters()) + '}');
+            // The session may have ended before this request was pending.
+            if (isBroken)
             {
                 end();
             }
@@ -153,10 +155,7 @@ final class WebSocketTransport implements Transport
             {
                 isBroken = true;
             }
-            if (null != socket)
-            {
-                socket.abort();
-            }
+            socket.cut();
             isSubscribed.complete(false);
             for (final Long id : pending.keySet())
             {
@@ -169,22 +168,9 @@ final class WebSocketTransport implements Transport
             }
         }
 
-        @Override
-        public CompletionStage<?> onText(final WebSocket webSocket, final CharSequence data, final boolean isLast)
+        void onMessage(final String text)
         {
-            message.append(data);
-            if (isLast)
-            {
-                final String text = message.toString();
-                message.setLength(0);
-                history.guarded(() -> onMessage(text, Json.asObject(Json.parse(text)))).run();
-            }
-            webSocket.request(1);
-            return null;
-        }
-
-        private void onMessage(final String text, final Map<String, Object> json)
-        {
+            final Map<String, Object> json = Json.asObject(Json.parse(text));
             if (json.containsKey("event"))
             {
                 onEvent(text, Json.asObject(json.get("event")));
@@ -224,19 +210,6 @@ final class WebSocketTransport implements Transport
                     }
                 }
             }
-        }
-
-        @Override
-        public CompletionStage<?> onClose(final WebSocket webSocket, final int code, final String reason)
-        {
-            end();
-            return null;
-        }
-
-        @Override
-        public void onError(final WebSocket webSocket, final Throwable error)
-        {
-            end();
         }
     }
 }

@@ -1,10 +1,11 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.tools;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -47,6 +48,6 @@ class HttpResponseReaderTest
         "HTTP/1.1 200 OK\r\n\r\n", "HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\nab"})
     void shouldRefuseWhatIsNoSuchResponse(final String text)
     {
-        assertThrows(IOException.class, () -> accept(text));
+        assertThrows(ProtocolException.class, () -> accept(text));
     }
 }

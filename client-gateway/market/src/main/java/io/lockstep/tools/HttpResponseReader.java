@@ -1,6 +1,6 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.tools;
 
-import java.io.IOException;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -39,14 +39,14 @@ public final class HttpResponseReader
     /**
      * Consumes the buffer, and returns true if the response is complete.
      *
-     * @throws IOException if the response is malformed or too long.
+     * @throws ProtocolException if the response is malformed or too long.
      */
-    boolean accept(final ByteBuffer buffer) throws IOException
+    boolean accept(final ByteBuffer buffer) throws ProtocolException
     {
         final int count = buffer.remaining();
         if (length + count > MAX_LENGTH)
         {
-            throw new IOException("response is longer than " + MAX_LENGTH + " bytes");
+            throw new ProtocolException("response is longer than " + MAX_LENGTH + " bytes");
         }
         if (length + count > bytes.length)
         {
@@ -64,12 +64,12 @@ public final class HttpResponseReader
         }
         if (length > bodyStart + bodyLength)
         {
-            throw new IOException("response is longer than its Content-Length");
+            throw new ProtocolException("response is longer than its Content-Length");
         }
         return length == bodyStart + bodyLength;
     }
 
-    private void readHead() throws IOException
+    private void readHead() throws ProtocolException
     {
         final int end = headEnd();
         if (NOT_FOUND == end)
@@ -79,7 +79,7 @@ public final class HttpResponseReader
         final String start = line(0);
         if (!isStatusLine(start))
         {
-            throw new IOException("not an HTTP response: " + start);
+            throw new ProtocolException("not an HTTP response: " + start);
         }
         status = Integer.parseInt(start, 9, 12, 10);
         bodyLength = NOT_FOUND;
@@ -101,7 +101,7 @@ public final class HttpResponseReader
         }
         if (NOT_FOUND == bodyLength)
         {
-            throw new IOException("response without Content-Length: " + start);
+            throw new ProtocolException("response without Content-Length: " + start);
         }
         bodyStart = end + HEAD_END_LENGTH;
     }

@@ -2,36 +2,28 @@ package io.lockstep.deploy.checker;
 
 import io.lockstep.deploy.process.Await;
 import io.lockstep.tools.ApiKey;
-import io.lockstep.tools.FixClientCodec;
+import io.lockstep.tools.AsyncConnection;
+import io.lockstep.tools.FixClientConnection;
 import io.lockstep.tools.FixReply;
-import org.agrona.CloseHelper;
+import io.netty.channel.EventLoopGroup;
 
 import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/** One FIX session, from its logon to its end. It has a thread that reads, and is thread-safe. */
-final class FixConnection
+/** One FIX session, from its logon to its end. It records all reports. Thread-safe. */
+final class RecordedFixSession
 {
     private record Pending(Request request, Transport.AnswerHandler handler)
     {
     }
 
-    /** Each session has its own SenderCompID, because the gateway may not yet have noticed the end of the last. */
-    private static final AtomicInteger SESSION_COUNT = new AtomicInteger();
-    private static final int READ_BYTES = 16 * 1024;
+    private static final EventLoopGroup EVENT_LOOP = AsyncConnection.eventLoops(1);
 
-    private final FixClientCodec codec = new FixClientCodec("C" + SESSION_COUNT.incrementAndGet());
-    private final Socket socket = new Socket();
-    private final CompletableFuture<Void> logon = new CompletableFuture<>();
+    private final FixClientConnection connection = new FixClientConnection(EVENT_LOOP);
     /** By ClOrdID. */
     private final Map<String, Pending> pending = new HashMap<>();
     private final Map<Long, String> idsBySeqNum = new HashMap<>();
@@ -39,12 +31,10 @@ final class FixConnection
     private final boolean isDropCopy;
     private final ClientHistory history;
     private final String name;
-    /** TLS on {@link #socket}, which is closed directly, as by a crash. */
-    private volatile Socket secured;
     private volatile boolean isBroken;
     private volatile String lastClosedId;
 
-    FixConnection(final long accountId, final boolean isDropCopy, final ClientHistory history)
+    RecordedFixSession(final long accountId, final boolean isDropCopy, final ClientHistory history)
     {
         this.stream = new StreamRecording(accountId, true);
         this.isDropCopy = isDropCopy;
@@ -55,20 +45,13 @@ final class FixConnection
     /** Blocks until the session is open or has ended. */
     void logOn(final InetSocketAddress address, final SSLContext tls, final ApiKey key)
     {
+        connection.onClose((cause) -> history.guarded(() -> onClose(cause)).run());
         try
         {
-            socket.connect(address, Transport.TIMEOUT_MS);
-            socket.setTcpNoDelay(true);
-            secured = tls.getSocketFactory().createSocket(socket, address.getHostString(), address.getPort(), false);
-            secured.getOutputStream().write(codec.logon(key));
-            new Thread(history.guarded(this::read), "fix-reader").start();
-            logon.completeOnTimeout(null, Transport.TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
+            connection.logOn(address, tls, key, Transport.TIMEOUT_MS,
+                (replies) -> history.guarded(() -> replies.forEach(this::onReply)).run());
         }
         catch (final IOException ex)
-        {
-            history.write(name + " has no connection: " + ex);
-        }
-        if (!isOpen())
         {
             end();
         }
@@ -87,10 +70,8 @@ final class FixConnection
             return;
         }
         final String id = FixMapper.clientOrderId(request);
-        final byte[] message = codec.encode(FixMapper.type(request), FixMapper.fields(request));
+        idsBySeqNum.put(connection.send(FixMapper.type(request), FixMapper.fields(request)), id);
         pending.put(id, new Pending(request, handler));
-        idsBySeqNum.put(codec.seqNum(), id);
-        write(message);
     }
 
     /** Waits for the final report of an order, and ends the session. Without it, the checker reports the gap. */
@@ -104,44 +85,21 @@ final class FixConnection
     synchronized void end()
     {
         isBroken = true;
-        CloseHelper.quietClose(socket);
-        logon.complete(null);
+        connection.cut();
         final List<Pending> lost = List.copyOf(pending.values());
         pending.clear();
         lost.forEach((each) ->
             each.handler().onAnswer(ActionResult.onAll(each.request(), ActionResult.Outcome.UNKNOWN, "no answer"), ""));
     }
 
-    private void write(final byte[] message)
+    private void onClose(final Throwable cause)
     {
-        try
+        history.write(name + " is disconnected: " + cause);
+        if (!(cause instanceof IOException))
         {
-            secured.getOutputStream().write(message);
+            history.fail(name + " cannot decode a message: " + cause);
         }
-        catch (final IOException ex)
-        {
-            end();
-        }
-    }
-
-    private void read()
-    {
-        final byte[] bytes = new byte[READ_BYTES];
-        try
-        {
-            for (int length = 0; length >= 0; length = secured.getInputStream().read(bytes))
-            {
-                codec.decode(ByteBuffer.wrap(bytes, 0, length), this::onReply);
-            }
-        }
-        catch (final IOException ex)
-        {
-            history.write(name + " is disconnected: " + ex);
-        }
-        finally
-        {
-            end();
-        }
+        end();
     }
 
     private synchronized void onReply(final FixReply reply)
@@ -157,9 +115,7 @@ final class FixConnection
             {
                 stream.subscribedNs = System.nanoTime();
                 history.add(stream);
-                logon.complete(null);
             }
-            case "1" -> write(codec.heartbeat(reply));
             case "5" -> end();
             case "8" -> onReport(reply);
             case "9" -> answer(reply.get(11), reply);

@@ -1,4 +1,4 @@
-package io.lockstep.benchmarks.load;
+package io.lockstep.tools;
 
 import jdk.net.ExtendedSocketOptions;
 import org.agrona.CloseHelper;
@@ -13,7 +13,10 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
-/** One keep-alive HTTP connection with at most one request in flight. Only connecting blocks. Single-threaded. */
+/**
+ * One keep-alive HTTP connection with at most one request in flight. Unlike the JDK's clients, it never sends a request
+ * again, and another thread can {@link #cut} it. Otherwise it is single-threaded.
+ */
 public final class HttpConnection implements AutoCloseable
 {
     private final InetSocketAddress address;
@@ -21,7 +24,7 @@ public final class HttpConnection implements AutoCloseable
     private final Selector selector;
     private final HttpResponseReader response = new HttpResponseReader();
     private final ByteBuffer in = ByteBuffer.allocateDirect(16 * 1024);
-    private SocketChannel channel;
+    private volatile SocketChannel channel;
     private ByteBuffer out;
     private boolean isWaiting;
     private boolean isReadable;
@@ -61,7 +64,7 @@ public final class HttpConnection implements AutoCloseable
         response.reset();
         out = ByteBuffer.wrap(request);
         isWaiting = true;
-        // poll() does the writing, so only an error from poll() leaves the outcome unknown.
+        // poll() or await() does the writing, so only their errors leave the outcome unknown.
     }
 
     /**
@@ -78,6 +81,7 @@ public final class HttpConnection implements AutoCloseable
     {
         try
         {
+            channel.configureBlocking(false);
             return channel.read(in.clear()) != 0;
         }
         catch (final IOException ex)
@@ -120,7 +124,7 @@ public final class HttpConnection implements AutoCloseable
     }
 
     /**
-     * Writes the rest of the request, and reads the available bytes of the response.
+     * Writes the rest of the request, and reads the available bytes of the response. It never blocks.
      *
      * @return true if {@link #response()} is complete.
      * @throws IOException if the connection broke. It is then closed, and the request may have arrived.
@@ -153,12 +157,43 @@ public final class HttpConnection implements AutoCloseable
             channel.setOption(ExtendedSocketOptions.TCP_QUICKACK, true);
         }
         isReadable = false;
-        final int count = channel.read(in.clear());
+        return accept(channel.read(in.clear()), in);
+    }
+
+    /**
+     * Writes the request, and blocks until the response is complete. The connection must have no selector.
+     *
+     * @param timeoutMs limits the server's silence.
+     * @throws IOException as {@link #poll}, and on the timeout.
+     */
+    public HttpResponseReader await(final int timeoutMs) throws IOException
+    {
+        try
+        {
+            channel.configureBlocking(true);
+            channel.socket().setSoTimeout(timeoutMs);
+            channel.write(out);
+            final ByteBuffer bytes = ByteBuffer.allocate(in.capacity());
+            while (isWaiting)
+            {
+                accept(channel.socket().getInputStream().read(bytes.array()), bytes);
+            }
+            return response;
+        }
+        catch (final IOException ex)
+        {
+            close();
+            throw ex;
+        }
+    }
+
+    private boolean accept(final int count, final ByteBuffer bytes) throws IOException
+    {
         if (count < 0)
         {
             throw new EOFException("connection closed by the server");
         }
-        if (0 == count || !response.accept(in.flip()))
+        if (0 == count || !response.accept(bytes.position(0).limit(count)))
         {
             // Bytes that did not fit stay in the socket, and the selector reports them again.
             return false;
@@ -178,10 +213,16 @@ public final class HttpConnection implements AutoCloseable
         return response;
     }
 
+    /** Closes the socket from any thread. A request in flight fails, and the next one connects again. */
+    public void cut()
+    {
+        CloseHelper.quietClose(channel);
+    }
+
     @Override
     public void close()
     {
-        CloseHelper.quietClose(channel);
+        cut();
         channel = null;
         isWaiting = false;
     }
