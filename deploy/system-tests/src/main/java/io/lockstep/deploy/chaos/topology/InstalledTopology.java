@@ -88,6 +88,9 @@ public final class InstalledTopology extends Topology
         trial.tryPowerCut();
         trial.unmount();
         commands.run("install", "-d", "-m", "755", share.toString());
+        // A release's nodes redirect clients to the leader by its name. Only this mount namespace sees the new file.
+        commands.run("sh", "-ec", "{ cat /etc/hosts; echo \"$0\"; } > /run/hosts; mount --bind /run/hosts /etc/hosts",
+            hostsFile(""));
         onEachHost((host) ->
         {
             host.create(hostsFile(host.name()));
