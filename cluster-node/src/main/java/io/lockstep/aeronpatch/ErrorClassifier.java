@@ -3,6 +3,7 @@ package io.lockstep.aeronpatch;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.client.ClusterException;
 
+import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** Recognises Aeron errors that a node survives. Aeron gives them no type or code, so their messages are matched. */
@@ -28,10 +29,15 @@ public final class ErrorClassifier
     /**
      * Aeron Cluster reuses one session id for a follower's catch-up replay. If a busy follower times out and retries,
      * the retry is rejected until the earlier stream has closed. This is harmless.
+     * <p>
+     * A node without data does not note the empty terms with which a log may begin. If its replication of the next term
+     * is interrupted, Aeron truncates the partial copy and then fails to find the empty term. A retry follows.
      */
     public static boolean isCatchUpRetry(final Throwable error)
     {
         final String message = String.valueOf(error.getMessage());
-        return message.contains("clashing sessionId") && message.contains("alias=catchup");
+        return message.contains("clashing sessionId") && message.contains("alias=catchup") ||
+            message.contains("unknown leadershipTermId") &&
+            Arrays.stream(error.getStackTrace()).anyMatch((at) -> "truncateLogEntry".equals(at.getMethodName()));
     }
 }

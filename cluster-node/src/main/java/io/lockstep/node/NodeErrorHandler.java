@@ -35,10 +35,14 @@ final class NodeErrorHandler implements ErrorHandler
             status.onSnapshotFailed();
             NodeLog.LOG.error("snapshot failed; the node continues without it: {}", error.getMessage());
         }
-        else if (error instanceof AeronException event && AeronException.Category.WARN == event.category() ||
-            ErrorClassifier.isCatchUpRetry(error))
+        else if (error instanceof AeronException event && AeronException.Category.WARN == event.category())
         {
             NodeLog.LOG.warn(error.getMessage());
+        }
+        else if (ErrorClassifier.isCatchUpRetry(error))
+        {
+            // Aeron puts its category into the message.
+            NodeLog.LOG.warn("retrying to catch up with the leader: {}", error.getMessage().replace("ERROR - ", ""));
         }
         else
         {

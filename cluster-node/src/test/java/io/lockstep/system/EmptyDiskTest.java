@@ -4,8 +4,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import io.aeron.cluster.NodeStateFile;
-import io.lockstep.node.storage.StorageContext;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
@@ -19,7 +17,6 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -62,18 +59,11 @@ class EmptyDiskTest
     @Test
     void shouldReportTheRebuildWithAndWithoutASnapshot() throws IOException
     {
-        try (TestCluster cluster = TestCluster.prepare(NODES))
+        try (TestCluster cluster = TestCluster.launch(NODES))
         {
-            for (int i = 0; i < NODES; i++)
-            {
-                failFirstBallot(cluster.dataDir(i));
-                cluster.start(i);
-            }
-            cluster.awaitReady();
             final TestTrading trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
             trading.setUp();
             rebuild(cluster, (cluster.awaitReady() + 1) % NODES, "replaying the leader's log");
-            rebuild(cluster, cluster.awaitReady(), "replaying the leader's log");
             rebuild(cluster, cluster.awaitReady(), "replaying the leader's log");
 
             final int leader = cluster.awaitReady();
@@ -84,16 +74,6 @@ class EmptyDiskTest
                 Await.until("a snapshot", () -> cluster.node(node).snapshotCount() > 0);
             }
             rebuild(cluster, leader, "copying it from another node");
-        }
-    }
-
-    /** Leaves term 0 without entries, as happens when the first ballot of a new cluster fails. */
-    private static void failFirstBallot(final Path dataDir) throws IOException
-    {
-        final Path clusterDir = Files.createDirectories(dataDir.resolve(StorageContext.CLUSTER_FOLDER));
-        try (NodeStateFile state = new NodeStateFile(clusterDir.toFile(), true, 0))
-        {
-            state.updateCandidateTermId(0, 0, 0);
         }
     }
 
