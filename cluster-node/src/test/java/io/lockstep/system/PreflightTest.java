@@ -33,7 +33,7 @@ class PreflightTest
     static void runHosts() throws IOException, InterruptedException
     {
         assumeTrue(0 == new ProcessBuilder("sh", "-c", String.join(" ", UNSHARE) +
-            " sh -c 'ip link add a type veth && nft add table inet f'").start().waitFor(), "no namespaces, ip or nft");
+            " sh -c 'ip link add type veth && nft add table inet f'").start().waitFor(), "no namespaces, ip or nft");
         writePrincipals("principals", "A");
         writePrincipals("wrong-principals", "B");
         try (InputStream script = PreflightTest.class.getResourceAsStream("two-hosts.sh"))
