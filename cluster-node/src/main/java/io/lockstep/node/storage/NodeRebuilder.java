@@ -9,6 +9,7 @@ import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.restore.DurableFiles;
 import org.agrona.IoUtil;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.status.CountersReader;
@@ -123,9 +124,15 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     {
         final File mark = storage.dataDir().resolve(MARK).toFile();
         IoUtil.createEmptyFile(mark, 1);
+        DurableFiles.sync(storage.dataDir());
         new NodeRebuilder(storage, stallTimeout).run();
         RestoreGuard.adopt(storage);
+        // After a power cut, the mark must exist if and only if the copy is incomplete. The lock file is left out,
+        // because closing any descriptor of it would release the lock.
+        DurableFiles.syncTree(storage.dataDir().resolve(StorageContext.ARCHIVE_FOLDER));
+        DurableFiles.syncTree(storage.clusterDir().toPath());
         IoUtil.delete(mark, false);
+        DurableFiles.sync(storage.dataDir());
     }
 
     private void run()
