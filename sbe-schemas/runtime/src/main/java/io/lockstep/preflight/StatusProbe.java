@@ -2,6 +2,7 @@ package io.lockstep.preflight;
 
 import io.lockstep.settings.Endpoint;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -26,7 +27,34 @@ record StatusProbe(boolean isReady, long aheadMs)
     {
         try
         {
-            final HttpURLConnection connection = (HttpURLConnection)URI.create("http://" + status + "/status").toURL()
+            return ask(status, "/status", "\"nodeId\":", timeoutMs);
+        }
+        catch (final FileNotFoundException ex)
+        {
+            return askWaitingNode(status, timeoutMs);
+        }
+    }
+
+    /** A node that waits for its peers serves only a page for them. */
+    private static StatusProbe askWaitingNode(final Endpoint status, final int timeoutMs)
+    {
+        try
+        {
+            return ask(status, "/standing", "", timeoutMs);
+        }
+        catch (final FileNotFoundException ex)
+        {
+            return null;
+        }
+    }
+
+    /** @param mark the text by which a node's page is known. */
+    private static StatusProbe ask(final Endpoint status, final String path, final String mark, final int timeoutMs)
+        throws FileNotFoundException
+    {
+        try
+        {
+            final HttpURLConnection connection = (HttpURLConnection)URI.create("http://" + status + path).toURL()
                 .openConnection(Proxy.NO_PROXY);
             connection.setConnectTimeout(timeoutMs);
             connection.setReadTimeout(timeoutMs);
@@ -36,7 +64,7 @@ record StatusProbe(boolean isReady, long aheadMs)
                 final long receivedMs = System.currentTimeMillis();
                 final String page = new String(body.readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8);
                 final long dateMs = connection.getDate();
-                return 0 == dateMs || !page.contains("\"nodeId\":") ? null : new StatusProbe(
+                return 0 == dateMs || !page.contains(mark) ? null : new StatusProbe(
                     page.contains("\"ready\":true"),
                     Math.max(0, dateMs - receivedMs) + Math.min(0, dateMs + DATE_STEP_MS - sentMs));
             }
@@ -44,6 +72,10 @@ record StatusProbe(boolean isReady, long aheadMs)
             {
                 connection.disconnect();
             }
+        }
+        catch (final FileNotFoundException ex)
+        {
+            throw ex;
         }
         catch (final IOException | IllegalArgumentException ex)
         {

@@ -1,5 +1,6 @@
 package io.lockstep.preflight;
 
+import com.sun.net.httpserver.HttpServer;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.KeyLine;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +29,8 @@ import static io.lockstep.preflight.Finding.Level.FATAL;
 import static io.lockstep.preflight.Finding.Level.OK;
 import static io.lockstep.preflight.Finding.Level.WARNING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The checks that need no node. The module cluster-node tests the others between two hosts. */
@@ -81,6 +85,24 @@ class HostChecksTest
             final Finding finding = NodeCheck.clock(gateway("127.0.0.1", status.getLocalPort() - 6).nodes().get(0),
                 StatusProbe.ask(new Endpoint("127.0.0.1", status.getLocalPort()), 30_000), "127.0.0.1");
             assertTrue(finding.toString().matches(expected), finding.toString());
+        }
+    }
+
+    @Test
+    void findsANodeThatWaitsForItsPeers() throws IOException
+    {
+        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.start();
+        try
+        {
+            final Endpoint status = new Endpoint("127.0.0.1", server.getAddress().getPort());
+            assertNull(StatusProbe.ask(status, 30_000));
+            server.createContext("/standing", (exchange) -> exchange.sendResponseHeaders(200, -1));
+            assertFalse(StatusProbe.ask(status, 30_000).isReady());
+        }
+        finally
+        {
+            server.stop(0);
         }
     }
 
