@@ -7,7 +7,6 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
 import org.agrona.CloseHelper;
 
-import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,9 +47,7 @@ final class ClientPool implements AutoCloseable
     private volatile int thinkTimeMs;
     private volatile boolean isStopped;
 
-    ClientPool(
-        final Endpoints endpoints, final HttpClient webSockets, final Markets markets, final ClientHistory history,
-        final Random random)
+    ClientPool(final Endpoints endpoints, final Markets markets, final ClientHistory history, final Random random)
     {
         this.history = history;
         final ApiKey admin = endpoints.apiKey("ADMIN");
@@ -76,7 +73,7 @@ final class ClientPool implements AutoCloseable
             // User data streams cost more than all requests together, so only half the accounts subscribe. That half
             // covers both client order id rules and every clock skew.
             sockets.add(new WebSocketTransport(
-                webSockets, endpoints.gateway(home), accountId, keys.get(accountId), history, i % 4 < 2));
+                endpoints.gateway(home), accountId, keys.get(accountId), history, i % 4 < 2));
             final Map<Protocol, Transport> transports = new HashMap<>(Map.of(
                 Protocol.HTTP, gateways.get(home - 1), Protocol.WEBSOCKET, sockets.get(i), Protocol.SBE, sbe,
                 Protocol.KAFKA, kafka));

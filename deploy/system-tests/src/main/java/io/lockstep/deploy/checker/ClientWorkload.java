@@ -11,7 +11,6 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import org.agrona.CloseHelper;
 
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +27,11 @@ public final class ClientWorkload implements Workload
 {
     private static final int FINDINGS_SHOWN_BY_RULE = 3;
     private static final long STALL_TIMEOUT_MS = 120_000;
-    /** The clients recover from each fault for this many requests before the next. */
-    private static final int REQUESTS_BETWEEN_FAULTS = 300;
 
     private final Topology topology;
     private final Progress progress;
     private final LongSupplier agreedEventSeq;
     private final Pace pace;
-    private final HttpClient webSockets = HttpClient.newBuilder().executor(Runnable::run).build();
     private final RunCounters total = new RunCounters();
     private final List<LossyFeedReader> readers = new ArrayList<>();
     private EventReader events;
@@ -48,9 +44,10 @@ public final class ClientWorkload implements Workload
 
     /**
      * @param requests the least number in each round. Its faults are spread over them.
+     * @param requestsBetweenFaults for which the clients recover from each fault before the next.
      * @param thinkTimeMs the mean pause of a client between two of its scenarios.
      */
-    public record Pace(int requests, int thinkTimeMs)
+    public record Pace(int requests, int requestsBetweenFaults, int thinkTimeMs)
     {
     }
 
@@ -83,8 +80,8 @@ public final class ClientWorkload implements Workload
         readers.add(new LossyFeedReader(endpoints, true, history, seed));
         readers.add(new LossyFeedReader(endpoints, false, history, seed));
         readers.forEach(LossyFeedReader::start);
-        clients = new ClientPool(endpoints, webSockets, markets, history, random);
-        revoker = new KeyRevoker(endpoints, markets.accountId(0), history);
+        clients = new ClientPool(endpoints, markets, history, random);
+        revoker = new KeyRevoker(endpoints, markets.accountId(0), history, pace.thinkTimeMs() / 2);
         clients.thinkTimeMs(pace.thinkTimeMs());
         clients.start();
         revoker.start();
@@ -105,7 +102,7 @@ public final class ClientWorkload implements Workload
 
     private void awaitRequests(final long least)
     {
-        final long count = Math.max(least, history.tally().requests() + REQUESTS_BETWEEN_FAULTS);
+        final long count = Math.max(least, history.tally().requests() + pace.requestsBetweenFaults());
         while (history.tally().requests() < count)
         {
             if (history.meter().silenceMs() > STALL_TIMEOUT_MS)

@@ -26,11 +26,13 @@ final class KeyRevoker implements AutoCloseable
     private static final int REJECTED = 401;
     /** The default of {@code api.keys.max.age.ms}. */
     private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long MIN_PAUSE_MS = 200;
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final List<GatewayJsonClient> gateways;
     private final ApiKey admin;
     private final long accountId;
+    private final long pauseNs;
     private final ClientHistory history;
     private final List<ApiKey> revoked = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
@@ -40,8 +42,10 @@ final class KeyRevoker implements AutoCloseable
     private final Thread thread;
     private volatile boolean isStopped;
 
-    KeyRevoker(final Endpoints endpoints, final long accountId, final ClientHistory history)
+    /** @param thinkTimeMs the pause between two keys. */
+    KeyRevoker(final Endpoints endpoints, final long accountId, final ClientHistory history, final long thinkTimeMs)
     {
+        this.pauseNs = TimeUnit.MILLISECONDS.toNanos(Math.max(MIN_PAUSE_MS, thinkTimeMs));
         this.gateways = endpoints.gateways().stream().map(Endpoints.Gateway::client).toList();
         this.admin = endpoints.apiKey("ADMIN");
         this.accountId = accountId;
@@ -71,7 +75,7 @@ final class KeyRevoker implements AutoCloseable
                 final ApiKey key = revoked.get(Math.max(0, revoked.size() - 1 - round % 8));
                 gateways.forEach((gateway) -> requireRefused(gateway, key));
             }
-            LockSupport.parkNanos(PAUSE_NS);
+            LockSupport.parkNanos(pauseNs);
         }
     }
 
@@ -124,6 +128,7 @@ final class KeyRevoker implements AutoCloseable
                 report(rule, gateway, key, "the other gateway had answered the change more than 10 s before");
                 return status;
             }
+            LockSupport.parkNanos(POLL_NS);
         }
     }
 

@@ -11,7 +11,6 @@ import io.netty.channel.EventLoopGroup;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,8 +43,8 @@ final class WebSocketTransport implements Transport
     private long lastId = SUBSCRIPTION_ID;
 
     WebSocketTransport(
-        final HttpClient client, final Endpoints.Gateway gateway, final long accountId, final ApiKey key,
-        final ClientHistory history, final boolean readsStream)
+        final Endpoints.Gateway gateway, final long accountId, final ApiKey key, final ClientHistory history,
+        final boolean readsStream)
     {
         this.readsStream = readsStream;
         this.address = gateway.uri("ws", "");
