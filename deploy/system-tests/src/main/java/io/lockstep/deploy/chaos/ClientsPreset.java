@@ -27,6 +27,7 @@ final class ClientsPreset extends Preset
     private static final int REQUESTS = 50_000;
     private static final int SHORT_REQUESTS = 8_000;
     private static final int REQUESTS_BETWEEN_FAULTS = 500;
+    private static final int THINK_TIME_MS = 2_000;
     /**
      * C1 only. The gateway is killed about once a minute and the bridge is nearly idle, so C2 would cost more than it
      * saves.
@@ -48,7 +49,7 @@ final class ClientsPreset extends Preset
             new LocalTopology(instance, exchange, reasonNotIsolated, "idle=park\n", () -> start(instance, exchange));
         final ReplicaChecker replicas = new ReplicaChecker(topology, progress);
         final Workload clients = new ClientWorkload(topology, progress, replicas::requireEqual,
-            new ClientWorkload.Pace(options.isShort() ? SHORT_REQUESTS : REQUESTS, REQUESTS_BETWEEN_FAULTS, 0));
+            new ClientWorkload.Pace(options.isShort() ? SHORT_REQUESTS : REQUESTS, REQUESTS_BETWEEN_FAULTS, THINK_TIME_MS));
         return serial(topology, clients, plan,
             IntStream.range(0, ((ChaosOptions.Clients)options.preset()).seeds())
                 .mapToObj((round) -> plan.shuffled(topology, new Random(options.seed() + round))).toList(),

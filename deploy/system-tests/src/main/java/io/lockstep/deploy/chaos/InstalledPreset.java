@@ -28,8 +28,7 @@ import java.util.stream.Stream;
 /** {@code chaos installed}: the checked clients, on the product as installed. */
 final class InstalledPreset extends Preset
 {
-    /** Nine servers with their default JIT compilers share the cores with the clients, who therefore pause. */
-    private static final ClientWorkload.Pace PACE = new ClientWorkload.Pace(0, 30, 4_000);
+    private static final ClientWorkload.Pace PACE = new ClientWorkload.Pace(0, 50, 6_000);
     private static final int ROUNDS_TO_A_SLOW_ONE = 3;
 
     private final ChaosOptions.Installed installed;

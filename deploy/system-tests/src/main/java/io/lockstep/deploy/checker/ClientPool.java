@@ -16,7 +16,6 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -32,8 +31,11 @@ final class ClientPool implements AutoCloseable
             Protocol.HTTP, Protocol.SBE, Protocol.KAFKA, Protocol.HTTP, Protocol.WEBSOCKET, Protocol.SBE, Protocol.FIX);
     /** The first three of the idle clients withdraw; the rest place orders. */
     private static final int IDLE_CLIENT_WITHDRAWALS = 3;
+    /** Long enough for the next fault to find every client with a request in flight. */
+    private static final long HURRY_NS = TimeUnit.MILLISECONDS.toNanos(600);
 
     private final ClientHistory history;
+    private final int thinkTimeMs;
     private final Map<Long, ApiKey> keys = new ConcurrentHashMap<>();
     private final List<ScenarioPlayer> scenarios = new ArrayList<>();
     private final List<WebSocketTransport> sockets = new ArrayList<>();
@@ -44,11 +46,15 @@ final class ClientPool implements AutoCloseable
     private final SbeTransport sbe;
     private final KafkaTransport kafka;
     private volatile int holdCount;
-    private volatile int thinkTimeMs;
+    private volatile long hurryUntilNs = System.nanoTime();
     private volatile boolean isStopped;
 
-    ClientPool(final Endpoints endpoints, final Markets markets, final ClientHistory history, final Random random)
+    /** @param thinkTimeMs the mean pause of each client between two of its scenarios. */
+    ClientPool(
+        final Endpoints endpoints, final Markets markets, final ClientHistory history, final Random random,
+        final int thinkTimeMs)
     {
+        this.thinkTimeMs = thinkTimeMs;
         this.history = history;
         final ApiKey admin = endpoints.apiKey("ADMIN");
         final ApiKey cashier = endpoints.apiKey("CASHIER");
@@ -122,8 +128,8 @@ final class ClientPool implements AutoCloseable
             if (client >= IDLE_CLIENT_PROTOCOLS.size())
             {
                 scenarios.get(client).playNext();
-                LockSupport.parkNanos(
-                    TimeUnit.MILLISECONDS.toNanos(ThreadLocalRandom.current().nextInt(2 * thinkTimeMs + 1)));
+                Await.until(ThreadLocalRandom.current().nextInt(2 * thinkTimeMs + 1),
+                    () -> isStopped || System.nanoTime() - hurryUntilNs < 0);
             }
             else if (holdsSeen < holdCount)
             {
@@ -138,10 +144,10 @@ final class ClientPool implements AutoCloseable
         }
     }
 
-    /** Sets the mean pause of each client between two of its scenarios. */
-    void thinkTimeMs(final int value)
+    /** The clients send without a pause for a moment. */
+    void hurry()
     {
-        thinkTimeMs = value;
+        hurryUntilNs = System.nanoTime() + HURRY_NS;
     }
 
     void onAnswersHeld()

@@ -45,7 +45,8 @@ public final class ClientWorkload implements Workload
     /**
      * @param requests the least number in each round. Its faults are spread over them.
      * @param requestsBetweenFaults for which the clients recover from each fault before the next.
-     * @param thinkTimeMs the mean pause of a client between two of its scenarios.
+     * @param thinkTimeMs the mean pause of a client between two of its scenarios, while the exchange recovers. It
+     *     leaves the cores to the processes that restart. A fault begins under full load.
      */
     public record Pace(int requests, int requestsBetweenFaults, int thinkTimeMs)
     {
@@ -80,9 +81,8 @@ public final class ClientWorkload implements Workload
         readers.add(new LossyFeedReader(endpoints, true, history, seed));
         readers.add(new LossyFeedReader(endpoints, false, history, seed));
         readers.forEach(LossyFeedReader::start);
-        clients = new ClientPool(endpoints, markets, history, random);
+        clients = new ClientPool(endpoints, markets, history, random, pace.thinkTimeMs());
         revoker = new KeyRevoker(endpoints, markets.accountId(0), history, pace.thinkTimeMs() / 2);
-        clients.thinkTimeMs(pace.thinkTimeMs());
         clients.start();
         revoker.start();
     }
@@ -110,6 +110,7 @@ public final class ClientWorkload implements Workload
                 throw new CommandFailure("no request has succeeded for " + STALL_TIMEOUT_MS + " ms " +
                     history.failures().stream().limit(FINDINGS_SHOWN_BY_RULE).toList());
             }
+            clients.hurry();
             Await.pause();
         }
     }
@@ -132,9 +133,12 @@ public final class ClientWorkload implements Workload
     public boolean check(final boolean isLast)
     {
         final RunCounters tally = history.tally();
-        clients.thinkTimeMs(0);
         awaitRequests(pace.requests());
-        Await.until(STALL_TIMEOUT_MS / 2, () -> tally.missingRequests().isEmpty());
+        Await.until(STALL_TIMEOUT_MS / 2, () ->
+        {
+            clients.hurry();
+            return tally.missingRequests().isEmpty();
+        });
         final List<Finding> findings = new ArrayList<>(revoker.finish());
         clients.finish();
         stopClients();
