@@ -40,7 +40,8 @@ final class ClusterPreset extends Preset
     int runIsolated(final List<String> arguments)
     {
         final int code = super.runIsolated(arguments);
-        return 0 != code || isControl || options.isShort() || !plan.has(Fault.POWER_CUT) ? code :
+        final boolean hasCutPower = plan.has(Fault.POWER_CUT) && Facility.POWER.missingPrograms().isEmpty();
+        return 0 != code || isControl || options.isShort() || !hasCutPower ? code :
             super.runIsolated(Stream.concat(arguments.stream(), Stream.of(ChaosCommand.CONTROL)).toList());
     }
 

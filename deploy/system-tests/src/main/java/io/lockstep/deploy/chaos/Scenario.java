@@ -30,7 +30,7 @@ record Scenario(
     private static final long STEP_INTERVAL_MS = 300;
 
     /**
-     * Returns true if no check had a finding, and every outage ended by itself.
+     * Returns true if no check had a finding, every outage ended by itself, and no process crashed.
      *
      * @param seed of the first round. Later rounds have the following seeds.
      * @param minutes after which no new fault starts.
@@ -57,8 +57,9 @@ record Scenario(
             lines.addAll(workload.summary());
             final String result = lines.remove(lines.size() - 1);
             lines.forEach(progress::say);
-            progress.say(journal + ": " + result + ", outages that needed an operator " + outageCount + leftOut);
-            return isWell;
+            progress.say(journal + ": " + result + ", unprovoked exits " + journal.unprovokedExitCount() +
+                ", outages that needed an operator " + outageCount + leftOut);
+            return isWell && 0 == journal.unprovokedExitCount();
         }
     }
 

@@ -17,6 +17,7 @@ public final class FaultJournal
     private final Map<String, OutageRecorder> outages = new TreeMap<>();
     private Fault latest;
     private long needlessElectionCount;
+    private int unprovokedExitCount;
 
     public FaultJournal(final Progress progress)
     {
@@ -31,6 +32,17 @@ public final class FaultJournal
     void onBegin(final Fault fault)
     {
         latest = fault;
+    }
+
+    void onUnprovokedExit(final String process)
+    {
+        unprovokedExitCount++;
+        progress.say("FAIL " + process + " has exited during " + latest() + ", which was not aimed at it");
+    }
+
+    public int unprovokedExitCount()
+    {
+        return unprovokedExitCount;
     }
 
     /** The words of the fault that began last. */

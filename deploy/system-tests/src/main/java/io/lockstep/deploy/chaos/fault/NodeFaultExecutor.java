@@ -48,7 +48,8 @@ final class NodeFaultExecutor
         this.random = random;
     }
 
-    void execute(final Fault fault)
+    /** Returns the nodes that may have exited. A pause can end a node too. */
+    List<Integer> execute(final Fault fault)
     {
         final int leader = awaitLeader();
         final List<Integer> followers = new ArrayList<>(others(leader));
@@ -82,6 +83,15 @@ final class NodeFaultExecutor
             case FOLLOWER_LAGS -> loseLeaderOf(follower, leader);
             default -> throw new IllegalArgumentException("not a fault of the nodes: " + fault.words());
         }
+        return switch (fault)
+        {
+            case LEADER_KILLED, LEADER_STOPPED, LEADER_ASLEEP, LEADER_HOST_LOST, FOLLOWER_LAGS -> List.of(leader);
+            case FOLLOWER_KILLED, FOLLOWER_ASLEEP, FOLLOWER_HOST_LOST -> List.of(follower);
+            case SNAPSHOT_KILLED, DISK_FULL, DISK_EMPTIED, FILE_DAMAGED -> List.of(either);
+            case TWO_NODES_KILLED -> others(either);
+            case ALL_NODES_KILLED, POWER_CUT -> NODES;
+            default -> List.of();
+        };
     }
 
     /** An election may have begun since the last recovery, on a busy machine. */
@@ -186,10 +196,20 @@ final class NodeFaultExecutor
     {
         topology.network().dropPackets(follower, List.of(leader), 100);
         RecoveryMonitor.pause(LAG_MS);
+        final int third = others(leader).stream().filter((node) -> node != follower).findFirst().orElseThrow();
+        if (!Await.until(STARTS_WITHIN_MS, () -> logPosition(follower) < logPosition(third)))
+        {
+            throw new CommandFailure(name(follower) + " does not lag, although it gets no packet from the leader");
+        }
         topology.cutPower(List.of(leader));
         topology.network().heal(List.of(follower));
         stayAway(List.of(leader));
         topology.restorePower();
+    }
+
+    private long logPosition(final int node)
+    {
+        return Json.number(topology.status(node).get("logPosition"));
     }
 
     private void empty(final int node)
@@ -199,7 +219,7 @@ final class NodeFaultExecutor
         stayAway(List.of(node));
     }
 
-    /** With a corrupt file a node must fail to start, or agree with its peers. Either way it is then rebuilt. */
+    /** With a corrupt file a node must stay out of the cluster, or agree with its peers. It is then rebuilt. */
     private void damage(final int node)
     {
         topology.halt(name(node));
@@ -208,7 +228,7 @@ final class NodeFaultExecutor
         topology.start(name(node));
         final BooleanSupplier hasAgreed = () -> Json.number(topology.status(node).get("agreedEventSeq")) > 0;
         Await.until(STARTS_WITHIN_MS, () -> hasAgreed.getAsBoolean() || !topology.isRunning(name(node)));
-        progress.say(damage + (hasAgreed.getAsBoolean() ? "; it agrees with the others" : "; it does not start"));
+        progress.say(damage + (hasAgreed.getAsBoolean() ? "; it agrees with the others" : "; it does not join"));
         empty(node);
     }
 }

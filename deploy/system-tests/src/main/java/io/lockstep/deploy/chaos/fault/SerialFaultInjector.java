@@ -6,9 +6,12 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -58,9 +61,13 @@ public final class SerialFaultInjector implements FaultInjector
         }
         final long termBefore = term();
         workload.meters().values().forEach(ResponseMeter::takeLongestGapMs);
+        final Map<String, Optional<Long>> pids = new HashMap<>();
+        topology.statusPages().keySet().forEach((process) -> pids.put(process, topology.pid(process)));
         journal.onBegin(fault);
-        execute(fault);
+        pids.keySet().removeAll(execute(fault));
         recovery.awaitRecovery();
+        pids.keySet().stream().filter((process) -> !pids.get(process).equals(topology.pid(process)))
+            .forEach(journal::onUnprovokedExit);
         final Map<String, Long> waitsMs = new TreeMap<>();
         workload.meters().forEach((way, meter) -> waitsMs.put(way, meter.takeLongestGapMs()));
         journal.onRecovered(fault, waitsMs, term() - termBefore);
@@ -72,22 +79,45 @@ public final class SerialFaultInjector implements FaultInjector
         return Topology.NODES.stream().map(topology::status).mapToLong(Topology::term).max().orElseThrow();
     }
 
-    private void execute(final Fault fault)
+    /** Returns the processes that may have exited. */
+    private Collection<String> execute(final Fault fault)
     {
-        switch (fault)
+        return switch (fault)
         {
-            case GATEWAY_KILLED -> topology.kill(Instance.gateway(1));
-            case SECOND_GATEWAY_KILLED -> topology.kill(Instance.gateway(2));
-            case FEED_KILLED -> topology.kill(Instance.FEEDS.get(random.nextInt(Instance.FEEDS.size())));
-            case BOTH_FEEDS_KILLED -> Instance.FEEDS.forEach(topology::kill);
-            case CONNECTIONS_CUT -> workload.onFault(fault);
-            case CPU_STARVED -> starve();
-            case LEADER_MOVED -> moveLeader((InstalledTopology)topology);
-            case NODE_REPLACED -> ((InstalledTopology)topology)
-                .lockstep(Instance.node((topology.leader() + 1) % Topology.NODES.size()), "cluster replace");
-            case UPGRADED -> ((InstalledTopology)topology).upgrade(recovery::awaitRecovery);
-            default -> nodes.execute(fault);
-        }
+            case GATEWAY_KILLED -> kill(List.of(Instance.gateway(1)));
+            case SECOND_GATEWAY_KILLED -> kill(List.of(Instance.gateway(2)));
+            case FEED_KILLED -> kill(List.of(Instance.FEEDS.get(random.nextInt(Instance.FEEDS.size()))));
+            case BOTH_FEEDS_KILLED -> kill(Instance.FEEDS);
+            case CONNECTIONS_CUT -> withoutExit(() -> workload.onFault(fault));
+            case CPU_STARVED -> withoutExit(SerialFaultInjector::starve);
+            case LEADER_MOVED -> withoutExit(() -> moveLeader((InstalledTopology)topology));
+            case NODE_REPLACED -> replaceFollower((InstalledTopology)topology);
+            case UPGRADED ->
+            {
+                ((InstalledTopology)topology).upgrade(recovery::awaitRecovery);
+                yield topology.statusPages().keySet();
+            }
+            default -> nodes.execute(fault).stream().map(Instance::node).toList();
+        };
+    }
+
+    private List<String> kill(final List<String> processes)
+    {
+        processes.forEach(topology::kill);
+        return processes;
+    }
+
+    private static List<String> withoutExit(final Runnable fault)
+    {
+        fault.run();
+        return List.of();
+    }
+
+    private List<String> replaceFollower(final InstalledTopology installed)
+    {
+        final String follower = Instance.node((topology.leader() + 1) % Topology.NODES.size());
+        installed.lockstep(follower, "cluster replace");
+        return List.of(follower);
     }
 
     private static void starve()

@@ -25,7 +25,7 @@ public enum Facility
         this.programs = List.of(programs);
     }
 
-    List<String> missingPrograms()
+    public List<String> missingPrograms()
     {
         return programs.stream().filter((name) -> !Programs.has(name)).toList();
     }

@@ -311,9 +311,9 @@ public final class InstalledTopology extends Topology
     }
 
     @Override
-    public boolean isRunning(final String process)
+    public Optional<Long> pid(final String process)
     {
-        return mainProcess(process).isPresent();
+        return mainProcess(process).map(ProcessHandle::pid);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -168,9 +169,9 @@ public final class LocalTopology extends Topology implements ExchangeControl
     }
 
     @Override
-    public boolean isRunning(final String process)
+    public Optional<Long> pid(final String process)
     {
-        return exchange.supervisor().livePid(process).isPresent();
+        return exchange.supervisor().livePid(process).stream().boxed().findFirst();
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
@@ -48,7 +49,8 @@ public abstract class Topology implements AutoCloseable
     /** The processes that must be ready again after each fault, with the addresses of their status pages. */
     public abstract Map<String, URI> statusPages();
 
-    public abstract boolean isRunning(String process);
+    /** Empty if the process does not run. */
+    public abstract Optional<Long> pid(String process);
 
     /** Sends SIGKILL, and waits for the exit. */
     public abstract void kill(String process);
@@ -83,6 +85,11 @@ public abstract class Topology implements AutoCloseable
     abstract void endMachine(int node);
 
     abstract void startMachine(int node);
+
+    public final boolean isRunning(final String process)
+    {
+        return pid(process).isPresent();
+    }
 
     /** The machines vanish from the network, and lose all writes that were not fsynced. */
     public final void cutPower(final List<Integer> nodes)
