@@ -4,6 +4,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * A Debian test host with its own systemd, booted by systemd-nspawn on an overlay of the {@link DebianRoot}. Its mounts
@@ -170,7 +172,13 @@ final class SystemdHost
     /** Control groups outlive the namespaces. */
     private void removeCgroups()
     {
-        CGROUP_ROOTS.stream().map((root) -> root.resolve(cgroup)).filter(Files::exists).forEach((group) ->
-            commands.output(name + "-cgroups", List.of("find", group.toString(), "-depth", "-type", "d", "-delete")));
+        CGROUP_ROOTS.forEach((root) -> removeCgroup(root.resolve(cgroup).toFile()));
+    }
+
+    /** Runs no program, so that it also works after an interrupt. A group's files go with it. */
+    private static boolean removeCgroup(final File group)
+    {
+        Stream.ofNullable(group.listFiles(File::isDirectory)).flatMap(Stream::of).forEach(SystemdHost::removeCgroup);
+        return group.delete();
     }
 }
