@@ -118,6 +118,20 @@ public record Bundle(SortedMap<String, Content> files)
         return HostFiles.parse(files.get(path).text());
     }
 
+    /** The files in /etc/lockstep that the settings name and that this bundle lacks, by {@code ROLE.KEY}. */
+    SortedMap<String, String> filesExpectedOnHost()
+    {
+        final SortedMap<String, String> expected = new TreeMap<>();
+        roles().forEach((role) -> properties(role.settingsFile()).forEach((key, path) ->
+        {
+            if (key.endsWith(".file") && path.startsWith(HostFiles.ETC) && !files.containsKey(path))
+            {
+                expected.put(role.word() + "." + key, path);
+            }
+        }));
+        return expected;
+    }
+
     /** @param deb the package to carry, or null. */
     void write(final Path file, final Path deb)
     {

@@ -51,6 +51,9 @@ public final class ClusterDirectory
         final BundleAssembler assembler = new BundleAssembler(cluster, keys());
         final Map<String, Bundle> bundles = new LinkedHashMap<>();
         cluster.hosts().forEach((host) -> bundles.put(host, assembler.bundleOf(host)));
+        bundles.values().stream().flatMap((bundle) -> bundle.filesExpectedOnHost().entrySet().stream()).distinct()
+            .forEach((file) -> out.accept("warning: " + file.getKey() + ": no bundle carries " + file.getValue() +
+                ", because it is not in " + keys() + "; put it there, unless the hosts have their own"));
         assembler.writeFixTrust();
         // The keys exist nowhere else yet.
         DurableFiles.syncTree(keys());

@@ -141,7 +141,8 @@ public final class HostJoiner
     private void removeFormerSecrets()
     {
         Arrays.stream(state.getOrDefault(SECRETS, "").split(","))
-            .filter((path) -> !path.isEmpty() && !bundle.files().containsKey(path)).forEach((path) ->
+            .filter((path) -> !path.isEmpty() && !bundle.files().containsKey(path))
+            .filter((path) -> !bundle.filesExpectedOnHost().containsValue(path)).forEach((path) ->
             {
                 DirectoryTree.delete(at(path));
                 report("removed " + path + ", which this host no longer needs");

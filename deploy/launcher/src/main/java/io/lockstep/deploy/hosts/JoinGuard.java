@@ -43,6 +43,14 @@ final class JoinGuard
         {
             requireSameNode();
         }
+        bundle.filesExpectedOnHost().forEach((key, path) ->
+        {
+            if (!Files.exists(at(path)))
+            {
+                throw new CommandFailure(key + ": neither the bundle nor this host has " + path + "; put it on " +
+                    "this host, or into the folder keys and run lockstep cluster init again");
+            }
+        });
     }
 
     private void requireProgram(final String program, final String debianPackage)

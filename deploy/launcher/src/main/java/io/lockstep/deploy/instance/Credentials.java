@@ -27,6 +27,7 @@ public final class Credentials
     }
 
     private static final Principal FEED = new Principal(Instance.FEED, "EVENT_READER", "");
+    private static final Principal CASHIER = new Principal("cashier", "CASHIER", "");
     private static final List<Principal> PRINCIPALS = List.of(
         new Principal("node", "NODE", ""),
         // The gateway sends the commands of its CASHIER and ADMIN API keys.
@@ -36,7 +37,7 @@ public final class Credentials
         new Principal("admin", "ADMIN,CASHIER", ""));
     /** A local instance uses the administrator's key for both. */
     private static final List<Principal> PRODUCTION = List.of(
-        new Principal("cashier", "CASHIER", ""),
+        CASHIER,
         new Principal(FENCE, "ADMIN", ""));
     private static final List<Principal> EXAMPLES = List.of(
         new Principal("trader-1001", "TRADER", "1001"),
@@ -48,6 +49,12 @@ public final class Credentials
     public void createForProduction(final Instance instance)
     {
         createPrincipals(instance, PRODUCTION);
+        // Adopted keys have no cashier. A cashier.key of another principal is the operator's own, and stays.
+        final Path key = instance.clusterKeyFile(CASHIER.id());
+        if (lacks(instance, CASHIER) && (!Files.exists(key) || read(key).startsWith(CASHIER.id() + ":")))
+        {
+            add(instance, CASHIER);
+        }
         createApiKeys(instance);
     }
 
@@ -108,23 +115,38 @@ public final class Credentials
     /** Whether the principals file comes from a release without feeds. */
     public static boolean lacksFeed(final Instance instance)
     {
-        return !principals(instance).contains("principal." + FEED.id() + ".");
+        return lacks(instance, FEED);
+    }
+
+    private static boolean lacks(final Instance instance, final Principal principal)
+    {
+        return !principals(instance).contains("principal." + principal.id() + ".");
     }
 
     /** Adds the feeds' principal to the principals file. The nodes learn of it at their next start. */
     public void addFeed(final Instance instance)
     {
+        add(instance, FEED);
+    }
+
+    private void add(final Instance instance, final Principal principal)
+    {
         final Path unfinished = DurableFiles.unfinished(instance.principalsFile());
-        replace(unfinished, principals(instance).stripTrailing() + "\n" + createKey(instance, FEED));
+        replace(unfinished, principals(instance).stripTrailing() + "\n" + createKey(instance, principal));
         DurableFiles.syncTree(unfinished.getParent());
         DurableFiles.move(unfinished, instance.principalsFile());
     }
 
     private static String principals(final Instance instance)
     {
+        return read(instance.principalsFile());
+    }
+
+    private static String read(final Path file)
+    {
         try
         {
-            return Files.readString(instance.principalsFile());
+            return Files.readString(file);
         }
         catch (final IOException ex)
         {

@@ -28,6 +28,7 @@ import static io.lockstep.deploy.hosts.TestClusters.full;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -93,10 +94,16 @@ class ClusterDirectoryTest
         final String principals = Files.readString(instance.principalsFile());
         final List<String> lines = new ArrayList<>();
 
-        final ClusterDescription cluster = new ClusterDirectory(dir, lines::add).init(full());
+        final ClusterDescription cluster = new ClusterDirectory(dir, lines::add)
+            .init(full().set("bridge.operations.key.file=/etc/lockstep/cashier.key"));
 
         assertEquals("" + instance.settings().chainId(), cluster.get(ClusterDescription.CHAIN_ID));
-        assertEquals(principals, Bundle.read(directory(dir).bundle("n0")).files().get(HostFiles.PRINCIPALS).text());
+        final Bundle.Content cashier = Bundle.read(directory(dir).bundle("b")).files().get("/etc/lockstep/cashier.key");
+        assertNotNull(cashier);
+        assertEquals(
+            principals + "principal.cashier.roles=CASHIER\n" + cashier.text().replace(":", ".secret=")
+                .replace("cashier.secret", "principal.cashier.secret"),
+            Bundle.read(directory(dir).bundle("n0")).files().get(HostFiles.PRINCIPALS).text());
         assertEquals("admin",
             Bundle.read(directory(dir).bundle("s")).properties(Role.STANDBY.settingsFile()).get("fence.principal"));
         assertTrue(lines.get(0).contains("example traders trader-1001 and trader-1002"), lines.get(0));

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,6 +151,38 @@ class HostJoinerTest
         host.write(Role.NODE.settingsFile(), "node.id=0\ndata.dir=/var/lib/lockstep/node\nidle=spin\n");
         assertTrue(host.join(bundle).contains(
             "kept the old file as /etc/lockstep/node.properties.before-join; the bundle does not set [idle]"));
+    }
+
+    @Test
+    void shouldRequireAFileThatTheBundleNamesButLacksOnTheHost()
+    {
+        final List<String> lines = new ArrayList<>();
+        final ClusterDirectory directory = new ClusterDirectory(dir.resolve("exchange"), lines::add);
+        directory.init(shared().fix(true).set("gateway.fix.tls.certificate.file=/etc/lockstep/fix.pem")
+            .set("gateway.fix.tls.key.file=/etc/lockstep/fix.pem"));
+        final Bundle bundle = Bundle.read(directory.bundle("n0"));
+
+        assertRejected(bundle, "gateway.fix.tls.certificate.file: neither the bundle nor this host has");
+        assertFalse(Files.exists(host.at(HostFiles.IDENTITY)));
+        assertTrue(lines.get(0).startsWith("warning: gateway.fix.tls.certificate.file: "), lines.get(0));
+
+        host.write("/etc/lockstep/fix.pem", "the host's own");
+        host.join(bundle);
+        assertTrue(host.actions.contains(GATEWAY));
+    }
+
+    @Test
+    void shouldKeepAnEarlierBundlesFileThatTheSettingsStillName() throws IOException
+    {
+        final String setting = "gateway.feed.key.file=/etc/lockstep/own.key";
+        bundle(shared());
+        final Path key = Files.writeString(dir.resolve("exchange/keys/own.key"), "own");
+        host.join(bundle(shared().set(setting)));
+        Files.delete(key);
+
+        host.join(bundle(shared().set(setting)));
+
+        assertTrue(Files.exists(host.at("/etc/lockstep/own.key")));
     }
 
     private void assertRejected(final Bundle bundle, final String reason)
