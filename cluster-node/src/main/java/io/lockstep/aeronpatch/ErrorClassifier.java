@@ -33,11 +33,11 @@ public final class ErrorClassifier
      * A node without data does not note the empty terms with which a log may begin. If its replication of the next term
      * is interrupted, Aeron truncates the partial copy and then fails to find the empty term. A retry follows.
      */
-    public static boolean isCatchUpRetry(final Throwable error)
+    public static boolean isCatchUpRetry(final Throwable error, final boolean hasStartedEmpty)
     {
         final String message = String.valueOf(error.getMessage());
         return message.contains("clashing sessionId") && message.contains("alias=catchup") ||
-            message.contains("unknown leadershipTermId") &&
+            hasStartedEmpty && message.contains("unknown leadershipTermId") &&
             Arrays.stream(error.getStackTrace()).anyMatch((at) -> "truncateLogEntry".equals(at.getMethodName()));
     }
 }

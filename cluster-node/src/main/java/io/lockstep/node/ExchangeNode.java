@@ -11,6 +11,7 @@ import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.EndOfStreamInjector;
 import io.lockstep.aeronpatch.FormerLeaderGuard;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
+import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.SnapshotRegistrar;
 import io.lockstep.aeronpatch.TornEventTruncator;
 import io.lockstep.aeronpatch.TornRecordingRepairer;
@@ -87,6 +88,7 @@ public final class ExchangeNode implements AutoCloseable
     private HostLossDetector hostLossDetector;
     private LeaderMover leaderMover;
     private RebuildReporter rebuildReporter;
+    private volatile boolean hasStartedEmpty;
     private volatile boolean isClosing;
 
     ExchangeNode(
@@ -105,8 +107,8 @@ public final class ExchangeNode implements AutoCloseable
         {
             RestoreGuard.requireInstalled(configuration.dataDir());
             final NodeContexts contexts = new NodeContexts(
-                configuration, principals, watch, new NodeErrorHandler(status, () -> isClosing), this::onTermination,
-                wakeupGroup);
+                configuration, principals, watch, new NodeErrorHandler(status, () -> isClosing, () -> hasStartedEmpty),
+                this::onTermination, wakeupGroup);
             mediaDriver = MediaDriver.launch(contexts.mediaDriver());
             counters = new NodeCounters(mediaDriver);
             final LatestSnapshotTracker snapshots =
@@ -118,6 +120,7 @@ public final class ExchangeNode implements AutoCloseable
             TornRecordingRepairer.repair(contexts.archiveDir().toPath(), Profile.DURABLE == configuration.profile());
             archive = Archive.launch(contexts.archive());
             eventDisk = contexts.eventDisk(archive);
+            hasStartedEmpty = !RecordingLogFile.exists(contexts.clusterDir());
             rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);

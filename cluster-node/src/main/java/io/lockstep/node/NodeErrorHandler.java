@@ -15,10 +15,15 @@ final class NodeErrorHandler implements ErrorHandler
 {
     private final NodeStatus status;
     private final BooleanSupplier isClosing;
+    private final BooleanSupplier hasStartedEmpty;
 
-    /** @param isClosing true during shutdown, when errors are expected because the agents stop one by one. */
-    NodeErrorHandler(final NodeStatus status, final BooleanSupplier isClosing)
+    /**
+     * @param isClosing true during shutdown, when errors are expected because the agents stop one by one.
+     * @param hasStartedEmpty true if this process found no log.
+     */
+    NodeErrorHandler(final NodeStatus status, final BooleanSupplier isClosing, final BooleanSupplier hasStartedEmpty)
     {
+        this.hasStartedEmpty = hasStartedEmpty;
         this.status = status;
         this.isClosing = isClosing;
     }
@@ -39,7 +44,7 @@ final class NodeErrorHandler implements ErrorHandler
         {
             NodeLog.LOG.warn(error.getMessage());
         }
-        else if (ErrorClassifier.isCatchUpRetry(error))
+        else if (ErrorClassifier.isCatchUpRetry(error, hasStartedEmpty.getAsBoolean()))
         {
             // Aeron puts its category into the message.
             NodeLog.LOG.warn("retrying to catch up with the leader: {}", error.getMessage().replace("ERROR - ", ""));

@@ -12,7 +12,8 @@ class NodeErrorHandlerTest
 {
     private final NodeStatus status = new NodeStatus();
     private boolean isClosing;
-    private final NodeErrorHandler errors = new NodeErrorHandler(status, () -> isClosing);
+    private boolean hasStartedEmpty;
+    private final NodeErrorHandler errors = new NodeErrorHandler(status, () -> isClosing, () -> hasStartedEmpty);
 
     @Test
     void shouldCountFaultsOnly()
@@ -28,6 +29,20 @@ class NodeErrorHandlerTest
         isClosing = true;
         errors.onError(new IllegalStateException());
         assertEquals(2, status.errorCount());
+    }
+
+    @Test
+    void shouldExcuseAnUnknownTermOnlyOnANodeThatStartedEmpty()
+    {
+        final Exception error = new IllegalStateException("unknown leadershipTermId=0");
+        error.setStackTrace(new StackTraceElement[]{new StackTraceElement("Agent", "truncateLogEntry", null, 1)});
+
+        errors.onError(error);
+        assertEquals(1, status.errorCount());
+
+        hasStartedEmpty = true;
+        errors.onError(error);
+        assertEquals(1, status.errorCount());
     }
 
     private static RegistrationException clash(final String channel)
