@@ -1,6 +1,7 @@
 package io.lockstep.gateway;
 
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.gateway.cluster.BridgeProbe;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.GenesisStarter;
 import io.lockstep.gateway.cluster.KeyMigrator;
@@ -50,7 +51,8 @@ final class ApiKeyKeeper implements AutoCloseable
             configuration.importsApiKeys() ? file : file.withoutKeys(), file.sealer(principalSecret), agent, maxAgeNs);
         migrator = new KeyMigrator(agent, store);
         genesis = null == configuration.genesisChainId() ? null : new GenesisStarter(
-            agent, configuration.genesisChainId(), Path.of(configuration.apiKeysFile() + ".genesis"));
+            agent, configuration.genesisChainId(), Path.of(configuration.apiKeysFile() + ".genesis"),
+            new BridgeProbe(configuration.watchedProcesses())::hasEvents);
         agent.confirmKeys(Math.min(MAX_PROBE_INTERVAL_NS, maxAgeNs / MIN_PROBES_PER_MAX_AGE), store::whyStale);
     }
 

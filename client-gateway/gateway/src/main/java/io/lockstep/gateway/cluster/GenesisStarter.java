@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Starts a new exchange, at the newest feature level. The nodes ignore a genesis, and its level, if they have had one.
  * <p>
- * A gateway that has once seen the exchange never sends it. Nodes without events have then lost their data, and need a
- * restore, not an empty exchange that is open. {@link #poll} blocks, and is for one background thread.
+ * A gateway that has once seen the exchange, or a bridge with events, never sends it. Nodes without events have then
+ * lost their data, and need a restore, not an empty exchange that is open. {@link #poll} blocks, and is for one
+ * background thread.
  */
 public final class GenesisStarter
 {
@@ -27,12 +29,19 @@ public final class GenesisStarter
     private final AsyncClusterClient port;
     private final long chainId;
     private final Path mark;
+    private final BooleanSupplier hasStoredEvents;
     private long connectedSinceNs = System.nanoTime();
+    private boolean hasSeenEvents;
     private boolean isDone;
 
-    /** @param mark the file that records that this gateway has seen the exchange. */
-    public GenesisStarter(final AsyncClusterClient port, final long chainId, final Path mark)
+    /**
+     * @param mark the file that records that this gateway has seen the exchange.
+     * @param hasStoredEvents whether a bridge has events; it may block.
+     */
+    public GenesisStarter(
+        final AsyncClusterClient port, final long chainId, final Path mark, final BooleanSupplier hasStoredEvents)
     {
+        this.hasStoredEvents = hasStoredEvents;
         this.port = port;
         this.chainId = chainId;
         this.mark = mark;
@@ -53,9 +62,17 @@ public final class GenesisStarter
         {
             connectedSinceNs = System.nanoTime();
         }
-        else if (!Files.exists(mark))
+        else if (!hasSeenEvents && !Files.exists(mark))
         {
-            send();
+            if (hasStoredEvents.getAsBoolean())
+            {
+                // The bridge may be stopped next, for the restore.
+                remember();
+            }
+            else
+            {
+                send();
+            }
         }
         else if (System.nanoTime() - connectedSinceNs > WARNING_DELAY_NS && null == status.notReady())
         {
@@ -98,6 +115,12 @@ public final class GenesisStarter
     private void finish()
     {
         isDone = true;
+        remember();
+    }
+
+    private void remember()
+    {
+        hasSeenEvents = true;
         try
         {
             if (!Files.exists(mark))

@@ -1,19 +1,25 @@
 package io.lockstep.gateway.cluster;
 
+import com.sun.net.httpserver.HttpServer;
+import io.lockstep.settings.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class GenesisStarterTest
 {
     private final List<String> sent = new ArrayList<>();
+    private final List<Endpoint> bridges = new ArrayList<>();
 
     @TempDir
     private Path dir;
@@ -52,6 +58,56 @@ class GenesisStarterTest
         assertEquals(List.of(), sent);
     }
 
+    @Test
+    void shouldNotStartAnEmptyExchangeOnceABridgeHasReportedEvents() throws IOException
+    {
+        final HttpServer bridge = bridgeAt(7);
+        try
+        {
+            start().poll();
+        }
+        finally
+        {
+            bridge.stop(0);
+        }
+        start().poll();
+
+        assertEquals(List.of(), sent);
+    }
+
+    @Test
+    void shouldSendGenesisBesideAnEmptyBridgeAndOneThatIsDown() throws IOException
+    {
+        final HttpServer empty = bridgeAt(0);
+        try
+        {
+            bridgeAt(7).stop(0);
+            start().poll();
+        }
+        finally
+        {
+            empty.stop(0);
+        }
+
+        assertEquals(List.of("Genesis"), sent);
+    }
+
+    private HttpServer bridgeAt(final long journalEventSeq) throws IOException
+    {
+        final byte[] metrics =
+            ("other 1\nlockstep_bridge_event_seq{stage=\"journal\"} " + journalEventSeq + "\n").getBytes(UTF_8);
+        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/metrics", (exchange) ->
+        {
+            exchange.sendResponseHeaders(200, metrics.length);
+            exchange.getResponseBody().write(metrics);
+            exchange.close();
+        });
+        server.start();
+        bridges.add(new Endpoint("127.0.0.1", server.getAddress().getPort()));
+        return server;
+    }
+
     private GenesisStarter start()
     {
         final AsyncClusterClient port = (AsyncClusterClient)Proxy.newProxyInstance(
@@ -64,6 +120,6 @@ class GenesisStarterTest
                 sent.add(((ClusterCommand)arguments[1]).name());
                 return completedFuture(Outcome.of(answer, null));
             });
-        return new GenesisStarter(port, 42, dir.resolve("mark"));
+        return new GenesisStarter(port, 42, dir.resolve("mark"), new BridgeProbe(bridges)::hasEvents);
     }
 }
