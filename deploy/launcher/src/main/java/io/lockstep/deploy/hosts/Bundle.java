@@ -141,7 +141,8 @@ public record Bundle(SortedMap<String, Content> files)
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(unfinished));
             ZipOutputStream zip = new ZipOutputStream(out))
         {
-            out.write(BundleScript.text(host(), deb, files.containsKey(HostFiles.TUNNEL)).getBytes(UTF_8));
+            out.write(BundleScript.text(host(), cluster().address(host()), deb, files.containsKey(HostFiles.TUNNEL))
+                .getBytes(UTF_8));
             if (null != deb)
             {
                 Files.copy(deb, out);

@@ -25,12 +25,14 @@ final class BundleAssembler
 
     private final ClusterDescription cluster;
     private final Path keys;
+    private final boolean offersGenesis;
     private final Map<String, ServerIdentity> fixIdentities = new TreeMap<>();
 
-    BundleAssembler(final ClusterDescription cluster, final Path keys)
+    BundleAssembler(final ClusterDescription cluster, final Path keys, final boolean offersGenesis)
     {
         this.cluster = cluster;
         this.keys = keys;
+        this.offersGenesis = offersGenesis;
     }
 
     Bundle bundleOf(final String host)
@@ -85,6 +87,10 @@ final class BundleAssembler
     private void addRole(final Map<String, Content> files, final String host, final Role role)
     {
         final Map<String, String> settings = RoleSettings.of(cluster, host, role);
+        if (Role.GATEWAY == role && offersGenesis)
+        {
+            settings.putIfAbsent("genesis.chain.id", cluster.get(ClusterDescription.CHAIN_ID));
+        }
         final Map<String, String> secrets = new HashMap<>();
         settings.forEach((key, path) ->
         {

@@ -15,6 +15,16 @@ final class BundleScript
         fail() { echo "lockstep: $*" >&2; exit 1; }
         [ "$(id -u)" = 0 ] || fail "run this as root: sudo sh $0"
         """;
+    /** Without {@code ip}, only the join checks the address, after the package is installed. */
+    private static final String CHECK_ADDRESS = """
+        if addresses=$(PATH="$PATH:/usr/sbin:/sbin" ip -o -4 address 2> /dev/null); then
+          case "$addresses" in
+            *" inet %2$s"[/\\ ]*) ;;
+            *) fail "this is the bundle of %1$s at %2$s, but this host does not have that address;" \\
+              "use its own bundle, or correct it with lockstep cluster init" ;;
+          esac
+        fi
+        """;
     /** Two builds may have one version, so the checksum says whether this package is installed. */
     private static final String INSTALL = """
         export DEBIAN_FRONTEND=noninteractive PATH="$PATH:/usr/sbin:/sbin"
@@ -45,11 +55,12 @@ final class BundleScript
     }
 
     /** @param deb the package that follows the script, or null. */
-    static String text(final String host, final Path deb, final boolean hasTunnel) throws IOException
+    static String text(final String host, final String address, final Path deb, final boolean hasTunnel)
+        throws IOException
     {
         final String install = null == deb ? "" : INSTALL.formatted(Digest.of(List.of(deb)), Files.size(deb)) +
             (hasTunnel ? "command -v wg-quick > /dev/null || get wireguard-tools\n" : "");
-        final String script = START.formatted(host) + install + JOIN;
+        final String script = START.formatted(host) + CHECK_ADDRESS.formatted(host, address) + install + JOIN;
         return script.replace("+LINE", "+" + (script.lines().count() + 1));
     }
 }

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 public final class ClusterDirectory
 {
     private final Instance instance;
+    private final SiteRecord site;
     private final Consumer<String> out;
 
     /** @param out gets the lines for the operator. */
@@ -29,6 +30,7 @@ public final class ClusterDirectory
     {
         // The keys have the names and places of a local instance's, which "keys --create" also writes.
         this.instance = new Instance(dir);
+        this.site = new SiteRecord(instance.dir());
         this.out = out;
     }
 
@@ -43,12 +45,19 @@ public final class ClusterDirectory
         final ClusterDescription previous =
             ClusterDescription.in(instance.dir()).orElse(new ClusterDescription(Map.of()));
         final ClusterDescription cluster = options.build(chainId(previous), previous);
+        site.requireAtMostOneNewNode(cluster);
         for (final Role role : Role.values())
         {
             checkOverrides(cluster, role);
         }
+        final boolean isNewExchange =
+            previous.values().isEmpty() && !instance.exists() && !Files.exists(instance.principalsFile());
         createKeys(cluster);
-        final BundleAssembler assembler = new BundleAssembler(cluster, keys());
+        if (isNewExchange)
+        {
+            site.offerGenesis(cluster);
+        }
+        final BundleAssembler assembler = new BundleAssembler(cluster, keys(), site.offersGenesis(cluster));
         final Map<String, Bundle> bundles = new LinkedHashMap<>();
         cluster.hosts().forEach((host) -> bundles.put(host, assembler.bundleOf(host)));
         bundles.values().stream().flatMap((bundle) -> bundle.filesExpectedOnHost().entrySet().stream()).distinct()
@@ -58,6 +67,7 @@ public final class ClusterDirectory
         // The keys exist nowhere else yet.
         DurableFiles.syncTree(keys());
         DurableFiles.write(instance.dir().resolve(ClusterDescription.FILE), cluster.text());
+        site.saveNodes(cluster);
 
         final String deb = cluster.values().get(ClusterDescription.PACKAGE);
         bundles.forEach((host, bundle) ->
@@ -77,6 +87,11 @@ public final class ClusterDirectory
                 out.accept(host + " has left the cluster. If it still runs, stop it there: apt remove lockstep");
             }
         }
+        if (previous.values().isEmpty() && !site.offersGenesis(cluster))
+        {
+            out.accept("The keys were adopted, so no gateway starts a new exchange. If this one has never run, " +
+                "start it with: lockstep admin genesis " + cluster.get(ClusterDescription.CHAIN_ID));
+        }
         return cluster;
     }
 
@@ -92,8 +107,11 @@ public final class ClusterDirectory
             "--dir: must be the directory of lockstep cluster init, but " + instance.dir() + " has no " +
             ClusterDescription.FILE));
         final String same = node + "=" + cluster.values().get(ClusterDescription.ADDRESS + node);
-        return init(DescriptionBuilder.replacing(cluster, node, Objects.toString(replacement, same))
-            .debianPackage(deb));
+        final DescriptionBuilder options =
+            DescriptionBuilder.replacing(cluster, node, Objects.toString(replacement, same)).debianPackage(deb);
+        // The exchange has run, and the new host may have a gateway that does not know it.
+        site.withdrawGenesis();
+        return init(options);
     }
 
     private Path keys()

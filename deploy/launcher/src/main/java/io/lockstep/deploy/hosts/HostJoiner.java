@@ -116,7 +116,7 @@ public final class HostJoiner
         }
     }
 
-    /** The first join replaces what an operator may have written, so it keeps a copy and names the lost settings. */
+    /** The first join replaces what an operator may have written, so it keeps a copy and names the differences. */
     private void keepHandWritten(final String path, final Content content)
     {
         final Role role = bundle.roles().stream().filter((it) -> it.settingsFile().equals(path)).findAny().orElse(null);
@@ -134,8 +134,18 @@ public final class HostJoiner
             final TreeSet<String> lost = new TreeSet<>(HostFiles.parse(text).keySet());
             lost.removeAll(HostFiles.parse(content.text()).keySet());
             report("kept the old file as " + path + ".before-join" +
-                (lost.isEmpty() || !path.endsWith(".properties") ? "" : "; the bundle does not set " + lost));
+                (lost.isEmpty() || !path.endsWith(".properties") ? "" : "; the bundle does not set " + lost) +
+                (null == role ? "" : changedValues(HostFiles.parse(text), HostFiles.parse(content.text()))));
         }
+    }
+
+    /** Only for a role's settings, whose secrets are in other files. */
+    private static String changedValues(final Map<String, String> before, final Map<String, String> after)
+    {
+        final String changes = before.keySet().stream()
+            .filter((key) -> after.containsKey(key) && !after.get(key).equals(before.get(key)))
+            .map((key) -> key + " from " + before.get(key) + " to " + after.get(key)).collect(Collectors.joining(", "));
+        return changes.isEmpty() ? "" : "; it changes " + changes;
     }
 
     private void removeFormerSecrets()

@@ -1,6 +1,8 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.settings.Endpoint;
+import io.lockstep.settings.Rule;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +45,7 @@ final class JoinGuard
         {
             requireSameNode();
         }
+        bundle.roles().forEach(this::requireSameDataPath);
         bundle.filesExpectedOnHost().forEach((key, path) ->
         {
             if (!Files.exists(at(path)))
@@ -93,7 +96,7 @@ final class JoinGuard
                 file.getValue().text().strip().equals(HostFiles.read(at(file.getKey())).strip()));
     }
 
-    /** With another id or directory, a node would vote twice or forget what it has acknowledged. */
+    /** With another id or other members, a node would vote twice, or count a quorum that is none. */
     private void requireSameNode()
     {
         final Map<String, String> installed = HostFiles.properties(at(Role.NODE.settingsFile()));
@@ -108,10 +111,31 @@ final class JoinGuard
             throw new CommandFailure("node.id: " + dataDir + " has the data of node " + installed.get("node.id") +
                 ", but the bundle is for node " + wanted.get("node.id") + "; give --node in the order of the ids");
         }
-        if (!at(wanted.get("data.dir")).equals(at(dataDir)))
+        final List<Integer> ports = basePorts(installed);
+        if (!ports.isEmpty() && !ports.equals(basePorts(wanted)))
         {
-            throw new CommandFailure("data.dir: this node's data is in " + dataDir + ", but the bundle names " +
-                wanted.get("data.dir") + "; move the data, or add: --set node.data.dir=" + dataDir);
+            throw new CommandFailure("cluster.members: this node's cluster has " + ports.size() + " members with " +
+                "the base ports " + ports + ", but the bundle has " + basePorts(wanted) + "; keep managing this " +
+                "cluster by hand, or restore a backup onto empty hosts");
+        }
+    }
+
+    private static List<Integer> basePorts(final Map<String, String> settings)
+    {
+        final List<Endpoint> members = Rule.endpoints().parse(settings.getOrDefault("cluster.members", ""));
+        return null == members ? List.of() : members.stream().map(Endpoint::port).toList();
+    }
+
+    /** With another path, a process would start empty, and forget what it has acknowledged. */
+    private void requireSameDataPath(final Role role)
+    {
+        final String installed = HostFiles.properties(at(role.settingsFile())).get(role.dataKey);
+        final String wanted = bundle.properties(role.settingsFile()).get(role.dataKey);
+        if (null != installed && hasData(installed) && !at(wanted).equals(at(installed)))
+        {
+            throw new CommandFailure(role.dataKey + ": this " + role.word() + "'s data is in " + installed +
+                ", but the bundle names " + wanted + "; move the data, or add: --set " + role.word() + "." +
+                role.dataKey + "=" + installed);
         }
     }
 

@@ -86,7 +86,6 @@ final class RoleSettings
     private void gateway()
     {
         client(Role.GATEWAY);
-        values.put("genesis.chain.id", cluster.get(ClusterDescription.CHAIN_ID));
         values.put("operations.processes",
             endpoints(Role.NODE, Role.NODE.httpPort) + "," + endpoints(Role.BRIDGE, Role.BRIDGE.httpPort));
         values.put("api.keys.file", HostFiles.API_KEYS);

@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -106,6 +107,7 @@ class ClusterDirectoryTest
             Bundle.read(directory(dir).bundle("n0")).files().get(HostFiles.PRINCIPALS).text());
         assertEquals("admin",
             Bundle.read(directory(dir).bundle("s")).properties(Role.STANDBY.settingsFile()).get("fence.principal"));
+        assertNull(genesis(dir));
         assertTrue(lines.get(0).contains("example traders trader-1001 and trader-1002"), lines.get(0));
     }
 
@@ -148,6 +150,44 @@ class ClusterDirectoryTest
 
         assertEquals(chain, other.get(ClusterDescription.CHAIN_ID));
         assertFalse(lines.toString().contains("has left"), lines.toString());
+        assertNull(genesis(site));
+
+        // The manual has this step repeated whenever a key changes.
+        Files.writeString(site.resolve(ClusterDescription.FILE), HostFiles.read(dir.resolve(ClusterDescription.FILE)));
+        directory(site).init(full().hosts(Role.NODE, List.of("m0=192.0.2.60", "m1=192.0.2.61", "m2=192.0.2.62")));
+        assertNull(genesis(site));
+    }
+
+    @Test
+    void shouldGiveOnlyOneNodeANewHostUnlessNoneHasJoined() throws IOException
+    {
+        final String chain = directory(dir).init(full()).get(ClusterDescription.CHAIN_ID);
+        final DescriptionBuilder two = full().hosts(Role.NODE, List.of("n0", "m1=192.0.2.61", "m2=192.0.2.62"));
+
+        assertFails("only one node may get a new host at a time, but 2 would", () -> directory(dir).init(two));
+        assertFalse(Files.exists(directory(dir).bundle("m1")));
+
+        Files.delete(dir.resolve("nodes.properties"));
+        directory(dir).init(two);
+        assertEquals(chain, genesis(dir));
+    }
+
+    @Test
+    void shouldOfferTheGenesisUntilANodeIsReplaced()
+    {
+        final String chain = directory(dir).init(full()).get(ClusterDescription.CHAIN_ID);
+        directory(dir).init(full());
+        assertEquals(chain, genesis(dir));
+
+        directory(dir).replace("n1", null, null);
+        assertNull(genesis(dir));
+        directory(dir).init(full());
+        assertNull(genesis(dir));
+    }
+
+    private static String genesis(final Path dir)
+    {
+        return Bundle.read(directory(dir).bundle("g1")).properties(Role.GATEWAY.settingsFile()).get("genesis.chain.id");
     }
 
     /** Alice's keys in RFC 7748, section 6.1. */

@@ -148,9 +148,41 @@ class HostJoinerTest
         host.write(Role.NODE.settingsFile(), "node.id=0\ndata.dir=/srv/node\n");
         assertRejected(bundle, "--set node.data.dir=/srv/node");
 
-        host.write(Role.NODE.settingsFile(), "node.id=0\ndata.dir=/var/lib/lockstep/node\nidle=spin\n");
-        assertTrue(host.join(bundle).contains(
-            "kept the old file as /etc/lockstep/node.properties.before-join; the bundle does not set [idle]"));
+        host.write(Role.NODE.settingsFile(),
+            "node.id=0\ndata.dir=/var/lib/lockstep/node\nidle=spin\nprofile=fast\n");
+        assertTrue(host.join(bundle).contains("kept the old file as /etc/lockstep/node.properties.before-join; " +
+            "the bundle does not set [idle]; it changes profile from fast to durable"));
+    }
+
+    @Test
+    void shouldKeepTheMemberCountAndBasePortOfANodeWithData()
+    {
+        final Bundle bundle = bundle(full());
+        host.join(bundle);
+        host.write("/var/lib/lockstep/node/log", "data");
+        final String node = "node.id=0\ndata.dir=/var/lib/lockstep/node\ncluster.members=";
+
+        host.write(Role.NODE.settingsFile(), node + "a:20000,b:20000,c:20000,d:20000,e:20000");
+        assertRejected(bundle, "cluster.members: ");
+        host.write(Role.NODE.settingsFile(), node + "a:21000,b:21000,c:21000");
+        assertRejected(bundle, "base ports [21000, 21000, 21000]");
+
+        host.write(Role.NODE.settingsFile(), node + "a:20000, b:20000, c:20000");
+        host.join(bundle);
+    }
+
+    @Test
+    void shouldLeaveNoRolesDataBehind()
+    {
+        final Bundle bundle = bundle(shared().hosts(Role.BRIDGE, List.of("n0")));
+        host.join(bundle);
+        host.write("/srv/journal/0", "data");
+        host.write("/srv/keys", "data");
+
+        host.write(Role.BRIDGE.settingsFile(), "journal.dir=/srv/journal");
+        assertRejected(bundle, "--set bridge.journal.dir=/srv/journal");
+        host.write(Role.GATEWAY.settingsFile(), "api.keys.file=/srv/keys");
+        assertRejected(bundle, "--set gateway.api.keys.file=/srv/keys");
     }
 
     @Test

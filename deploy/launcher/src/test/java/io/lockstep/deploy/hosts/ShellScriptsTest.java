@@ -1,0 +1,85 @@
+package io.lockstep.deploy.hosts;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Runs the scripts that root runs on a host, with stand-ins for the programs that would change this machine. */
+class ShellScriptsTest
+{
+    @TempDir
+    private Path dir;
+
+    @Test
+    void shouldInstallNoPackageOnAnotherHost() throws Exception
+    {
+        final Path deb = Files.writeString(dir.resolve("lockstep.deb"), "package");
+        TestClusters.directory(dir).init(TestClusters.full().debianPackage(deb));
+        final String bundle = TestClusters.directory(dir).bundle("n0").toString();
+        stub("id", "echo 0");
+        stub("apt-get", "echo installing; exit 1");
+
+        stub("ip", "echo '2: eth0    inet 192.0.2.100/24 brd 192.0.2.10 scope global eth0'");
+        final String output = run("sh", bundle);
+        assertTrue(output.contains("bundle of n0 at 192.0.2.10"), output);
+        assertFalse(output.contains("installing"), output);
+
+        stub("ip", "echo '2: eth0    inet 192.0.2.10/24 scope global eth0'");
+        assertTrue(run("sh", bundle).contains("installing"));
+        stub("ip", "exit 127");
+        assertTrue(run("sh", bundle).contains("installing"));
+    }
+
+    @Test
+    void shouldNameTheReplyPortsOnlyWhenAHostWithoutABundleIsUpgraded() throws Exception
+    {
+        for (final String program : List.of("adduser", "chown", "chmod", "install", "systemctl"))
+        {
+            stub(program, "");
+        }
+        final String script = Files.readString(Path.of("../package/installers/src/deb/control/postinst"))
+            .replace("/etc/lockstep", dir.toString());
+
+        assertEquals("", run("sh", "-c", script, "postinst", "configure", ""));
+        assertTrue(run("sh", "-c", script, "postinst", "configure", "0.1.0").contains("20400-20463"));
+        Files.createFile(dir.resolve("host.properties"));
+        assertEquals("", run("sh", "-c", script, "postinst", "configure", "0.1.0"));
+    }
+
+    @Test
+    void shouldGiveTheRunWithTheLentKeyAHomeBesideThatKey() throws Exception
+    {
+        stub("install", "");
+        stub("mktemp", "mkdir " + dir + "/lent; echo " + dir + "/lent");
+        stub("setpriv", "echo $HOME");
+        final String function = "eval \"$(sed -n '/^run_with_lent_admin_key()/,/^}/p' ../lockstep)\"";
+
+        assertEquals(dir + "/lent/home\n", run("bash", "-c", function + "; run_with_lent_admin_key open"));
+    }
+
+    private void stub(final String program, final String body) throws IOException
+    {
+        final Path file = Files.createDirectories(dir.resolve("bin")).resolve(program);
+        Files.writeString(file, "#!/bin/sh\n" + body + "\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private String run(final String... command) throws IOException, InterruptedException
+    {
+        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("PATH", dir.resolve("bin") + ":" + System.getenv("PATH"));
+        final Process process = builder.start();
+        final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        process.waitFor();
+        return output;
+    }
+}
