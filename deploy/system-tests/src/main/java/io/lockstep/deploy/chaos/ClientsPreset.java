@@ -48,8 +48,9 @@ final class ClientsPreset extends Preset
         final Topology topology =
             new LocalTopology(instance, exchange, reasonNotIsolated, "idle=park\n", () -> start(instance, exchange));
         final ReplicaChecker replicas = new ReplicaChecker(topology, progress);
+        final int requests = options.isShort() ? SHORT_REQUESTS : REQUESTS;
         final Workload clients = new ClientWorkload(topology, progress, replicas::requireEqual,
-            new ClientWorkload.Pace(options.isShort() ? SHORT_REQUESTS : REQUESTS, REQUESTS_BETWEEN_FAULTS, THINK_TIME_MS));
+            new ClientWorkload.Pace(requests, REQUESTS_BETWEEN_FAULTS, THINK_TIME_MS));
         return serial(topology, clients, plan,
             IntStream.range(0, ((ChaosOptions.Clients)options.preset()).seeds())
                 .mapToObj((round) -> plan.shuffled(topology, new Random(options.seed() + round))).toList(),
