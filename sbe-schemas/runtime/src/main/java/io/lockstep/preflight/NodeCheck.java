@@ -39,6 +39,7 @@ final class NodeCheck
     private final ProcessPlan plan;
     private final ProcessPlan.Node node;
     private final int timeoutMs;
+    private boolean isReady;
 
     private NodeCheck(final ProcessPlan plan, final ProcessPlan.Node node, final int timeoutMs)
     {
@@ -70,20 +71,21 @@ final class NodeCheck
         }
         // The status comes first: a node that is ready before the probe has no excuse for silence.
         final StatusProbe status = StatusProbe.ask(node.status(), timeoutMs);
-        final boolean isReady = null != status && status.isReady();
+        isReady = null != status && status.isReady();
         final InetSocketAddress archive = new InetSocketAddress(address, node.archive().port());
         final boolean hasArchive =
             PortProbe.isAnswered(archive, ARCHIVE_STREAM_ID, PortProbe.SHORTEST_BYTES, timeoutMs);
         if (null == status && !hasArchive)
         {
-            findings.add(NOT_CHECKED.of(UDP, host + " (" + address.getHostAddress() + ") answers on neither UDP " +
-                archive.getPort() + " nor TCP " + node.status().port() + "; start it, or open its firewall to " +
-                plan.host()));
+            final String ip = address.getHostAddress();
+            findings.add(NOT_CHECKED.of(UDP, host + (host.equals(ip) ? "" : " (" + ip + ")") +
+                " answers on neither UDP " + archive.getPort() + " nor TCP " + node.status().port() +
+                "; start it, or open its firewall to " + plan.host()));
             return;
         }
-        addPort("archive", node.archive(), hasArchive, isReady);
-        checkPort("ingress", node.ingress(), INGRESS_STREAM_ID, isReady);
-        checkPort("consensus", node.consensus(), CONSENSUS_STREAM_ID, isReady);
+        addPort("archive", node.archive(), hasArchive);
+        checkPort("ingress", node.ingress(), INGRESS_STREAM_ID);
+        checkPort("consensus", node.consensus(), CONSENSUS_STREAM_ID);
         if (hasArchive)
         {
             checkMtu(archive);
@@ -92,17 +94,25 @@ final class NodeCheck
         findings.add(clock(node, status, plan.host()));
     }
 
-    private void checkPort(final String kind, final Endpoint port, final int streamId, final boolean isReady)
+    /** Ask this after a probe that was not answered: a node that starts or stops is as silent as a firewall. */
+    private boolean hasStayedReady()
+    {
+        final StatusProbe status = isReady ? StatusProbe.ask(node.status(), timeoutMs) : null;
+        isReady = null != status && status.isReady();
+        return isReady;
+    }
+
+    private void checkPort(final String kind, final Endpoint port, final int streamId)
     {
         if (null != port)
         {
             final InetSocketAddress target = port.resolve().get(0);
             addPort(kind, port, !target.isUnresolved() &&
-                PortProbe.isAnswered(target, streamId, PortProbe.SHORTEST_BYTES, timeoutMs), isReady);
+                PortProbe.isAnswered(target, streamId, PortProbe.SHORTEST_BYTES, timeoutMs));
         }
     }
 
-    private void addPort(final String kind, final Endpoint port, final boolean isAnswered, final boolean isReady)
+    private void addPort(final String kind, final Endpoint port, final boolean isAnswered)
     {
         final String name = "the " + kind + " port " + port;
         final String cure = "open UDP " + port.port() + " on " + port.host() + " to " + plan.host();
@@ -112,7 +122,7 @@ final class NodeCheck
         }
         else
         {
-            findings.add(isReady ?
+            findings.add(hasStayedReady() ?
                 FAILED.of(UDP, name + " does not answer, though its node is ready; " + cure + ", and allow replies") :
                 NOT_CHECKED.of(UDP, name + " does not answer, and its node may not be ready; if it is, " + cure));
         }
@@ -132,7 +142,8 @@ final class NodeCheck
             "raise the path's MTU to " + (datagramBytes + headerBytes);
         if (!arrives)
         {
-            findings.add(FAILED.of(MTU, datagrams + " are lost, though short ones arrive; " + cure));
+            findings.add(hasStayedReady() ? FAILED.of(MTU, datagrams + " are lost, though short ones arrive; " + cure) :
+                NOT_CHECKED.of(MTU, datagrams + " are not answered, and the node may not be ready; if it is, " + cure));
         }
         else
         {
@@ -158,9 +169,7 @@ final class NodeCheck
                 final LogonProbe.Result result = logOn(archive, own, key, 0 == i % 2);
                 if (LogonProbe.Result.NO_REPLY == result)
                 {
-                    findings.add(FAILED.of(UDP, "replies from " + node.archive() + " do not arrive on all of " +
-                        replyPorts(own) + ", so elections, replays and sessions would hang; open them on " +
-                        plan.host() + " to the nodes"));
+                    findings.add(noReply(own));
                     return;
                 }
                 if (i < logons.size())
@@ -174,6 +183,17 @@ final class NodeCheck
         {
             findings.add(FAILED.of(UDP, "replies from " + node.archive() + ": " + ex.getMessage()));
         }
+    }
+
+    private Finding noReply(final InetAddress own)
+    {
+        final String replies = "replies from " + node.archive();
+        final String cure = " on " + plan.host() + " to the nodes";
+        return hasStayedReady() ?
+            FAILED.of(UDP, replies + " do not arrive on all of " + replyPorts(own) +
+                ", so elections, replays and sessions would hang; open them" + cure) :
+            NOT_CHECKED.of(UDP, replies + " have not arrived, and the node may not be ready; if it is, open " +
+                replyPorts(own) + cure);
     }
 
     private String replyPorts(final InetAddress own)
