@@ -1,6 +1,10 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Foreground;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.restore.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,12 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import static java.util.stream.Collectors.joining;
@@ -25,8 +28,8 @@ import static java.util.stream.Collectors.joining;
  * Manages the class-data sharing (CDS) archives of an instance's JVMs. A JVM that maps one starts with a third to a
  * half less CPU time. Not thread-safe.
  * <p>
- * A JVM without an archive only lists the classes that it loads, because dumping them at its exit would delay the stop
- * by up to a minute. {@link #keep} has another process dump them.
+ * A JVM without an archive only lists the classes that it loads, because dumping them at its exit would delay its stop
+ * by up to a minute. {@link #keep} has another process dump them, and waits for it.
  */
 public final class CdsArchives
 {
@@ -36,17 +39,6 @@ public final class CdsArchives
     private static final String LIST = ".list";
     /** The file beside a list that holds the JVM's executable and its class path, one on each line. */
     private static final String JVM = ".jvm";
-    /**
-     * Takes groups of four arguments: java, class path, list and archive. The rename keeps JVMs from reading a partial
-     * archive.
-     */
-    private static final String DUMP = """
-        while [ $# -gt 0 ]; do
-          [ -e "$4" ] || { nice -n 19 "$1" -Xshare:dump -XX:+UseSerialGC -Xmx512m -XX:-UsePerfData -cp "$2" \\
-            "-XX:SharedClassListFile=$3" "-XX:SharedArchiveFile=$3.part" && sync "$3.part" && mv "$3.part" "$4"; }
-          rm -f "$3" "$3.part"
-          shift 4
-        done""";
     /** Keeps the JVM from logging about an archive that it cannot use. */
     private static final List<String> QUIET = List.of("-Xshare:auto", "-Xlog:disable", "-Xlog:all=error:stderr");
 
@@ -150,41 +142,60 @@ public final class CdsArchives
     }
 
     /**
-     * Starts a process that dumps the listed classes into the cache at low priority, and may outlive this one. Deletes
-     * older archives of the same kinds; a JVM that still has one mapped is unaffected.
+     * Dumps the listed classes into the cache, and leaves no process behind. Deletes older archives of the same kinds;
+     * a JVM that still has one mapped is unaffected.
      *
-     * @return completes when that process has ended.
+     * @param timeoutMs for all archives. Those that it cuts short are left to a later run.
      */
-    CompletableFuture<?> keep(final Predicate<String> kinds)
+    void keep(final Predicate<String> kinds, final long timeoutMs, final Progress progress)
     {
-        final List<String> arguments = new ArrayList<>();
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         try (var lists = Files.newDirectoryStream(fresh, "*" + SUFFIX + LIST))
         {
             for (final Path list : lists)
             {
                 final String name = list.getFileName().toString().replace(SUFFIX + LIST, SUFFIX);
-                if (kinds.test(kindOf(name)))
+                final long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
+                if (leftMs > 0 && kinds.test(kindOf(name)) && !Files.exists(cache.resolve(name)))
                 {
                     Files.createDirectories(cache);
                     deleteOthers(name);
-                    arguments.addAll(Files.readAllLines(fresh.resolve(name + JVM)));
-                    // The instance's directory may be deleted before the dump, and other instances share the cache.
-                    arguments.add(Files.move(list, cache.resolve(name + '.' + UUID.randomUUID())).toString());
-                    arguments.add(cache.resolve(name).toString());
+                    progress.say("writing the class-data archive of " + kindOf(name) + ", for faster starts");
+                    dump(name, leftMs);
                 }
             }
-            if (!arguments.isEmpty())
+        }
+        catch (final IOException | UncheckedIOException | CommandFailure ex)
+        {
+            // Best effort: archives only save time, so a full disk or a slow dump must not fail the shutdown.
+        }
+    }
+
+    /** Dumps outside the cache and renames within it, so that no JVM finds a partial archive there. */
+    private void dump(final String name, final long timeoutMs) throws IOException
+    {
+        final List<String> jvm = Files.readAllLines(fresh.resolve(name + JVM));
+        final Path dumped = fresh.resolve(name);
+        // Other instances share the cache, which may be on another file system.
+        final Path copy = cache.resolve(name + '.' + UUID.randomUUID());
+        try
+        {
+            final ProcessBuilder dump = new ProcessBuilder(
+                jvm.get(0), "-Xshare:dump", "-Xrs", "-XX:+UseSerialGC", "-Xmx512m", "-XX:-UsePerfData",
+                "-cp", jvm.get(1), "-XX:SharedClassListFile=" + fresh.resolve(name + LIST),
+                "-XX:SharedArchiveFile=" + dumped)
+                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+            if (0 == Foreground.run("the dump of " + name, dump, timeoutMs))
             {
-                arguments.addAll(0, List.of("sh", "-c", DUMP, "sh"));
-                return new ProcessBuilder(arguments).redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().onExit();
+                DurableFiles.sync(Files.move(dumped, copy));
+                DurableFiles.move(copy, cache.resolve(name));
             }
         }
-        catch (final IOException ex)
+        finally
         {
-            // Best effort: archives only save time, so a full or read-only disk must not fail the shutdown.
+            Files.deleteIfExists(dumped);
+            Files.deleteIfExists(copy);
         }
-        return CompletableFuture.completedFuture(null);
     }
 
     private static String kindOf(final String name)

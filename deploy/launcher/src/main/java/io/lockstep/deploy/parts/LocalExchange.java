@@ -30,6 +30,8 @@ public final class LocalExchange
 {
     /** On a busy machine a store takes a minute to flush its memory. */
     private static final long STOP_TIMEOUT_MS = 180_000;
+    /** The longest that the missing CDS archives may delay the end of {@link #down}. */
+    private static final long CLASSES_TIMEOUT_MS = 30_000;
     private static final long ABORT_TIMEOUT_MS = 10_000;
 
     private final SourceTree sources;
@@ -419,7 +421,7 @@ public final class LocalExchange
         }
         if (clean)
         {
-            CacheDirLocator.archives(sources, instance).keep((kind) -> true);
+            CacheDirLocator.archives(sources, instance).keep((kind) -> true, CLASSES_TIMEOUT_MS, progress);
         }
         removeTraces();
         return clean;
@@ -503,7 +505,7 @@ public final class LocalExchange
     /** Writes the missing CDS archives of the named running processes, so that their restarts are faster. */
     public void keepClasses(final Set<String> names)
     {
-        CacheDirLocator.archives(sources, instance).keep(names::contains).join();
+        CacheDirLocator.archives(sources, instance).keep(names::contains, Await.TIMEOUT_MS, progress);
     }
 
     /** Starts the bridge with additional JVM options, without waiting for readiness. */

@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.JavaHomes;
+import io.lockstep.deploy.process.Progress;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +65,7 @@ class CdsArchivesTest
         assertFalse(String.join(" ", first).contains("AtExit"), "a dump would delay the stop: " + first);
         run(first);
         assertEquals(first, options(true), "there is no archive yet");
-        archives.keep("tool"::equals).join();
+        keep(Await.TIMEOUT_MS);
 
         final List<String> second = options(true);
         assertTrue(String.join(" ", second).contains("-XX:SharedArchiveFile="), second.toString());
@@ -76,16 +80,38 @@ class CdsArchivesTest
     void shouldNotUseTheClassesOfAnotherBuild() throws IOException, InterruptedException
     {
         run(options(true));
-        archives.keep("tool"::equals).join();
+        keep(Await.TIMEOUT_MS);
         Files.setLastModifiedTime(jar, FileTime.fromMillis(1));
         assertEquals(List.of(), options(false));
         run(options(true));
-        archives.keep("tool"::equals).join();
+        keep(Await.TIMEOUT_MS);
         try (Stream<Path> kept = Files.list(dir.resolve("cache")))
         {
             assertEquals(1, kept.count(), "archives of old builds must go");
         }
         assertFalse(options(false).isEmpty());
+    }
+
+    @Test
+    void shouldEndASlowDumpAndLeaveNoPartOfIt() throws IOException
+    {
+        final Path java = Files.writeString(dir.resolve("java"),
+            "#!/bin/sh\nfor last; do :; done\necho half > \"${last#*=}\"\nexec sleep 600\n");
+        assertTrue(java.toFile().setExecutable(true));
+        final List<String> options = archives.options("tool", java, List.of(jar), true);
+        Files.createFile(Path.of(options.get(options.size() - 1).replaceFirst(".*?=", "")));
+        final List<ProcessHandle> before = ProcessHandle.current().children().toList();
+
+        keep(500);
+
+        assertEquals(List.of(), ProcessHandle.current().children().filter((it) -> !before.contains(it)).toList());
+        assertEquals(List.of(), List.of(dir.resolve("cache").toFile().list()));
+        assertEquals(2, dir.resolve("fresh").toFile().list().length, "only the list and its JVM are left");
+    }
+
+    private void keep(final long timeoutMs)
+    {
+        archives.keep("tool"::equals, timeoutMs, new Progress(new PrintStream(OutputStream.nullOutputStream())));
     }
 
     private List<String> options(final boolean writes)
