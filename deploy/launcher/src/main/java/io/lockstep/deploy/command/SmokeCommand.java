@@ -7,6 +7,7 @@ import io.lockstep.deploy.demo.RemoteSmokeTarget;
 import io.lockstep.deploy.demo.SmokeScenario;
 import io.lockstep.deploy.demo.SmokeTarget;
 import io.lockstep.deploy.hosts.ClusterDescription;
+import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
@@ -80,6 +81,7 @@ public final class SmokeCommand implements Callable<Integer>
             ClusterDescription.in(instance.dir()).map(ClusterProcess::of).orElse(List.of());
         if (!cluster.isEmpty())
         {
+            ClusterPoller.requireAnyAnswer(cluster);
             return new RemoteSmokeTarget(
                 cluster.stream().filter((process) -> Role.GATEWAY == process.role()).findFirst().orElseThrow().uri(),
                 cluster.stream().filter((process) -> Role.NODE == process.role() || Role.BRIDGE == process.role())

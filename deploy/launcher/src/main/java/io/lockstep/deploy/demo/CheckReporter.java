@@ -42,7 +42,7 @@ public final class CheckReporter
         this.timeoutMs = timeoutMs;
     }
 
-    /** Runs a step, unless an earlier step threw an exception. */
+    /** Runs a step, unless an earlier step threw an exception or called {@link #skipLaterSteps}. */
     public void step(final String name, final Step step)
     {
         if (broken)
@@ -64,6 +64,12 @@ public final class CheckReporter
                 (ex instanceof ToolException ? ex.getMessage() : ex.toString()));
         }
         out.flush();
+    }
+
+    /** For a failure from which those of all later steps would follow. */
+    public void skipLaterSteps()
+    {
+        broken = true;
     }
 
     /** Asserts that two values are equal. Numbers are compared by their text, so an Integer can equal a Long. */

@@ -126,7 +126,10 @@ record DemoContext(CheckReporter checks, Instance instance, LocalExchange exchan
         final StateHash hash = new StateHash(
             String.valueOf(reply.json().get("stateHash")), String.valueOf(reply.json().get("logPosition")));
         checks.equal("state hash command", 200, reply.code());
-        checks.eventually("all nodes report state hash " + hash.hash(), () -> hash.dissent(nodes.get()));
+        if (200 == reply.code())
+        {
+            checks.eventually("all nodes report state hash " + hash.hash(), () -> hash.dissent(nodes.get()));
+        }
         return hash;
     }
 }

@@ -43,7 +43,11 @@ public final class SmokeScenario
 
     private void processes()
     {
-        checks.eventually("all are ready", site::notReady);
+        if (!checks.eventually("all are ready", site::notReady))
+        {
+            checks.skipLaterSteps();
+            return;
+        }
         site.pages("/metrics").forEach((process, page) ->
             checks.that(process + " serves its metrics", page.body().contains("\nlockstep_ready 1\n"),
                 page.code() + " without lockstep_ready 1"));
@@ -63,49 +67,66 @@ public final class SmokeScenario
 
     private void trade()
     {
-        final boolean isOpen = openMarket();
-        try
+        boolean hasTraded = false;
+        if (openMarket())
         {
-            if (isOpen)
+            try
             {
-                exchangeOrders();
+                hasTraded = openAccount(SELLER) && openAccount(BUYER) && exchangeOrders();
+            }
+            finally
+            {
+                closeMarket();
             }
         }
-        finally
+        if (!hasTraded)
         {
-            closeMarket();
+            checks.skipLaterSteps();
         }
     }
 
     /** Idempotent: after an earlier run, the create commands are duplicates. */
     private boolean openMarket()
     {
-        boolean isOpen = ok("asset " + COIN, desk.administer("assets",
-            "assetId", Integer.toString(COIN_ASSET), "code", COIN, "scale", "8"));
-        isOpen &= ok("asset " + MONEY, desk.administer("assets",
-            "assetId", Integer.toString(MONEY_ASSET), "code", MONEY, "scale", "8"));
-        isOpen &= ok("instrument " + SYMBOL, desk.administer("instruments",
-            "instrumentId", Integer.toString(INSTRUMENT), "symbol", SYMBOL, "baseAsset", COIN, "quoteAsset", MONEY,
-            "priceScale", "2", "quantityScale", "2", "tickSize", "0.01", "maxPrice", "1000",
-            "lotSize", "0.01", "maxQuantity", "1000", "minNotional", "1", "maxNotional", "1000",
-            "makerFeeBps", "0", "takerFeeBps", "0"));
-        isOpen &= ok("open it", status("TRADING"));
-        for (final long account : new long[]{SELLER, BUYER})
-        {
-            isOpen &= ok("account " + account, desk.administer("accounts", "accountId", Long.toString(account)));
-            desk.createKey(account);
-        }
-        return isOpen;
+        return createAsset(COIN_ASSET, COIN) && createAsset(MONEY_ASSET, MONEY) &&
+            ok("instrument " + SYMBOL, desk.administer("instruments",
+                "instrumentId", Integer.toString(INSTRUMENT), "symbol", SYMBOL, "baseAsset", COIN, "quoteAsset", MONEY,
+                "priceScale", "2", "quantityScale", "2", "tickSize", "0.01", "maxPrice", "1000",
+                "lotSize", "0.01", "maxQuantity", "1000", "minNotional", "1", "maxNotional", "1000",
+                "makerFeeBps", "0", "takerFeeBps", "0")) &&
+            ok("open it", status("TRADING"));
     }
 
-    private void exchangeOrders()
+    private boolean createAsset(final int id, final String code)
     {
-        ok("deposit", move(true, "in-a-", SELLER, COIN, "1"));
-        ok("deposit", move(true, "in-b-", BUYER, MONEY, "10"));
-        final Reply sell = order(SELLER, "SELL");
-        checks.equal("an order rests", "NEW", sell.json().get("status"));
+        return ok("asset " + code,
+            desk.administer("assets", "assetId", Integer.toString(id), "code", code, "scale", "8"));
+    }
+
+    private boolean openAccount(final long account)
+    {
+        final boolean exists =
+            ok("account " + account, desk.administer("accounts", "accountId", Long.toString(account)));
+        if (exists)
+        {
+            desk.createKey(account);
+        }
+        return exists;
+    }
+
+    private boolean exchangeOrders()
+    {
+        if (!ok("deposit", move(true, "in-a-", SELLER, COIN, "1")) ||
+            !ok("deposit", move(true, "in-b-", BUYER, MONEY, "10")) ||
+            !hasStatus("an order rests", "NEW", order(SELLER, "SELL")))
+        {
+            return false;
+        }
         final Reply buy = order(BUYER, "BUY");
-        checks.equal("another takes it", "FILLED", buy.json().get("status"));
+        if (!hasStatus("another takes it", "FILLED", buy))
+        {
+            return false;
+        }
         if (buy.json().get("fills") instanceof List<?> fills && !fills.isEmpty())
         {
             site.checkStored(
@@ -113,6 +134,14 @@ public final class SmokeScenario
         }
         ok("the buyer withdraws the base asset", move(false, "out-a-", BUYER, COIN, "1"));
         ok("the seller withdraws the quote asset", move(false, "out-b-", SELLER, MONEY, "10"));
+        return true;
+    }
+
+    private boolean hasStatus(final String what, final String status, final Reply order)
+    {
+        final boolean has = status.equals(order.json().get("status"));
+        checks.that(what + " = " + status, has, order.toString());
+        return has;
     }
 
     private void closeMarket()

@@ -3,6 +3,7 @@ package io.lockstep.deploy.hosts;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.process.CommandFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 /** Reads the status pages of processes on other hosts. Stateless. */
 public final class ClusterPoller
 {
+    private static final String NO_ANSWER = "no answer: ";
+
     private ClusterPoller()
     {
     }
@@ -21,6 +24,17 @@ public final class ClusterPoller
             .map((process) -> CompletableFuture.supplyAsync(() -> poll(process), (task) -> new Thread(task).start()))
             .toList();
         return new SystemStatus(entries.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** @throws CommandFailure if none of the processes answers, so that waiting for them is pointless. */
+    public static void requireAnyAnswer(final List<ClusterProcess> processes)
+    {
+        final SystemStatus status = poll(processes);
+        if (status.entries().stream().allMatch((entry) -> entry.reason().startsWith(NO_ANSWER)))
+        {
+            throw new CommandFailure("no process of the cluster answers: " + status.notReady() + "; run each bundle " +
+                "on its host, and check that --operator of cluster init admits this machine");
+        }
     }
 
     private static SystemStatus.Entry poll(final ClusterProcess process)
@@ -38,7 +52,7 @@ public final class ClusterPoller
         if (200 != ready.code())
         {
             final String body = ready.body().strip();
-            return 0 == ready.code() ? "no answer: " + body : body.isEmpty() ? "HTTP " + ready.code() : body;
+            return 0 == ready.code() ? NO_ANSWER + body : body.isEmpty() ? "HTTP " + ready.code() : body;
         }
         return Role.NODE == process.role() && 0 == Json.number(page.get("eventSeq")) ? "no genesis yet" : "";
     }
