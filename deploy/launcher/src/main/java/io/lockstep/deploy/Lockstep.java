@@ -39,6 +39,8 @@ import io.lockstep.deploy.command.TopicCommand;
 import io.lockstep.deploy.command.UpCommand;
 import io.lockstep.deploy.command.VerifyBalanceCommand;
 import io.lockstep.deploy.command.VerifyCommand;
+import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.settings.SettingsException;
 import io.lockstep.tools.ToolException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -46,6 +48,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.util.Locale;
 
 /** Entry point of {@code deploy/lockstep COMMAND}. Exit codes: 0 success, 1 failure, 2 usage error. */
@@ -103,13 +108,19 @@ public final class Lockstep implements Runnable
             .setExecutionExceptionHandler((failure, commandLine, parsed) ->
             {
                 commandLine.getErr().println("lockstep: " + explain(failure));
-                return CommandLine.ExitCode.SOFTWARE;
+                return failure instanceof UsageFailure ? CommandLine.ExitCode.USAGE : CommandLine.ExitCode.SOFTWARE;
             });
     }
 
     private static String explain(final Exception failure)
     {
-        return failure instanceof ToolException ? failure.getMessage() : failure.toString();
+        if (failure instanceof UncheckedIOException && failure.getCause() instanceof FileSystemException cause &&
+            null != cause.getFile())
+        {
+            return cause.getFile() + ": " + SettingsException.reason(Path.of(cause.getFile()), cause);
+        }
+        return failure instanceof ToolException || failure instanceof SettingsException ?
+            failure.getMessage() : failure.toString();
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.lockstep.settings;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -23,7 +25,8 @@ public final class SettingsException extends IllegalArgumentException
         return exception;
     }
 
-    private static String reason(final Path file, final IOException cause)
+    /** Why a file could not be used, without the name of an exception's class. */
+    public static String reason(final Path file, final IOException cause)
     {
         if (cause instanceof NoSuchFileException)
         {
@@ -33,6 +36,15 @@ public final class SettingsException extends IllegalArgumentException
         {
             return "permission denied";
         }
-        return Files.isDirectory(file) ? "it is a folder" : cause.getMessage();
+        if (cause instanceof FileAlreadyExistsException)
+        {
+            return "it exists already";
+        }
+        if (Files.isDirectory(file))
+        {
+            return "it is a folder";
+        }
+        return cause instanceof FileSystemException failure && null != failure.getReason() ?
+            failure.getReason() : cause.getMessage();
     }
 }

@@ -5,6 +5,7 @@ import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.settings.Endpoint;
+import io.lockstep.settings.SettingsException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.AccessDeniedException;
@@ -144,7 +145,7 @@ public final class LeaderMove
         }
         catch (final IOException ex)
         {
-            throw rejection("cannot create " + file + ": " + ex);
+            throw rejection("cannot create " + file + ": " + SettingsException.reason(file, ex));
         }
     }
 

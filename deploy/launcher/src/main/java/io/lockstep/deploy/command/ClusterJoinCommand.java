@@ -5,6 +5,7 @@ import io.lockstep.deploy.hosts.HostJoiner;
 import io.lockstep.deploy.hosts.HostSystem;
 import io.lockstep.deploy.process.CommandFailure;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -47,7 +48,11 @@ final class ClusterJoinCommand implements Runnable
     @Override
     public void run()
     {
-        requireRoot();
+        // A wrong name is a usage error for every user.
+        if (!Files.notExists(file))
+        {
+            requireRoot();
+        }
         final PrintWriter out = spec.commandLine().getOut();
         final Bundle bundle = Bundle.read(file);
         final HostJoiner joiner = new HostJoiner(HostSystem.LOCAL, bundle, out::println);

@@ -4,6 +4,7 @@ import io.lockstep.deploy.cluster.LeaderMove;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
@@ -79,9 +80,19 @@ final class MoveLeaderCommand implements Callable<Integer>
     {
         if (null != config)
         {
+            if (Files.notExists(config) || Files.isDirectory(config))
+            {
+                throw new UsageFailure(
+                    "--config: must be a node's properties file, but there is no such file: " + config);
+            }
             return installed(config);
         }
         final Instance instance = InstanceOption.instanceIn(dir);
+        if (null != dir && !instance.exists())
+        {
+            throw new UsageFailure("--dir: must be the directory of a local instance, not " + instance.dir() +
+                "; for a cluster, run the command on a node's host");
+        }
         // The configuration's directory may be closed to this user. Reading the file then gives the reason.
         if (null == dir && !instance.exists() && !Files.notExists(INSTALLED_CONFIG))
         {

@@ -3,8 +3,10 @@ package io.lockstep.deploy.hosts;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.restore.DurableFiles;
-import java.io.BufferedOutputStream;
+import io.lockstep.settings.SettingsException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -86,7 +88,7 @@ public record Bundle(SortedMap<String, Content> files)
         }
         catch (final IOException ex)
         {
-            throw new CommandFailure("cannot read " + file + ": " + ex, ex);
+            throw new UsageFailure(SettingsException.unreadable(file, ex).getMessage(), ex);
         }
         return new Bundle(files);
     }
@@ -138,15 +140,30 @@ public record Bundle(SortedMap<String, Content> files)
         final Path unfinished = DurableFiles.unfinished(file);
         DirectoryTree.delete(unfinished);
         SecretFile.create(unfinished, "");
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(unfinished));
-            ZipOutputStream zip = new ZipOutputStream(out))
+        try (OutputStream out = Files.newOutputStream(unfinished))
         {
-            out.write(BundleScript.text(host(), cluster().address(host()), deb, files.containsKey(HostFiles.TUNNEL))
-                .getBytes(UTF_8));
+            final byte[] zip = zip();
+            final boolean hasTunnel = files.containsKey(HostFiles.TUNNEL);
+            final String script = BundleScript.text(host(), cluster().address(host()), deb, hasTunnel, zip.length);
+            out.write(script.getBytes(UTF_8));
             if (null != deb)
             {
                 Files.copy(deb, out);
             }
+            out.write(zip);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        DurableFiles.move(unfinished, file);
+    }
+
+    private byte[] zip() throws IOException
+    {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes))
+        {
             for (final Map.Entry<String, Content> content : files.entrySet())
             {
                 final ZipEntry entry = new ZipEntry(content.getKey().substring(1));
@@ -156,10 +173,6 @@ public record Bundle(SortedMap<String, Content> files)
                 zip.write(content.getValue().text().getBytes(UTF_8));
             }
         }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        DurableFiles.move(unfinished, file);
+        return bytes.toByteArray();
     }
 }

@@ -148,7 +148,7 @@ final class BundleAssembler
         }
         catch (final IOException | GeneralSecurityException ex)
         {
-            throw new CommandFailure("cannot create the FIX certificate " + file + ": " + ex, ex);
+            throw new CommandFailure("cannot create the FIX certificate " + file + ": " + ex.getMessage(), ex);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.hosts;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,8 +9,12 @@ import java.util.List;
 /** The shell script at the start of a bundle. It installs the package that follows it, and joins. Stateless. */
 final class BundleScript
 {
-    private static final String START = """
+    /** It comes first, because the shell rejects a command that is cut. The size is padded to a fixed width. */
+    private static final String CHECK_SIZE = """
         #!/bin/sh
+        [ $(wc -c < "$0") -eq %-12d ] || { echo "lockstep: $0 is damaged; copy it again" >&2; exit 1; }
+        """;
+    private static final String START = """
         # The Lockstep bundle of %s. It holds secrets. Run it there as root: sh FILE
         set -eu
         fail() { echo "lockstep: $*" >&2; exit 1; }
@@ -54,13 +59,19 @@ final class BundleScript
     {
     }
 
-    /** @param deb the package that follows the script, or null. */
-    static String text(final String host, final String address, final Path deb, final boolean hasTunnel)
+    /**
+     * @param deb the package that follows the script, or null.
+     * @param zipBytes the size of the archive that ends the bundle.
+     */
+    static String text(
+        final String host, final String address, final Path deb, final boolean hasTunnel, final int zipBytes)
         throws IOException
     {
         final String install = null == deb ? "" : INSTALL.formatted(Digest.of(List.of(deb)), Files.size(deb)) +
             (hasTunnel ? "command -v wg-quick > /dev/null || get wireguard-tools\n" : "");
         final String script = START.formatted(host) + CHECK_ADDRESS.formatted(host, address) + install + JOIN;
-        return script.replace("+LINE", "+" + (script.lines().count() + 1));
+        final String rest = script.replace("+LINE", "+" + (CHECK_SIZE.lines().count() + script.lines().count() + 1));
+        final long scriptBytes = (CHECK_SIZE.formatted(0) + rest).getBytes(StandardCharsets.UTF_8).length;
+        return CHECK_SIZE.formatted(scriptBytes + (null == deb ? 0 : Files.size(deb)) + zipBytes) + rest;
     }
 }

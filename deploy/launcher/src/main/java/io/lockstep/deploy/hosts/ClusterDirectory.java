@@ -5,7 +5,9 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.settings.Rule;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -42,6 +44,15 @@ public final class ClusterDirectory
     /** Keeps the keys and the chain id that the directory has. */
     public ClusterDescription init(final DescriptionBuilder options)
     {
+        return describe(options, false);
+    }
+
+    private ClusterDescription describe(final DescriptionBuilder options, final boolean isReplacement)
+    {
+        if (Files.isRegularFile(instance.dir()))
+        {
+            throw new UsageFailure("--dir: must be a directory, but " + instance.dir() + " is a file");
+        }
         final ClusterDescription previous =
             ClusterDescription.in(instance.dir()).orElse(new ClusterDescription(Map.of()));
         final ClusterDescription cluster = options.build(chainId(previous), previous);
@@ -49,6 +60,12 @@ public final class ClusterDirectory
         for (final Role role : Role.values())
         {
             checkOverrides(cluster, role);
+        }
+        warnAboutLoopbackStores(cluster);
+        if (isReplacement)
+        {
+            // The exchange has run, and the new host may have a gateway that does not know it.
+            site.withdrawGenesis();
         }
         final boolean isNewExchange =
             previous.values().isEmpty() && !instance.exists() && !Files.exists(instance.principalsFile());
@@ -103,15 +120,13 @@ public final class ClusterDirectory
      */
     public ClusterDescription replace(final String node, final String replacement, final Path deb)
     {
-        final ClusterDescription cluster = ClusterDescription.in(instance.dir()).orElseThrow(() -> new CommandFailure(
+        final ClusterDescription cluster = ClusterDescription.in(instance.dir()).orElseThrow(() -> new UsageFailure(
             "--dir: must be the directory of lockstep cluster init, but " + instance.dir() + " has no " +
             ClusterDescription.FILE));
         final String same = node + "=" + cluster.values().get(ClusterDescription.ADDRESS + node);
         final DescriptionBuilder options =
             DescriptionBuilder.replacing(cluster, node, Objects.toString(replacement, same)).debianPackage(deb);
-        // The exchange has run, and the new host may have a gateway that does not know it.
-        site.withdrawGenesis();
-        return init(options);
+        return describe(options, true);
     }
 
     private Path keys()
@@ -145,6 +160,17 @@ public final class ClusterDirectory
         overrides.keySet().stream().filter((key) -> key.matches(".*\\.ports?")).forEach((key) -> out.accept(
             "warning: --set " + role.word() + "." + key + ": the firewall and the other hosts know only the " +
             "standard ports"));
+    }
+
+    /** Only a warning, because a store may run on the one host that uses it. No host's own address is loopback. */
+    private void warnAboutLoopbackStores(final ClusterDescription cluster)
+    {
+        for (final String store : List.of(ClusterDescription.KAFKA, ClusterDescription.CQL))
+        {
+            Rule.endpoints().parse(cluster.get(store)).stream().filter((server) -> Addresses.isLoopback(server.host()))
+                .forEach((server) -> out.accept("warning: --" + store + ": " + server + " is a loopback address, so " +
+                    "each host looks for the store on itself; name an address that the hosts reach"));
+        }
     }
 
     private void createKeys(final ClusterDescription cluster)

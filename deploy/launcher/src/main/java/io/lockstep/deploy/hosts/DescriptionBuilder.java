@@ -1,9 +1,8 @@
 package io.lockstep.deploy.hosts;
 
-import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,7 +41,7 @@ public final class DescriptionBuilder
     {
         if (!cluster.hosts(Role.NODE).contains(node))
         {
-            throw new CommandFailure(
+            throw new UsageFailure(
                 "--node: must be one of " + String.join(", ", cluster.hosts(Role.NODE)) + ", not " + node);
         }
         final DescriptionBuilder builder = new DescriptionBuilder().wireGuard(!cluster.tunnels().isEmpty());
@@ -62,12 +61,12 @@ public final class DescriptionBuilder
         final List<String> names = hosts.stream().map((host) -> addHost(role, host)).toList();
         if (names.stream().distinct().count() != names.size())
         {
-            throw new CommandFailure("--" + role.word() + ": a host can run only one " + role.word() + ", but " +
+            throw new UsageFailure("--" + role.word() + ": a host can run only one " + role.word() + ", but " +
                 String.join(", ", names) + " names one twice");
         }
         if (Role.NODE == role && NODE_COUNT != names.size())
         {
-            throw new CommandFailure("--node: must be given " + NODE_COUNT + " times, not " + names.size());
+            throw new UsageFailure("--node: must be given " + NODE_COUNT + " times, not " + names.size());
         }
         return put(HOSTS + role.word(), names);
     }
@@ -77,13 +76,13 @@ public final class DescriptionBuilder
         final Matcher host = HOST.matcher(text);
         if (!host.matches())
         {
-            throw new CommandFailure("--" + role.word() + ": must be NAME or NAME=IP, with a name of letters, " +
+            throw new UsageFailure("--" + role.word() + ": must be NAME or NAME=IP, with a name of letters, " +
                 "digits, dots and dashes, not " + text);
         }
         final String known = addresses.putIfAbsent(host.group(1), host.group(2));
         if (null != known && null != host.group(2) && !known.equals(host.group(2)))
         {
-            throw new CommandFailure(host.group(1) + " has two addresses, " + known + " and " + host.group(2) +
+            throw new UsageFailure(host.group(1) + " has two addresses, " + known + " and " + host.group(2) +
                 "; give it one");
         }
         return host.group(1);
@@ -99,7 +98,7 @@ public final class DescriptionBuilder
     {
         if (replication < 1 || replication > MAX_REPLICATION)
         {
-            throw new CommandFailure("--replication: must be from 1 to " + MAX_REPLICATION + ", not " + replication);
+            throw new UsageFailure("--replication: must be from 1 to " + MAX_REPLICATION + ", not " + replication);
         }
         values.put(ClusterDescription.REPLICATION, Integer.toString(replication));
         return endpoints(ClusterDescription.KAFKA, kafka).endpoints(ClusterDescription.CQL, cql);
@@ -110,7 +109,7 @@ public final class DescriptionBuilder
         final List<Endpoint> endpoints = Rule.endpoints().parse(text);
         if (null == endpoints)
         {
-            throw new CommandFailure("--" + key + ": must be HOST:PORT,HOST:PORT,..., not " + text);
+            throw new UsageFailure("--" + key + ": must be HOST:PORT,HOST:PORT,..., not " + text);
         }
         return put(key, endpoints.stream().map(Endpoint::toString).toList());
     }
@@ -145,7 +144,7 @@ public final class DescriptionBuilder
             final int last = range.matches() ? Integer.parseInt(range.group(null == range.group(2) ? 1 : 2)) : 0;
             if (0 == last || last > MAX_PORT || Integer.parseInt(range.group(1)) > last)
             {
-                throw new CommandFailure("--spare-udp: must be PORT or FIRST-LAST, up to 65535, not " + text);
+                throw new UsageFailure("--spare-udp: must be PORT or FIRST-LAST, up to 65535, not " + text);
             }
         }
         return put(ClusterDescription.SPARED_UDP, ports);
@@ -158,17 +157,17 @@ public final class DescriptionBuilder
         final List<String> roles = Arrays.stream(Role.values()).map(Role::word).toList();
         if (!setting.matches() || !roles.contains(setting.group(1)))
         {
-            throw new CommandFailure(
+            throw new UsageFailure(
                 "--set: must be ROLE.KEY=VALUE, with a role of " + String.join(", ", roles) + ", not " + text);
         }
         if (DERIVED_KEYS.contains(setting.group(2)))
         {
-            throw new CommandFailure(
+            throw new UsageFailure(
                 "--set " + text + ": this key follows from the hosts; change it with --" + setting.group(1));
         }
         if (HostFiles.ADMIN_KEY.equals(setting.group(3)))
         {
-            throw new CommandFailure("--set " + text + ": no process may read admin.key; for deposits and " +
+            throw new UsageFailure("--set " + text + ": no process may read admin.key; for deposits and " +
                 "withdrawals, use " + HostFiles.ETC + "cashier.key");
         }
         values.put(ClusterDescription.SET + setting.group(1) + "." + setting.group(2), setting.group(3));
@@ -192,15 +191,15 @@ public final class DescriptionBuilder
             final String other = names.put(address, name);
             if (null != other)
             {
-                throw new CommandFailure(other + " and " + name + " both have the address " + address +
+                throw new UsageFailure(other + " and " + name + " both have the address " + address +
                     "; to give a host several roles, use one name for all of them");
             }
             values.put(ADDRESS + name, address);
         });
         final String deb = values.get(ClusterDescription.PACKAGE);
-        if (null != deb && !(deb.endsWith(".deb") && Files.isRegularFile(Path.of(deb))))
+        if (null != deb)
         {
-            throw new CommandFailure("--package: must be a .deb file that exists, not " + deb);
+            DebCheck.requireComplete(Path.of(deb));
         }
         final ClusterDescription cluster = new ClusterDescription(values);
         requireSameIds(cluster.hosts(Role.NODE), previous.hosts(Role.NODE));
@@ -233,7 +232,7 @@ public final class DescriptionBuilder
         {
             if (before.contains(node) && before.indexOf(node) != nodes.indexOf(node))
             {
-                throw new CommandFailure("--node: " + node + " is node " + before.indexOf(node) + ", and cannot " +
+                throw new UsageFailure("--node: " + node + " is node " + before.indexOf(node) + ", and cannot " +
                     "become node " + nodes.indexOf(node) + "; keep the order " + String.join(", ", before));
             }
         }

@@ -5,6 +5,7 @@ import io.lockstep.deploy.hosts.Bundle.Content;
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.settings.SettingsException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -72,7 +73,7 @@ final class FileInstaller
         }
         catch (final IOException ex)
         {
-            throw new CommandFailure("cannot install " + file + ": " + ex, ex);
+            throw new CommandFailure("cannot install " + file + ": " + SettingsException.reason(file, ex), ex);
         }
     }
 }

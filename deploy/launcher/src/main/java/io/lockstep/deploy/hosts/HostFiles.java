@@ -2,6 +2,7 @@ package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.settings.PropertiesParser;
+import io.lockstep.settings.SettingsException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -48,7 +49,7 @@ final class HostFiles
         }
         catch (final IOException ex)
         {
-            throw new CommandFailure("cannot read " + file + ": " + ex, ex);
+            throw new CommandFailure("cannot read " + file + ": " + SettingsException.reason(file, ex), ex);
         }
     }
 

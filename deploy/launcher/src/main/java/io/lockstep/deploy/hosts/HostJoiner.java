@@ -189,16 +189,18 @@ public final class HostJoiner
             system.require(SYSTEMCTL, "enable", unit);
             hasChanged = true;
         }
+        final String cure = FIREWALL_UNIT.equals(unit) ?
+            "The firewall needs the package nftables, and in a container CAP_NET_ADMIN." : "";
         final String digest = Digest.of(inputs);
         if (!system.run(SYSTEMCTL, "is-active", unit).isSuccess())
         {
             system.run(SYSTEMCTL, "reset-failed", unit);
-            system.require(SYSTEMCTL, "restart", unit);
+            system.activate("restart", unit, cure);
             report("started " + unit);
         }
         else if (!digest.equals(state.get(unit)))
         {
-            system.require(SYSTEMCTL, renewal, unit);
+            system.activate(renewal, unit, cure);
             report(renewal + "ed " + unit);
         }
         state.put(unit, digest);

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 
 /** The machine on which a bundle is installed. Tests replace it. */
 public interface HostSystem
@@ -44,7 +45,7 @@ public interface HostSystem
             }
             catch (final IOException ex)
             {
-                throw new CommandFailure("cannot list this host's addresses: " + ex, ex);
+                throw new CommandFailure("cannot list this host's addresses: " + ex.getMessage(), ex);
             }
         }
 
@@ -68,6 +69,24 @@ public interface HostSystem
 
     /** The name of the user that owns such files. */
     String owner(Bundle.Access access);
+
+    /**
+     * Starts, restarts or reloads a unit. A failure quotes the unit's log, because systemctl gives no cause.
+     *
+     * @param cure follows the message; it may be empty.
+     */
+    default void activate(final String verb, final String unit, final String cure)
+    {
+        final String since = "@" + Instant.now().getEpochSecond();
+        final Result result = run("systemctl", verb, unit);
+        if (!result.isSuccess())
+        {
+            run("journalctl", "--sync");
+            final Result log = run("journalctl", "-q", "-o", "cat", "-n", "20", "--since", since, "-u", unit);
+            throw new CommandFailure(("systemctl " + verb + " " + unit + " failed:\n" +
+                (log.isSuccess() && !log.output().isEmpty() ? log : result).output() + "\n" + cure).strip());
+        }
+    }
 
     /** @throws CommandFailure if the program fails. */
     default void require(final String... command)

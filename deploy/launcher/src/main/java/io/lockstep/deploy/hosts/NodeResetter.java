@@ -51,7 +51,7 @@ public final class NodeResetter
             .map((dir) -> new SetAsideFolder(dir, label));
         old.ifPresent((folder) -> folder.fill((name) -> !"lost+found".equals(name)));
         system.run(SYSTEMCTL, "reset-failed", Role.NODE.unit());
-        system.require(SYSTEMCTL, "start", Role.NODE.unit());
+        system.activate("start", Role.NODE.unit(), "");
         return old.map(SetAsideFolder::path);
     }
 

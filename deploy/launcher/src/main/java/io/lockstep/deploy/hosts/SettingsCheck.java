@@ -1,7 +1,7 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.settings.Settings;
 import io.lockstep.settings.SettingsException;
@@ -14,10 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /** Checks settings by the rules of the process itself, so that a typo fails before any host has it. Stateless. */
 final class SettingsCheck
 {
+    private static final String MANUAL = "docs/reference/configuration.md";
+
     private SettingsCheck()
     {
     }
@@ -37,12 +40,21 @@ final class SettingsCheck
         }
         catch (final SettingsException ex)
         {
-            throw new CommandFailure("--set " + role.word() + "." + ex.getMessage(), ex);
+            throw new UsageFailure(ex.getMessage().lines()
+                .map((line) -> "--set " + role.word() + "." + withManual(line))
+                .collect(Collectors.joining("\n")), ex);
         }
         catch (final IOException | ReflectiveOperationException ex)
         {
             throw new IllegalStateException(ex);
         }
+    }
+
+    /** The process's own advice is its --help, which here would be that of cluster init. */
+    private static String withManual(final String error)
+    {
+        return error.replace("see --help for the valid keys", "see " + MANUAL + " for the valid keys")
+            .replaceFirst("did you mean \\S+\\?", "$0 All keys are in " + MANUAL);
     }
 
     private static URL[] classpath(final Role role) throws IOException

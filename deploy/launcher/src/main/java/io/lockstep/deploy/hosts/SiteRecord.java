@@ -1,7 +1,7 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.DirectoryTree;
-import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.restore.DurableFiles;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,7 @@ final class SiteRecord
             .map((node) -> node.getValue() + " to " + nodes.get(node.getKey())).toList();
         if (moved.size() > 1)
         {
-            throw new CommandFailure("--node: only one node may get a new host at a time, but " + moved.size() +
+            throw new UsageFailure("--node: only one node may get a new host at a time, but " + moved.size() +
                 " would (" + String.join(", ", moved) + "), and empty nodes could outvote the data; change one, and " +
                 "wait until lockstep status passes. For a restore, copy keys and " + ClusterDescription.FILE +
                 " to a new --dir. If no host has joined yet, delete " + nodesFile);

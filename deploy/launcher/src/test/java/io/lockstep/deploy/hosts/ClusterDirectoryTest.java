@@ -201,12 +201,38 @@ class ClusterDirectoryTest
     @Test
     void shouldReadABundleBehindItsPackageAndRejectATruncatedOne() throws IOException
     {
-        final Path deb = Files.writeString(dir.resolve("lockstep.deb"), "!<arch>\npackage\n");
+        final Path deb = TestClusters.deb(dir);
         assertEquals("b", bundle(dir, full().debianPackage(deb), "b").host());
 
         final byte[] bytes = Files.readAllBytes(directory(dir).bundle("b"));
         final Path cut = Files.write(dir.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 30));
         assertFails("is not a complete bundle", () -> Bundle.read(cut));
+    }
+
+    @Test
+    void shouldRejectATruncatedPackage() throws IOException
+    {
+        final Path deb = TestClusters.deb(dir);
+        final byte[] bytes = Files.readAllBytes(deb);
+        for (final int missing : List.of(2, 30, 64))
+        {
+            Files.write(deb, Arrays.copyOf(bytes, bytes.length - missing));
+            assertFails("is not a complete Debian package", () -> directory(dir).init(full().debianPackage(deb)));
+        }
+    }
+
+    @Test
+    void shouldNameTheManualForAnUnknownKeyAndWarnAboutAMissingFile()
+    {
+        for (final String key : List.of("nosuch", "http.prot"))
+        {
+            assertFails("reference/configuration.md", () -> directory(dir).init(full().set("gateway." + key + "=1")));
+        }
+
+        final List<String> lines = new ArrayList<>();
+        new ClusterDirectory(dir, lines::add).init(full().set("gateway.http.tls.key.file=/etc/lockstep/key.pem")
+            .set("gateway.http.tls.certificate.file=/etc/lockstep/chain.pem"));
+        assertTrue(lines.toString().contains("no bundle carries /etc/lockstep/chain.pem"), lines.toString());
     }
 
     @Test

@@ -71,6 +71,10 @@ final class FakeHost implements HostSystem
     @Override
     public Result run(final String... command)
     {
+        if ("journalctl".equals(command[0]))
+        {
+            return new Result(true, "the log of " + command[command.length - 1]);
+        }
         final String unit = command[command.length - 1];
         final String action = command[1] + " " + unit;
         if (action.equals(failingAction))

@@ -60,6 +60,17 @@ class HostJoinerTest
     }
 
     @Test
+    void shouldShowWhyTheFirewallDidNotLoad()
+    {
+        host.failingAction = "restart lockstep-firewall.service";
+
+        final String message = assertThrows(CommandFailure.class, () -> host.join(bundle(shared()))).getMessage();
+
+        assertTrue(message.contains("the log of lockstep-firewall.service"), message);
+        assertTrue(message.contains("CAP_NET_ADMIN"), message);
+    }
+
+    @Test
     void shouldRestartOnlyWhatABundleOrAPackageAffects()
     {
         host.join(bundle(shared()));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,7 @@ class ShellScriptsTest
     @Test
     void shouldInstallNoPackageOnAnotherHost() throws Exception
     {
-        final Path deb = Files.writeString(dir.resolve("lockstep.deb"), "package");
+        final Path deb = TestClusters.deb(dir);
         TestClusters.directory(dir).init(TestClusters.full().debianPackage(deb));
         final String bundle = TestClusters.directory(dir).bundle("n0").toString();
         stub("id", "echo 0");
@@ -37,6 +38,22 @@ class ShellScriptsTest
         assertTrue(run("sh", bundle).contains("installing"));
         stub("ip", "exit 127");
         assertTrue(run("sh", bundle).contains("installing"));
+    }
+
+    @Test
+    void shouldCallATruncatedBundleDamagedBeforeItInstalls() throws Exception
+    {
+        TestClusters.directory(dir).init(TestClusters.full().debianPackage(TestClusters.deb(dir)));
+        final byte[] bytes = Files.readAllBytes(TestClusters.directory(dir).bundle("n0"));
+        stub("id", "echo 0");
+        stub("ip", "exit 127");
+        stub("apt-get", "echo installing; exit 1");
+
+        for (final int length : List.of(150, 400, 1_000, bytes.length - 1))
+        {
+            final Path cut = Files.write(dir.resolve("cut"), Arrays.copyOf(bytes, length));
+            assertEquals("lockstep: " + cut + " is damaged; copy it again\n", run("sh", cut.toString()));
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.lockstep.deploy.hosts;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -24,6 +26,18 @@ final class TestClusters
             .admit(Audience.MONITOR, List.of("198.51.100.3"))
             .admit(Audience.CLIENT, List.of("203.0.113.0/24"))
             .stores("kafka:9092", "scylla:9042", 3);
+    }
+
+    /** Writes an archive with the members of a Debian package. */
+    static Path deb(final Path dir) throws IOException
+    {
+        final StringBuilder archive = new StringBuilder("!<arch>\n");
+        for (final String member : List.of("debian-binary", "control.tar.gz", "data.tar.gz"))
+        {
+            // An odd size is padded.
+            archive.append(String.format("%-48s%-10s`\n2.0\n", member, "3"));
+        }
+        return Files.writeString(dir.resolve("lockstep.deb"), archive);
     }
 
     static ClusterDirectory directory(final Path dir)
