@@ -13,8 +13,8 @@ import static io.lockstep.aeronpatch.Reflection.field;
 import static io.lockstep.aeronpatch.Reflection.unreachable;
 
 /**
- * Reaches two things for which the consensus module has no API: a follower's view of its leader, and a leader's
- * resignation. All members are looked up at the start, so another version of Aeron fails then. Thread-safe.
+ * Reaches two things for which the consensus module has no API: a follower's view of its leader, and the start of an
+ * election. All members are looked up at the start, so another version of Aeron fails then. Thread-safe.
  */
 public final class ConsensusInternals
 {
@@ -83,22 +83,45 @@ public final class ConsensusInternals
     }
 
     /**
+     * Makes a follower start an election as if its leader had ended the log, so that it waits neither for the heartbeat
+     * timeout nor for that node's vote. It does nothing if the leader has been replaced meanwhile.
+     * <p>
+     * A forged end-of-stream frame would do the same, but is unsafe. Late datagrams can extend the log beyond it, and
+     * then the service stops reading at the frame while the consensus module goes on.
+     */
+    public void abandon(final Leader leader, final String reason) throws InterruptedException
+    {
+        enterElection(true, reason, () ->
+        {
+            final Leader current = followedLeader();
+            return null != current && current.logSessionId() == leader.logSessionId();
+        });
+    }
+
+    /**
      * Makes the leader end its log and start an election, as it does when it loses its quorum.
      *
      * @return false if this node does not lead that term, or is taking a snapshot.
      */
     public boolean resign(final long termId, final String reason) throws InterruptedException
     {
-        final AtomicBoolean hasResigned = new AtomicBoolean();
+        return enterElection(false, reason,
+            () -> Cluster.Role.LEADER == role.get(agent) && termId == leadershipTermId.getLong(agent));
+    }
+
+    private boolean enterElection(final boolean hasLogEnded, final String reason, final Precondition precondition)
+        throws InterruptedException
+    {
+        final AtomicBoolean hasEntered = new AtomicBoolean();
         executor.run(() ->
         {
             try
             {
-                if (null == election.get(agent) && Cluster.Role.LEADER == role.get(agent) &&
-                    ConsensusModule.State.ACTIVE == state.get(agent) && termId == leadershipTermId.getLong(agent))
+                if (null == election.get(agent) && ConsensusModule.State.ACTIVE == state.get(agent) &&
+                    precondition.holds())
                 {
-                    enterElection.invoke(agent, false, reason);
-                    hasResigned.set(true);
+                    enterElection.invoke(agent, hasLogEnded, reason);
+                    hasEntered.set(true);
                 }
             }
             catch (final ReflectiveOperationException ex)
@@ -106,6 +129,12 @@ public final class ConsensusInternals
                 throw unreachable(ex);
             }
         });
-        return hasResigned.get();
+        return hasEntered.get();
+    }
+
+    /** Evaluated on the consensus module's thread. */
+    private interface Precondition
+    {
+        boolean holds() throws ReflectiveOperationException;
     }
 }

@@ -10,7 +10,6 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
-import io.aeron.protocol.SetupFlyweight;
 import io.lockstep.idle.SelectedReceiveEndpoint;
 import io.lockstep.idle.WakeupGroup;
 import org.agrona.BitUtil;
@@ -37,7 +36,6 @@ public final class DatagramLengthFilter extends SelectedReceiveEndpoint
     private static final int BEGIN = DataHeaderFlyweight.BEGIN_FLAG;
     private static final int WHOLE = DataHeaderFlyweight.BEGIN_AND_END_FLAGS;
 
-    private final EndOfStreamInjector endOfStream;
     private final CanvassPositionLimiter canvassLimiter;
 
     public DatagramLengthFilter(
@@ -46,24 +44,10 @@ public final class DatagramLengthFilter extends SelectedReceiveEndpoint
         final AtomicCounter statusIndicator,
         final MediaDriver.Context context,
         final WakeupGroup wakeupGroup,
-        final EndOfStreamInjector endOfStream,
         final CanvassPositionLimiter canvassLimiter)
     {
         super(channel, dispatcher, statusIndicator, context, wakeupGroup);
-        this.endOfStream = endOfStream;
         this.canvassLimiter = canvassLimiter;
-    }
-
-    @Override
-    public void onSetupMessage(
-        final SetupFlyweight header,
-        final UnsafeBuffer buffer,
-        final int length,
-        final InetSocketAddress srcAddress,
-        final int transportIndex)
-    {
-        endOfStream.onSetup(header);
-        super.onSetupMessage(header, buffer, length, srcAddress, transportIndex);
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.aeron.cluster.client.ClusterException;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/** Recognises Aeron errors that a node survives. Aeron gives them no type or code, so their messages are matched. */
+/** Tells which Aeron errors a node survives. Aeron gives them no type or code, so their messages are matched. */
 public final class ErrorClassifier
 {
     private static final Pattern BROKEN_RECORDING =
@@ -27,6 +27,15 @@ public final class ErrorClassifier
     }
 
     /**
+     * Whether the service container has failed to join the log. It does not try again, and the consensus module waits
+     * for it forever. Only a restart of the node ends that.
+     */
+    public static boolean isFailedJoin(final Throwable serviceError)
+    {
+        return isThrownIn("joinActiveLog", serviceError);
+    }
+
+    /**
      * Aeron Cluster reuses one session id for a follower's catch-up replay. If a busy follower times out and retries,
      * the retry is rejected until the earlier stream has closed. This is harmless.
      * <p>
@@ -37,7 +46,11 @@ public final class ErrorClassifier
     {
         final String message = String.valueOf(error.getMessage());
         return message.contains("clashing sessionId") && message.contains("alias=catchup") ||
-            hasStartedEmpty && message.contains("unknown leadershipTermId") &&
-            Arrays.stream(error.getStackTrace()).anyMatch((at) -> "truncateLogEntry".equals(at.getMethodName()));
+            hasStartedEmpty && message.contains("unknown leadershipTermId") && isThrownIn("truncateLogEntry", error);
+    }
+
+    private static boolean isThrownIn(final String method, final Throwable error)
+    {
+        return Arrays.stream(error.getStackTrace()).anyMatch((at) -> method.equals(at.getMethodName()));
     }
 }

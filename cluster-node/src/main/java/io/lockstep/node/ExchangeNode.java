@@ -8,7 +8,6 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.aeronpatch.ConsensusInternals;
-import io.lockstep.aeronpatch.EndOfStreamInjector;
 import io.lockstep.aeronpatch.FormerLeaderGuard;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
@@ -276,7 +275,7 @@ public final class ExchangeNode implements AutoCloseable
             final ConsensusInternals.Leader leader = consensus.followedLeader();
             if (null != leader && configuration.members().get(leader.memberId()) == member)
             {
-                abandon(leader, "has stopped", contexts.endOfStream());
+                abandon(consensus, leader, "has stopped");
             }
         });
         failureDetector.start();
@@ -286,7 +285,7 @@ public final class ExchangeNode implements AutoCloseable
             hostLossDetector = new HostLossDetector(
                 configuration.members(), peers.hostTimeout().toNanos(), consensus::followedLeader,
                 consensusModule.context().clusterClock()::timeNanos,
-                (leader) -> abandon(leader, "is silent and its host does not answer", contexts.endOfStream()));
+                (leader) -> abandon(consensus, leader, "is silent and its host does not answer"));
             hostLossDetector.start();
         }
         leaderMover = new LeaderMover(
@@ -294,10 +293,23 @@ public final class ExchangeNode implements AutoCloseable
         leaderMover.start(statusServer);
     }
 
-    private void abandon(final ConsensusInternals.Leader leader, final String why, final EndOfStreamInjector injector)
+    private void abandon(final ConsensusInternals consensus, final ConsensusInternals.Leader leader, final String why)
     {
-        NodeLog.LOG.warn("the leader, node {}, {}; triggering an election", leader.memberId(), why);
-        injector.send(leader.logSessionId(), counters.all());
+        // Wakes the consensus module, which logs the reason.
+        wakeupGroup.startPolling();
+        try
+        {
+            consensus.abandon(
+                leader, "the leader, node " + leader.memberId() + ", " + why + "; triggering an election");
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        catch (final IllegalStateException ex)
+        {
+            NodeLog.LOG.warn("cannot trigger an election; it waits for leader.timeout.ms: {}", ex.getMessage());
+        }
     }
 
     /**

@@ -19,7 +19,6 @@ import io.lockstep.aeronpatch.CanvassPositionLimiter;
 import io.lockstep.aeronpatch.ConsensusThreadExecutor;
 import io.lockstep.aeronpatch.DatagramLengthFilter;
 import io.lockstep.aeronpatch.DriverConnector;
-import io.lockstep.aeronpatch.EndOfStreamInjector;
 import io.lockstep.aeronpatch.ErrorClassifier;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
@@ -84,7 +83,6 @@ final class NodeContexts implements StorageContext
     private final NodeWakeups wakeups;
     private final ConsensusThreadExecutor consensusTasks = new ConsensusThreadExecutor();
     private final SetupFrameResender setupResender;
-    private final EndOfStreamInjector endOfStream;
     private final ErrorHandler errorHandler;
     private final Runnable terminationHook;
     private final File aeronDir;
@@ -114,7 +112,6 @@ final class NodeContexts implements StorageContext
         setupResender = new SetupFrameResender(System::nanoTime, wakeupGroup);
         this.configuration = configuration;
         this.principals = principals;
-        endOfStream = new EndOfStreamInjector(configuration.self().logEndpoint());
         this.watch = watch;
         this.errorHandler = errorHandler;
         this.terminationHook = terminationHook;
@@ -143,11 +140,6 @@ final class NodeContexts implements StorageContext
     ConsensusThreadExecutor consensusTasks()
     {
         return consensusTasks;
-    }
-
-    EndOfStreamInjector endOfStream()
-    {
-        return endOfStream;
     }
 
     private long termEnd(final long leadershipTermId)
@@ -182,7 +174,7 @@ final class NodeContexts implements StorageContext
             .termBufferSparseFile(true)
             .spiesSimulateConnection(true)
             .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> new DatagramLengthFilter(
-                channel, dispatcher, status, ctx, wakeupGroup, endOfStream, new CanvassPositionLimiter(this::termEnd)))
+                channel, dispatcher, status, ctx, wakeupGroup, new CanvassPositionLimiter(this::termEnd)))
             .errorHandler(errorHandler)
             .terminationHook(terminationHook);
     }
@@ -326,6 +318,10 @@ final class NodeContexts implements StorageContext
         else
         {
             errorHandler.onError(error);
+            if (ErrorClassifier.isFailedJoin(error))
+            {
+                terminationHook.run();
+            }
         }
     }
 

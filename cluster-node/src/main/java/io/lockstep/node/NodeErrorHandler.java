@@ -42,7 +42,7 @@ final class NodeErrorHandler implements ErrorHandler
         }
         else if (error instanceof AeronException event && AeronException.Category.WARN == event.category())
         {
-            NodeLog.LOG.warn(error.getMessage());
+            NodeLog.LOG.warn(error.getMessage().replace("WARN - ", ""));
         }
         else if (ErrorClassifier.isCatchUpRetry(error, hasStartedEmpty.getAsBoolean()))
         {
