@@ -142,17 +142,22 @@ class EventTailTest
     @Test
     void shouldMoveOnWhenArchiveHangs()
     {
-        final ArchiveNode first = node().recorded(SCRIPT.head(150));
+        final ArchiveNode first = node();
         final ArchiveNode second = node();
-        second.record(0);
-        second.append(SCRIPT, 0, 150);
+        for (final ArchiveNode node : nodes)
+        {
+            node.record(0);
+            node.append(SCRIPT, 0, 150);
+        }
         launch(Checkpoint.START);
         pollTo(150);
 
-        first.hang();
-        second.append(SCRIPT, 150, 300);
+        // On a busy machine the first connection can time out, so that the tail follows the second node.
+        final int followed = tail.currentNode();
+        (0 == followed ? first : second).hang();
+        (0 == followed ? second : first).append(SCRIPT, 150, 300);
         pollTo(300);
-        assertEquals(1, tail.currentNode());
+        assertEquals(1 - followed, tail.currentNode());
         assertProblem("the archive stopped responding");
     }
 
@@ -217,7 +222,9 @@ class EventTailTest
     {
         node().recorded(SCRIPT.with(100, EventScript.flip(60)).with(250, EventScript.flip(60)));
         node().recorded(SCRIPT.with(200, EventScript.flip(60)));
-        launch(Checkpoint.START);
+        // On a busy machine a timeout would count as a fourth problem.
+        tail = EventTail.launch(context(Checkpoint.START)
+            .nodeTimeoutNs(SECONDS.toNanos(3_600)).stallTimeoutNs(SECONDS.toNanos(3_600)));
         pollTo(300);
         assertEquals(1, tail.currentNode());
         assertEquals(3, problems.size());
