@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import static java.util.stream.Collectors.joining;
 
@@ -156,7 +157,7 @@ public final class CdsArchives
             {
                 final String name = list.getFileName().toString().replace(SUFFIX + LIST, SUFFIX);
                 final long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
-                if (leftMs > 0 && kinds.test(kindOf(name)) && !Files.exists(cache.resolve(name)))
+                if (leftMs > 0 && kinds.test(kindOf(name)) && !Files.exists(cache.resolve(name)) && isCurrent(name))
                 {
                     Files.createDirectories(cache);
                     deleteOthers(name);
@@ -169,6 +170,15 @@ public final class CdsArchives
         {
             // Best effort: archives only save time, so a full disk or a slow dump must not fail the shutdown.
         }
+    }
+
+    /** The list of an earlier build stays behind, and its archive would evict the current one. */
+    private boolean isCurrent(final String name) throws IOException
+    {
+        final List<String> jvm = Files.readAllLines(fresh.resolve(name + JVM));
+        final List<Path> classpath = Stream.of(jvm.get(1).split(File.pathSeparator)).map(Path::of).toList();
+        return classpath.stream().allMatch(Files::exists) &&
+            name.endsWith(fingerprint(Path.of(jvm.get(0)), classpath) + SUFFIX);
     }
 
     /** Dumps outside the cache and renames within it, so that no JVM finds a partial archive there. */
