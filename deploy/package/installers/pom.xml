@@ -33,6 +33,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <executions>
+          <!-- With -Dtest, the usual execution would run the checks before the packages exist. -->
+          <execution><id>default-test</id><phase>none</phase></execution>
           <execution>
             <id>packaged</id>
             <phase>integration-test</phase>
