@@ -57,7 +57,7 @@ import java.util.Locale;
 @Command(
     name = "lockstep",
     mixinStandardHelpOptions = true,
-    version = "lockstep 0.1.0",
+    version = "lockstep 0.7.0",
     description = "Runs a complete exchange on this machine: three Aeron Cluster nodes, a gateway, a settlement " +
         "bridge, Kafka and Cassandra.",
     footer = {

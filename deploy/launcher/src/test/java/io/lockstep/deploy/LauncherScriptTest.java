@@ -35,7 +35,7 @@ class LauncherScriptTest
         echo "$PWD" >> "$CALLS"
         echo "$@" >> "$CALLS.arguments"
         mkdir -p deploy/launcher/target
-        touch "$LIBRARY" deploy/launcher/target/launcher-0.1.0-SNAPSHOT.jar
+        touch "$LIBRARY" deploy/launcher/target/launcher-0.7.0.jar
         printf %s "$LIBRARY:/other.jar" > deploy/launcher/target/classpath.txt
         """;
     private static final String JAVA = "#!/bin/sh\nprintf '%s\\n' \"$@\"\n";
@@ -88,10 +88,13 @@ class LauncherScriptTest
     @Test
     void shouldBuildAndRunInAFolderOfAnyName() throws Exception
     {
+        final Path target = Files.createDirectories(root.resolve("deploy/launcher/target"));
+        Files.setLastModifiedTime(Files.createFile(target.resolve("launcher-0.1.0.jar")), FileTime.fromMillis(0));
+
         final Result result = run("deploy/lockstep", "cql", "SELECT 1");
 
         assertEquals(0, result.exitCode, result.toString());
-        assertEquals(root + "/deploy/launcher/target/launcher-0.1.0-SNAPSHOT.jar:" + library + ":/other.jar",
+        assertEquals(root + "/deploy/launcher/target/launcher-0.7.0.jar:" + library + ":/other.jar",
             result.lines.get(result.lines.indexOf("-cp") + 1));
         assertEquals(root.toString(), result.option("-Dlockstep.home="));
         assertEquals(root + "/deploy/lockstep", result.option("-Dlockstep.command="));

@@ -22,7 +22,7 @@ class SourceTreeTest
     {
         final Path built = module("client-gateway/client");
         final Path own = module("client-gateway/gateway");
-        final Path installed = file("repository/io/lockstep/client/0.1.0-SNAPSHOT/client-0.1.0-SNAPSHOT.jar");
+        final Path installed = file("repository/io/lockstep/client/0.7.0/client-0.7.0.jar");
         final Path library = file("repository/org/library/1/library-1.jar");
         Files.writeString(root.resolve("client-gateway/gateway/target/classpath.txt"), installed + ":" + library);
 
@@ -33,10 +33,10 @@ class SourceTreeTest
     @Test
     void shouldFindTheJarsOfAPackage() throws IOException
     {
-        final Path own = file("lib/gateway-0.1.0.jar");
+        final Path own = file("lib/gateway-0.7.0.jar");
         final Path library = file("lib/library-1.jar");
         Files.writeString(file("classpath/launcher"), "");
-        Files.writeString(file("classpath/gateway"), "lib/gateway-0.1.0.jar\nlib/library-1.jar\n");
+        Files.writeString(file("classpath/gateway"), "lib/gateway-0.7.0.jar\nlib/library-1.jar\n");
         Files.writeString(file("classpath/kafka"), "lib/library-2.jar\n");
         final SourceTree unpacked = new SourceTree(root);
 
@@ -51,7 +51,7 @@ class SourceTreeTest
     private Path module(final String path) throws IOException
     {
         file(path + "/pom.xml");
-        return file(path + "/target/" + Path.of(path).getFileName() + "-0.1.0-SNAPSHOT.jar");
+        return file(path + "/target/" + Path.of(path).getFileName() + "-0.7.0.jar");
     }
 
     private Path file(final String path) throws IOException

@@ -35,7 +35,7 @@ class ToolCommandFactoryTest
     {
         final Path target = Files.createDirectories(root.resolve(module).resolve("target"));
         Files.writeString(target.resolve("classpath.txt"), library + "\n");
-        return Files.createFile(target.resolve(Path.of(module).getFileName() + "-0.1.0-SNAPSHOT.jar"));
+        return Files.createFile(target.resolve(Path.of(module).getFileName() + "-0.7.0.jar"));
     }
 
     @Test
@@ -46,7 +46,7 @@ class ToolCommandFactoryTest
         final int main = command.indexOf("some.Main");
         assertEquals(List.of("a file", "--runs", "0"), command.subList(main + 1, command.size()));
         assertEquals("-cp", command.get(main - 2));
-        final Path own = root.resolve("benchmarks/engines/target/engines-0.1.0-SNAPSHOT.jar");
+        final Path own = root.resolve("benchmarks/engines/target/engines-0.7.0.jar");
         assertEquals(own + File.pathSeparator + library, command.get(main - 1));
         assertTrue(command.contains("java.base/jdk.internal.misc=ALL-UNNAMED"), command.toString());
     }
