@@ -116,9 +116,9 @@ class FeatureLevelTest
     }
 
     @Test
-    void shouldHaveACommandOfEachLevel()
+    void shouldHaveACommandOfEachReleasedLevel()
     {
-        for (int level = 0; level <= FeatureLevel.LATEST; level++)
+        for (int level = 0; level < FeatureLevel.LATEST; level++)
         {
             final int wanted = level;
             assertTrue(Arrays.stream(CommandKind.values()).anyMatch((kind) -> wanted == kind.featureLevel));
