@@ -3,6 +3,12 @@ package io.lockstep.service;
 import io.lockstep.client.EventHandler;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.service.events.EventChannel;
+import io.lockstep.service.events.EventEncoder;
+import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.events.RecordedTail;
+import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.status.ServiceStatus;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
@@ -17,7 +23,7 @@ public final class StandaloneEventEncoder
     private static final long LOG_BYTES_PER_COMMAND = 192;
 
     private final CommandContext command = new CommandContext();
-    private final NodeStatus status = new NodeStatus();
+    private final ServiceStatus status = new ServiceStatus();
     private final EventPublisher publisher = new EventPublisher(command, status);
     private final ExchangeEvents encoder = new EventEncoder(command, publisher, status);
     private final UnsafeBuffer memory = new UnsafeBuffer(

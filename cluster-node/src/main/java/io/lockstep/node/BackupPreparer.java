@@ -9,7 +9,7 @@ import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.sbe.IdFloor;
-import io.lockstep.service.LogCheckpoint;
+import io.lockstep.service.status.LogCheckpoint;
 import org.agrona.IoUtil;
 
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.lockstep.node;
 
-import io.lockstep.service.ChainHashHistory;
+import io.lockstep.service.status.ChainHashHistory;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -36,10 +36,10 @@ import io.lockstep.node.storage.SnapshotScheduler;
 import io.lockstep.node.storage.SnapshotTrigger;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.service.DeferringService;
-import io.lockstep.service.EventFsyncWorker;
 import io.lockstep.service.ExchangeClusteredService;
-import io.lockstep.service.NodeStatus;
 import io.lockstep.service.ScratchExchange;
+import io.lockstep.service.events.EventFsyncWorker;
+import io.lockstep.service.status.ServiceStatus;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ public final class ExchangeNode implements AutoCloseable
     private static final long WATCH_INTERVAL_MS = 100;
 
     private final CountDownLatch failed = new CountDownLatch(1);
-    private final NodeStatus status = new NodeStatus();
+    private final ServiceStatus status = new ServiceStatus();
     private final EventArchiveStatus archiveStatus = new EventArchiveStatus();
     private final AgentThreadTracker watch = new AgentThreadTracker();
     private final NodeConfiguration configuration;
@@ -93,7 +93,7 @@ public final class ExchangeNode implements AutoCloseable
     ExchangeNode(
         final NodeConfiguration configuration,
         final WakeupGroup wakeupGroup,
-        final BiFunction<NodeStatus, EventFsyncWorker, ? extends ClusteredService> service)
+        final BiFunction<ServiceStatus, EventFsyncWorker, ? extends ClusteredService> service)
     {
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
@@ -155,7 +155,7 @@ public final class ExchangeNode implements AutoCloseable
 
     /** Starts a node with a custom service. */
     public static ExchangeNode launch(
-        final NodeConfiguration configuration, final Function<NodeStatus, ? extends ClusteredService> service)
+        final NodeConfiguration configuration, final Function<ServiceStatus, ? extends ClusteredService> service)
     {
         return new ExchangeNode(configuration, new WakeupGroup(), (status, disk) -> service.apply(status));
     }
@@ -358,7 +358,7 @@ public final class ExchangeNode implements AutoCloseable
         return 0 == failed.getCount();
     }
 
-    public NodeStatus status()
+    public ServiceStatus status()
     {
         return status;
     }

@@ -16,9 +16,9 @@ import io.lockstep.aeronpatch.SessionIdRaiser;
 import io.lockstep.aeronpatch.TornRecordingRepairer;
 import io.lockstep.node.security.Principals;
 import io.lockstep.service.ExchangeClusteredService;
-import io.lockstep.service.NodeStatus;
-import io.lockstep.service.ServiceCounters;
 import io.lockstep.service.snapshot.SnapshotFailedException;
+import io.lockstep.service.status.ServiceCounters;
+import io.lockstep.service.status.ServiceStatus;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 
@@ -43,7 +43,7 @@ final class IsolatedNode implements AutoCloseable
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final NodeStatus status = new NodeStatus();
+    private final ServiceStatus status = new ServiceStatus();
     private final AgentThreadTracker threads = new AgentThreadTracker();
     private final Principals principals = Principals.withRandomSecrets(PRINCIPAL_ID);
     private final AtomicReference<String> failure = new AtomicReference<>();
@@ -105,7 +105,7 @@ final class IsolatedNode implements AutoCloseable
         return status.isStarted() && Cluster.Role.LEADER == counters.role();
     }
 
-    NodeStatus status()
+    ServiceStatus status()
     {
         return status;
     }

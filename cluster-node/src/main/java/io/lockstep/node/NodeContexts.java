@@ -31,7 +31,7 @@ import io.lockstep.node.security.ChallengeAuthenticator;
 import io.lockstep.node.security.ClusterAuthorisation;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.StorageContext;
-import io.lockstep.service.EventFsyncWorker;
+import io.lockstep.service.events.EventFsyncWorker;
 import io.lockstep.service.snapshot.SnapshotFailedException;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;

@@ -2,8 +2,8 @@ package io.lockstep.node;
 
 import io.aeron.exceptions.AeronException;
 import io.lockstep.aeronpatch.ErrorClassifier;
-import io.lockstep.service.NodeStatus;
 import io.lockstep.service.snapshot.SnapshotFailedException;
+import io.lockstep.service.status.ServiceStatus;
 import org.agrona.ErrorHandler;
 
 import java.util.function.BooleanSupplier;
@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  */
 final class NodeErrorHandler implements ErrorHandler
 {
-    private final NodeStatus status;
+    private final ServiceStatus status;
     private final BooleanSupplier isClosing;
     private final BooleanSupplier hasStartedEmpty;
 
@@ -21,7 +21,7 @@ final class NodeErrorHandler implements ErrorHandler
      * @param isClosing true during shutdown, when errors are expected because the agents stop one by one.
      * @param hasStartedEmpty true if this process found no log.
      */
-    NodeErrorHandler(final NodeStatus status, final BooleanSupplier isClosing, final BooleanSupplier hasStartedEmpty)
+    NodeErrorHandler(final ServiceStatus status, final BooleanSupplier isClosing, final BooleanSupplier hasStartedEmpty)
     {
         this.hasStartedEmpty = hasStartedEmpty;
         this.status = status;

@@ -14,10 +14,10 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
-import io.lockstep.service.NodeStatus;
-import io.lockstep.service.ProofFailure;
-import io.lockstep.service.ServiceCounters;
-import io.lockstep.service.ServiceCounters.Stock;
+import io.lockstep.service.status.ProofFailure;
+import io.lockstep.service.status.ServiceCounters.Stock;
+import io.lockstep.service.status.ServiceCounters;
+import io.lockstep.service.status.ServiceStatus;
 
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -91,7 +91,7 @@ final class NodeMetrics
         LIST.addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofCluster()).addAll(AeronMetrics.ofDriver());
     }
 
-    private final NodeStatus status;
+    private final ServiceStatus status;
     private final NodeCounters aeronCounters;
     private final LatestSnapshotTracker snapshots;
     /** Null without an event archive. */
@@ -101,7 +101,7 @@ final class NodeMetrics
 
     NodeMetrics(
         final NodeConfiguration configuration,
-        final NodeStatus status,
+        final ServiceStatus status,
         final NodeCounters aeronCounters,
         final LatestSnapshotTracker snapshots,
         final EventArchiveStatus archive)

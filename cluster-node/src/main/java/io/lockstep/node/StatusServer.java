@@ -9,7 +9,7 @@ import io.lockstep.metrics.Scrape;
 import io.lockstep.node.storage.EventArchiveStatus;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.RestoreGuard;
-import io.lockstep.service.NodeStatus;
+import io.lockstep.service.status.ServiceStatus;
 
 import java.io.File;
 import java.io.IOException;
@@ -39,7 +39,7 @@ public final class StatusServer implements AutoCloseable
     });
     private final int nodeId;
     private final Path dataDir;
-    private final NodeStatus status;
+    private final ServiceStatus status;
     private final NodeCounters counters;
     private final LatestSnapshotTracker snapshots;
     private final LongSupplier agreedEventSeq;
@@ -50,7 +50,7 @@ public final class StatusServer implements AutoCloseable
 
     StatusServer(
         final NodeConfiguration configuration,
-        final NodeStatus status,
+        final ServiceStatus status,
         final NodeCounters counters,
         final LatestSnapshotTracker snapshots,
         final File clusterDir,

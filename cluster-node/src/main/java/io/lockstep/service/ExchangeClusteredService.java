@@ -9,11 +9,30 @@ import io.aeron.logbuffer.Header;
 import io.lockstep.aeronpatch.SessionCloseNotifier;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.service.ServiceCounters.Stock;
+import io.lockstep.service.egress.Egress;
+import io.lockstep.service.egress.ExecutionReportPublisher;
+import io.lockstep.service.egress.ProofOfferPublisher;
+import io.lockstep.service.egress.ResultPublisher;
+import io.lockstep.service.events.EventEncoder;
+import io.lockstep.service.events.EventFanOut;
+import io.lockstep.service.events.EventFsyncWorker;
+import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.events.EventRecording;
+import io.lockstep.service.events.RecordedEventChannel;
+import io.lockstep.service.ingress.IngressAdapter;
+import io.lockstep.service.ingress.LogPrefetcher;
+import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.ConnectedSessions;
+import io.lockstep.service.session.Principal;
 import io.lockstep.service.snapshot.SnapshotFailedException;
 import io.lockstep.service.snapshot.SnapshotLoader;
 import io.lockstep.service.snapshot.SnapshotSink;
 import io.lockstep.service.snapshot.SnapshotTaker;
+import io.lockstep.service.status.LogCheckpoint;
+import io.lockstep.service.status.ServiceCounters.Stock;
+import io.lockstep.service.status.ServiceCounters;
+import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.service.verdict.VerdictLog;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.CloseHelper;
@@ -32,7 +51,7 @@ public final class ExchangeClusteredService implements DeferringService
     private static final long TICK_TIMER_ID = 1;
     private static final long TICK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final NodeStatus status;
+    private final ServiceStatus status;
     private final ConnectedSessions sessions = new ConnectedSessions();
     private final EventPublisher events;
     private final ExchangeStateMachine core;
@@ -47,13 +66,13 @@ public final class ExchangeClusteredService implements DeferringService
     private Cluster cluster;
 
     /** @param status publishes the service's progress to other threads. */
-    public ExchangeClusteredService(final NodeStatus status)
+    public ExchangeClusteredService(final ServiceStatus status)
     {
         this(status, EventFsyncWorker.NONE);
     }
 
     /** @param disk fsyncs the recorded events. */
-    public ExchangeClusteredService(final NodeStatus status, final EventFsyncWorker disk)
+    public ExchangeClusteredService(final ServiceStatus status, final EventFsyncWorker disk)
     {
         this(status, UnaryOperator.identity(),
             (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, disk));
@@ -62,7 +81,7 @@ public final class ExchangeClusteredService implements DeferringService
     }
 
     /** @param between lets tests insert a listener between the core and the event publishers. */
-    public ExchangeClusteredService(final NodeStatus status, final UnaryOperator<ExchangeEvents> between)
+    public ExchangeClusteredService(final ServiceStatus status, final UnaryOperator<ExchangeEvents> between)
     {
         this(status, between,
             (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, EventFsyncWorker.NONE));
@@ -70,7 +89,7 @@ public final class ExchangeClusteredService implements DeferringService
 
     /** @param recordings opens the event stream, which need not be a recording of this node. */
     ExchangeClusteredService(
-        final NodeStatus status, final UnaryOperator<ExchangeEvents> between,
+        final ServiceStatus status, final UnaryOperator<ExchangeEvents> between,
         final RecordedEventChannel.Source recordings)
     {
         final CommandContext command = new CommandContext();

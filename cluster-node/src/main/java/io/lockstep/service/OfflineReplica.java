@@ -3,7 +3,10 @@ package io.lockstep.service;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.lockstep.aeronpatch.ClusterLogReplayer;
+import io.lockstep.service.events.ReplayedEventChannel;
 import io.lockstep.service.snapshot.SnapshotSink;
+import io.lockstep.service.status.LogCheckpoint;
+import io.lockstep.service.status.ServiceStatus;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -35,7 +38,7 @@ public final class OfflineReplica
         this.mark = mark;
         this.idleStrategy = idleStrategy;
         service = new ExchangeClusteredService(
-            new NodeStatus(), UnaryOperator.identity(), (ignored, eventPosition) -> new ReplayedEventChannel(mark));
+            new ServiceStatus(), UnaryOperator.identity(), (ignored, eventPosition) -> new ReplayedEventChannel(mark));
         replayer = new ClusterLogReplayer(service, idleStrategy, errorHandler);
     }
 

@@ -7,6 +7,22 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.proof.ProofEnvelope;
 import io.lockstep.sbe.proof.ProofLogon;
 import io.lockstep.sbe.proof.ProofSigner;
+import io.lockstep.service.egress.Egress;
+import io.lockstep.service.egress.ExecutionReportPublisher;
+import io.lockstep.service.egress.ResultPublisher;
+import io.lockstep.service.events.EventBatch;
+import io.lockstep.service.events.EventChannel;
+import io.lockstep.service.events.EventEncoder;
+import io.lockstep.service.events.EventFanOut;
+import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.events.RecordedTail;
+import io.lockstep.service.ingress.CommandScript;
+import io.lockstep.service.ingress.IngressAdapter;
+import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.ConnectedSessions;
+import io.lockstep.service.session.Principal;
+import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -32,7 +48,7 @@ public final class ScratchExchange
         new ConnectedSession(null, Principal.of("scratch", "GATEWAY,CASHIER,ADMIN,BRIDGE", ""));
     private final ProofSigner signer = new ProofSigner();
     private final ConnectedSession provenSession = logOnWithProof();
-    private final NodeStatus status = new NodeStatus();
+    private final ServiceStatus status = new ServiceStatus();
     private final ResultReader replies = new ResultReader(status);
     private final CommandScript script = new CommandScript();
     private final List<CommandScript.Step> round = script.round();
@@ -165,19 +181,19 @@ public final class ScratchExchange
         private final CommandResultDecoder result = new CommandResultDecoder();
         private RejectCode code;
 
-        ResultReader(final NodeStatus status)
+        ResultReader(final ServiceStatus status)
         {
             super(status);
         }
 
         @Override
-        boolean isSending()
+        public boolean isSending()
         {
             return true;
         }
 
         @Override
-        void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
+        public void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
         {
             if (CommandResultDecoder.TEMPLATE_ID == header.wrap(buffer, 0).templateId())
             {

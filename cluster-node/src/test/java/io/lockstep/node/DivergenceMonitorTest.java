@@ -1,6 +1,6 @@
 package io.lockstep.node;
 
-import io.lockstep.service.NodeStatus;
+import io.lockstep.service.status.ServiceStatus;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,7 +26,7 @@ class DivergenceMonitorTest
     void shouldStopTheOddNodeOnly(
         final Long first, final Long second, final int stops, final long agreed, final int differences)
     {
-        final NodeStatus status = new NodeStatus();
+        final ServiceStatus status = new ServiceStatus();
         status.chainMarks().onEvents(1024, 7);
         final AtomicInteger stopCount = new AtomicInteger();
         final DivergenceMonitor watch = new DivergenceMonitor(

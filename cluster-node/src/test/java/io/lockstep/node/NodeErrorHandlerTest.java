@@ -3,14 +3,14 @@ package io.lockstep.node;
 import io.aeron.ErrorCode;
 import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.exceptions.RegistrationException;
-import io.lockstep.service.NodeStatus;
+import io.lockstep.service.status.ServiceStatus;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class NodeErrorHandlerTest
 {
-    private final NodeStatus status = new NodeStatus();
+    private final ServiceStatus status = new ServiceStatus();
     private boolean isClosing;
     private boolean hasStartedEmpty;
     private final NodeErrorHandler errors = new NodeErrorHandler(status, () -> isClosing, () -> hasStartedEmpty);

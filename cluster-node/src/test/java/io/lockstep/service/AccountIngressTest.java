@@ -25,6 +25,8 @@ import io.lockstep.sbe.event.EventHeaderDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.Principal;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

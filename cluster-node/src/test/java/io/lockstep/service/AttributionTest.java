@@ -11,6 +11,7 @@ import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.service.session.ConnectedSession;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -24,6 +24,8 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.service.events.RecordedTail;
+import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.snapshot.SnapshotLoader;
 import io.lockstep.service.snapshot.SnapshotTaker;
 import org.agrona.DirectBuffer;

@@ -4,6 +4,8 @@ import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.Principal;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

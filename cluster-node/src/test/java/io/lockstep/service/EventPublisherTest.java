@@ -10,6 +10,7 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.service.events.RecordedTail;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

@@ -14,6 +14,7 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.service.ingress.CommandKind;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

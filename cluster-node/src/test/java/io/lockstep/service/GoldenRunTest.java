@@ -2,6 +2,8 @@ package io.lockstep.service;
 
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.Principal;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -16,6 +16,8 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.Principal;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import com.sun.management.ThreadMXBean;
 import io.aeron.logbuffer.Header;
 import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.service.ingress.LogPrefetcher;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

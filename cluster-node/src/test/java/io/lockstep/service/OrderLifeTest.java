@@ -27,6 +27,7 @@ import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.service.session.ConnectedSession;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

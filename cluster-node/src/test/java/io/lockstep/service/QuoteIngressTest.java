@@ -7,6 +7,8 @@ import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.service.ingress.CommandKind;
+import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;

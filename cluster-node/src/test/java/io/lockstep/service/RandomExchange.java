@@ -4,6 +4,8 @@ import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.Principal;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;

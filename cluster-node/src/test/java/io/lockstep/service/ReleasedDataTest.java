@@ -13,6 +13,8 @@ import io.aeron.cluster.service.ClientSession;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
+import io.lockstep.service.events.RecordedTail;
+import io.lockstep.service.session.Principal;
 import io.lockstep.service.snapshot.SnapshotLoader;
 import io.lockstep.service.snapshot.SnapshotTaker;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -4,6 +4,8 @@ import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
+import io.lockstep.service.events.RecordedTail;
+import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.snapshot.SnapshotLoader;
 import io.lockstep.service.snapshot.SnapshotTaker;
 import org.agrona.concurrent.UnsafeBuffer;

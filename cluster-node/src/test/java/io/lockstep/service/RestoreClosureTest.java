@@ -11,6 +11,7 @@ import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.service.ingress.CommandKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -1,6 +1,8 @@
 package io.lockstep.service;
 
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.service.ingress.CommandKind;
+import io.lockstep.service.ingress.CommandScript;
 import org.junit.jupiter.api.Test;
 
 import java.util.EnumSet;

@@ -7,6 +7,18 @@ import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.service.egress.Egress;
+import io.lockstep.service.egress.ExecutionReportPublisher;
+import io.lockstep.service.egress.ResultPublisher;
+import io.lockstep.service.events.EventChannel;
+import io.lockstep.service.events.EventEncoder;
+import io.lockstep.service.events.EventFanOut;
+import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.events.RecordedTail;
+import io.lockstep.service.ingress.IngressAdapter;
+import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -57,19 +69,19 @@ class ServiceAllocationTest
     {
         private long count;
 
-        private Counted(final NodeStatus status)
+        private Counted(final ServiceStatus status)
         {
             super(status);
         }
 
         @Override
-        boolean isSending()
+        public boolean isSending()
         {
             return true;
         }
 
         @Override
-        void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
+        public void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
         {
             count++;
         }

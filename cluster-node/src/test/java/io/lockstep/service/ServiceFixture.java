@@ -24,6 +24,20 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.service.egress.Egress;
+import io.lockstep.service.egress.ExecutionReportPublisher;
+import io.lockstep.service.egress.ResultPublisher;
+import io.lockstep.service.events.EventChannel;
+import io.lockstep.service.events.EventEncoder;
+import io.lockstep.service.events.EventFanOut;
+import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.events.RecordedTail;
+import io.lockstep.service.ingress.IngressAdapter;
+import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.ConnectedSessions;
+import io.lockstep.service.session.Principal;
+import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -41,7 +55,7 @@ final class ServiceFixture
     static final long NOW_NS = 1_000_000_000_000_000L;
     private static final int FRAME_HEADER_LENGTH = EventStream.FRAME_HEADER_LENGTH;
 
-    final NodeStatus status = new NodeStatus();
+    final ServiceStatus status = new ServiceStatus();
     final CommandContext command = new CommandContext();
     final ConnectedSessions sessions = new ConnectedSessions();
     final EventPublisher events = new EventPublisher(command, status);
@@ -82,19 +96,19 @@ final class ServiceFixture
         boolean isNearlyFull;
         boolean isLeader = true;
 
-        KeptEgress(final NodeStatus status)
+        KeptEgress(final ServiceStatus status)
         {
             super(status);
         }
 
         @Override
-        boolean isSending()
+        public boolean isSending()
         {
             return isLeader;
         }
 
         @Override
-        void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
+        public void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
         {
             final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
             copy.putBytes(0, buffer, 0, length);
@@ -103,7 +117,7 @@ final class ServiceFixture
         }
 
         @Override
-        boolean isNearlyFull(final ConnectedSession session)
+        public boolean isNearlyFull(final ConnectedSession session)
         {
             return isNearlyFull;
         }

@@ -14,6 +14,7 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.snapshot.AccountRecordEncoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
+import io.lockstep.service.events.RecordedTail;
 import io.lockstep.service.snapshot.SnapshotLoader;
 import io.lockstep.service.snapshot.SnapshotTaker;
 import io.lockstep.service.verdict.VerdictStore;

@@ -4,6 +4,8 @@ import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.Principal;
 import org.agrona.DirectBuffer;
 
 import java.util.List;

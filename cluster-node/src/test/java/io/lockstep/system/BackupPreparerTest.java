@@ -9,7 +9,7 @@ import io.lockstep.restore.RestoreManifest;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
-import io.lockstep.service.NodeStatus;
+import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
@@ -63,7 +63,7 @@ class BackupPreparerTest
             new TestTrading(cluster.connect(TestPrincipals.LEAVING_1002))
                 .limit(1002, Side.SELL, 5_000_000, 10_000, "goes");
             cluster.awaitEvent(TestClient.stateHashReport(trading.stateHash()).eventSeq());
-            final NodeStatus status = cluster.node(0).status();
+            final ServiceStatus status = cluster.node(0).status();
             backupEventSeq = status.eventSeq();
             backupChainHash = status.chainHash();
             NodeBackup.run(cluster.node(0).configuration(), dir.resolve("backup"));

@@ -4,8 +4,8 @@ import io.lockstep.sbe.client.DepositEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.proof.ProofEnvelope;
-import io.lockstep.service.NodeStatus;
-import io.lockstep.service.ProofFailure;
+import io.lockstep.service.status.ProofFailure;
+import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
@@ -148,7 +148,7 @@ class ForgedCommandTest
         trading.stateHash();
         // A resent request may have made a later event. The query's reply follows it.
         trading.balances(1001);
-        final NodeStatus leader = status(cluster.awaitReady());
+        final ServiceStatus leader = status(cluster.awaitReady());
         final long logPosition = leader.logPosition();
         await("all nodes apply the log", () -> nodes().allMatch((node) -> status(node).logPosition() >= logPosition));
         nodes().forEach((node) ->
@@ -192,7 +192,7 @@ class ForgedCommandTest
         });
     }
 
-    private NodeStatus status(final int node)
+    private ServiceStatus status(final int node)
     {
         return cluster.node(node).status();
     }

@@ -5,7 +5,7 @@ import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
-import io.lockstep.service.NodeStatus;
+import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
@@ -136,7 +136,7 @@ class PurgeTest
         trading.limit(1001, Side.SELL, 5_000_000, 10_000, "last");
     }
 
-    private static void acknowledge(final TestClient bridge, final NodeStatus status)
+    private static void acknowledge(final TestClient bridge, final ServiceStatus status)
     {
         final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
         new SettlementAckEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())

@@ -14,7 +14,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.sbe.EventStream;
-import io.lockstep.service.NodeStatus;
+import io.lockstep.service.status.ServiceStatus;
 
 import java.io.File;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ final class RecordedEvents
                 .threadingMode(ArchiveThreadingMode.SHARED));
     }
 
-    static List<byte[]> read(final String aeronDirectoryName, final String archiveEndpoint, final NodeStatus status)
+    static List<byte[]> read(final String aeronDirectoryName, final String archiveEndpoint, final ServiceStatus status)
     {
         final List<byte[]> events = new ArrayList<>();
         try (AeronArchive archive = connect(aeronDirectoryName, archiveEndpoint))

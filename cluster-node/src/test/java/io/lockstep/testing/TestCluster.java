@@ -8,7 +8,7 @@ import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.SnapshotMode;
 import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.service.ExchangeClusteredService;
-import io.lockstep.service.NodeStatus;
+import io.lockstep.service.status.ServiceStatus;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -151,7 +151,7 @@ public final class TestCluster implements AutoCloseable
      * @param nodeId  of a node that is not running.
      * @param service that it runs.
      */
-    public void start(final int nodeId, final Function<NodeStatus, ExchangeClusteredService> service)
+    public void start(final int nodeId, final Function<ServiceStatus, ExchangeClusteredService> service)
     {
         nodes[nodeId] = ExchangeNode.launch(configuration(nodeId), service);
     }

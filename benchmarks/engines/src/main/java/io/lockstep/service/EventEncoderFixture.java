@@ -1,6 +1,11 @@
 package io.lockstep.service;
 
 import io.lockstep.core.ExchangeEvents;
+import io.lockstep.service.events.EventEncoder;
+import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.events.RecordedTail;
+import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.status.ServiceStatus;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
@@ -15,7 +20,7 @@ public final class EventEncoderFixture implements AutoCloseable
     private static final long LOG_BYTES_PER_COMMAND = 192;
 
     private final CommandContext command = new CommandContext();
-    private final NodeStatus status = new NodeStatus();
+    private final ServiceStatus status = new ServiceStatus();
     private final EventPublisher publisher = new EventPublisher(command, status);
     private final ExchangeEvents encoder = new EventEncoder(command, publisher, status);
     private final MemoryEventChannel memory;

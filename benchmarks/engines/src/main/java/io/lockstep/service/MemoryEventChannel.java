@@ -1,6 +1,8 @@
 package io.lockstep.service;
 
 import io.lockstep.sbe.EventStream;
+import io.lockstep.service.events.EventBatch;
+import io.lockstep.service.events.EventChannel;
 import org.agrona.BufferUtil;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -2,8 +2,8 @@ package io.lockstep.client;
 
 import io.aeron.security.AuthenticationException;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
-import io.lockstep.service.ProofFailure;
-import io.lockstep.service.ServiceCounters;
+import io.lockstep.service.status.ProofFailure;
+import io.lockstep.service.status.ServiceCounters;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;

@@ -15,8 +15,8 @@ import io.aeron.archive.codecs.StartPositionRequestDecoder;
 import io.aeron.archive.codecs.StopPositionRequestDecoder;
 import io.aeron.archive.codecs.StopReplayRequestDecoder;
 import io.aeron.security.AuthorisationService;
-import io.lockstep.service.Principal;
-import io.lockstep.service.Role;
+import io.lockstep.service.session.Principal;
+import io.lockstep.service.session.Role;
 
 /** Authorises archive requests. Nodes have full access. Readers of events may only list and replay recordings. */
 public enum ArchiveAuthorisation implements AuthorisationService

@@ -3,8 +3,8 @@ package io.lockstep.node.security;
 import io.aeron.cluster.codecs.AdminRequestDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.security.AuthorisationService;
-import io.lockstep.service.Principal;
-import io.lockstep.service.Role;
+import io.lockstep.service.session.Principal;
+import io.lockstep.service.session.Role;
 
 /**
  * Authorises requests to the consensus module. Nodes have full access, which backups need. Administrators may send

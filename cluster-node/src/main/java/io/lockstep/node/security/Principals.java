@@ -2,8 +2,8 @@ package io.lockstep.node.security;
 
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.preflight.ProcessPlan;
-import io.lockstep.service.Principal;
-import io.lockstep.service.Role;
+import io.lockstep.service.session.Principal;
+import io.lockstep.service.session.Role;
 import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.SettingsException;

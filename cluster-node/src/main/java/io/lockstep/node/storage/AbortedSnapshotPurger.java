@@ -3,18 +3,18 @@ package io.lockstep.node.storage;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.lockstep.service.NodeStatus;
+import io.lockstep.service.status.ServiceStatus;
 
 import java.util.function.Supplier;
 
 /** Deletes the partial recording of a snapshot that ran out of disk space, to free that space for the log. */
 public final class AbortedSnapshotPurger
 {
-    private final NodeStatus status;
+    private final ServiceStatus status;
     private final Supplier<AeronArchive> archiveConnector;
 
     /** @param archiveConnector connects to the node's own archive. */
-    public AbortedSnapshotPurger(final NodeStatus status, final Supplier<AeronArchive> archiveConnector)
+    public AbortedSnapshotPurger(final ServiceStatus status, final Supplier<AeronArchive> archiveConnector)
     {
         this.status = status;
         this.archiveConnector = archiveConnector;

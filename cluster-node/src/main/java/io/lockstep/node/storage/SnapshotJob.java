@@ -5,7 +5,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.lockstep.aeronpatch.RecordingLogFile;
-import io.lockstep.service.LogCheckpoint;
+import io.lockstep.service.status.LogCheckpoint;
 
 import java.io.BufferedReader;
 import java.io.File;

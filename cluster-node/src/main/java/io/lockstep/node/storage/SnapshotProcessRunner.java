@@ -2,10 +2,10 @@ package io.lockstep.node.storage;
 
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.aeronpatch.SnapshotRegistrar;
-import io.lockstep.service.EventFsyncWorker;
-import io.lockstep.service.LogCheckpoint;
-import io.lockstep.service.NodeStatus;
+import io.lockstep.service.events.EventFsyncWorker;
 import io.lockstep.service.snapshot.SnapshotFailedException;
+import io.lockstep.service.status.LogCheckpoint;
+import io.lockstep.service.status.ServiceStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +43,7 @@ public final class SnapshotProcessRunner implements AutoCloseable
     private final String mainClass;
     private final Function<LogCheckpoint, SnapshotJob> jobs;
     private final StorageContext storage;
-    private final NodeStatus status;
+    private final ServiceStatus status;
     private final EventFsyncWorker eventDisk;
     private final SnapshotRegistrar registrar;
     private final Runnable onFailure;
@@ -60,7 +60,7 @@ public final class SnapshotProcessRunner implements AutoCloseable
         final String mainClass,
         final Function<LogCheckpoint, SnapshotJob> jobs,
         final StorageContext storage,
-        final NodeStatus status,
+        final ServiceStatus status,
         final EventFsyncWorker eventDisk,
         final SnapshotRegistrar registrar,
         final Runnable onFailure)

@@ -1,7 +1,7 @@
 package io.lockstep.node.security;
 
-import io.lockstep.service.Principal;
-import io.lockstep.service.Role;
+import io.lockstep.service.session.Principal;
+import io.lockstep.service.session.Role;
 import io.lockstep.settings.SettingsException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -216,7 +216,7 @@ final class Causes
         exchange.load("sbe", 200);
         exchange.awaitEvents(2_000);
         faulty = follower();
-        exchange.restart(faulty, PlantedFault.plant("cluster-node", "io/lockstep/service/EventPublisher.java",
+        exchange.restart(faulty, PlantedFault.plant("cluster-node", "io/lockstep/service/events/EventPublisher.java",
             "EventChain.next(chainHash, address, length)",
             "EventChain.next(chainHash, address, length) ^ (isClaimed ? 1 : 0)", folder("faulty-node")));
     }

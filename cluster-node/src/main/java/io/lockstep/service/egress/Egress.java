@@ -1,0 +1,119 @@
+package io.lockstep.service.egress;
+
+import io.aeron.Publication;
+import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.Cluster;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.status.ServiceStatus;
+import org.agrona.DirectBuffer;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Sends replies to client sessions without blocking. Replies to a back-pressured session are queued and sent between
+ * commands. A session whose backlog exceeds {@code ReplyBacklog.MAX_BYTES} is closed through the log.
+ * <p>
+ * Replicated state never depends on whether a reply was sent, because followers send none.
+ */
+public class Egress
+{
+    private static final int MAX_ATTEMPTS = 3;
+
+    private final List<ConnectedSession> behind = new ArrayList<>();
+    private final ServiceStatus status;
+    private Cluster cluster;
+
+    public Egress(final ServiceStatus status)
+    {
+        this.status = status;
+    }
+
+    public void start(final Cluster cluster)
+    {
+        this.cluster = cluster;
+    }
+
+    /** Whether this node sends replies. Only the leader does. */
+    public boolean isSending()
+    {
+        return Cluster.Role.LEADER == cluster.role();
+    }
+
+    /** Whether a session's backlog is near the limit at which the session is closed. */
+    public boolean isNearlyFull(final ConnectedSession session)
+    {
+        return session.isBehind() && session.backlog().isNearlyFull();
+    }
+
+    public void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
+    {
+        final ClientSession clientSession = session.clientSession();
+        if (clientSession.isClosing())
+        {
+            status.onReplyDropped();
+        }
+        else if (session.isBehind() || !offer(clientSession, buffer, length))
+        {
+            sendLater(session, buffer, length);
+        }
+    }
+
+    private static boolean offer(final ClientSession session, final DirectBuffer buffer, final int length)
+    {
+        long result = Publication.ADMIN_ACTION;
+        for (int i = 0; i < MAX_ATTEMPTS && Publication.ADMIN_ACTION == result; i++)
+        {
+            result = session.offer(buffer, 0, length);
+        }
+        return result > 0;
+    }
+
+    private void sendLater(final ConnectedSession session, final DirectBuffer buffer, final int length)
+    {
+        if (!session.isBehind())
+        {
+            behind.add(session);
+        }
+        if (!session.backlog().add(buffer, length))
+        {
+            status.onReplyDropped();
+            session.clientSession().close();
+        }
+    }
+
+    public boolean hasWaiting()
+    {
+        return !behind.isEmpty();
+    }
+
+    /** Sends queued replies without blocking. Called between commands. Returns the number of bytes sent. */
+    public int sendWaiting(final long leadershipTermId)
+    {
+        int sent = 0;
+        for (int i = behind.size() - 1; i >= 0; i--)
+        {
+            final ConnectedSession session = behind.get(i);
+            if (session.clientSession().isClosing())
+            {
+                forget(session);
+            }
+            else
+            {
+                sent += session.backlog().send(cluster, leadershipTermId);
+                if (!session.isBehind())
+                {
+                    behind.remove(i);
+                }
+            }
+        }
+        return sent;
+    }
+
+    /** Drops a session's backlog when the session closes or the leader changes. */
+    public void forget(final ConnectedSession session)
+    {
+        behind.remove(session);
+        session.closeBacklog(cluster.aeron());
+    }
+}

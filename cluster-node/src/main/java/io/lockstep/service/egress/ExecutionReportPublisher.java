@@ -1,0 +1,491 @@
+package io.lockstep.service.egress;
+
+import io.lockstep.core.BalanceChange;
+import io.lockstep.core.ExchangeEvents;
+import io.lockstep.core.Trade;
+import io.lockstep.core.book.Order;
+import io.lockstep.core.command.PlaceOrderList;
+import io.lockstep.core.instrument.Asset;
+import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.Side;
+import io.lockstep.core.ubs.Account;
+import io.lockstep.core.ubs.BalanceLeg;
+import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
+import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
+import io.lockstep.sbe.client.CancelOrderDecoder;
+import io.lockstep.sbe.client.CancelOrderListDecoder;
+import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.MoveOrderDecoder;
+import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
+import io.lockstep.sbe.client.NewOrderAgainDecoder;
+import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.NewOrderListDecoder;
+import io.lockstep.sbe.client.NewTrailingStopDecoder;
+import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ExecType;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.codec.WireValues;
+import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.ConnectedSessions;
+import io.lockstep.service.verdict.Verdict;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+
+/**
+ * Turns events into execution reports and sends them.
+ * <p>
+ * The command's sender gets the reports for the command's order, and for other orders of accounts that it may trade
+ * for. These reports carry the command's correlation id. Each is held back until the next report or the end of the
+ * command, because the last report must be flagged as the last.
+ * <p>
+ * The account's other trader sessions get the reports without a correlation id, so that no session misses an account
+ * sequence number. The sender also gets them without a correlation id if the passing of time caused them, or if its
+ * command is answered by a CommandResult.
+ * <p>
+ * An order may close as FILLED with part of its hold unused. Its report has the execution type EXPIRED and the status
+ * FILLED, because there is no execution type for "done".
+ */
+public final class ExecutionReportPublisher implements ExchangeEvents
+{
+    private static final int CORRELATION_ID_OFFSET =
+        MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.correlationIdEncodingOffset();
+    private static final int LAST_OF_COMMAND_OFFSET =
+        MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.lastOfCommandEncodingOffset();
+    private static final int REPORT_LENGTH =
+        MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.BLOCK_LENGTH;
+    private static final long NO_ORDER = 0;
+    /** A follower encodes and drops the reports of one command in this many, so that it is warm when it leads. */
+    private static final int FOLLOWER_SAMPLE_INTERVAL = 17;
+
+    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
+    private final ExecutionReportEncoder report = new ExecutionReportEncoder();
+    /** Off-heap, because C1 checks the array type on each copy from the heap. */
+    private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH));
+    private final UnsafeBuffer keptBack = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH));
+    private final CommandContext command;
+    private final ConnectedSessions sessions;
+    private final EventPublisher eventPublisher;
+    private final Egress egress;
+    private ConnectedSession commander;
+    private long commandOrderId;
+    private long lastCommandOrderId;
+    private long keptBackOrderId;
+    private long clusterTimeNs;
+    private int commandCount;
+    private boolean isSending;
+    private boolean isEncoding;
+    private boolean isKeptBack;
+
+    public ExecutionReportPublisher(
+        final CommandContext command,
+        final ConnectedSessions sessions,
+        final EventPublisher eventPublisher,
+        final Egress egress)
+    {
+        this.command = command;
+        this.sessions = sessions;
+        this.eventPublisher = eventPublisher;
+        this.egress = egress;
+    }
+
+    public void beginCommand(final long clusterTimeNs)
+    {
+        this.clusterTimeNs = clusterTimeNs;
+        commander = null;
+        commandOrderId = NO_ORDER;
+        lastCommandOrderId = NO_ORDER;
+        isKeptBack = false;
+        isSending = egress.isSending();
+        isEncoding = isSending || 0 == ++commandCount % FOLLOWER_SAMPLE_INTERVAL;
+    }
+
+    /** Call this after the events caused by advancing the time. Later reports are replies to the command. */
+    public void beginAnswer()
+    {
+        commandOrderId = NO_ORDER;
+        lastCommandOrderId = NO_ORDER;
+        commander = isAnsweredByReports(command.templateId) ? command.session : null;
+    }
+
+    /** Adds the orders that the command has placed or changed to its verdict. */
+    public void describeOrders(final Verdict verdict)
+    {
+        if (NO_ORDER != commandOrderId && isAnsweredByReports(command.templateId))
+        {
+            verdict.value = commandOrderId;
+            verdict.orderCount = NO_ORDER == lastCommandOrderId ? 1 : (int)(lastCommandOrderId - commandOrderId) + 1;
+        }
+    }
+
+    private boolean isOfCommand(final long orderId)
+    {
+        return orderId == commandOrderId || (orderId > commandOrderId && orderId <= lastCommandOrderId);
+    }
+
+    private static boolean isAnsweredByReports(final int templateId)
+    {
+        return isNewOrder(templateId) || CancelOrderDecoder.TEMPLATE_ID == templateId ||
+            ReplaceOrderDecoder.TEMPLATE_ID == templateId || isAmendment(templateId) ||
+            MoveOrderDecoder.TEMPLATE_ID == templateId || NewOrderListDecoder.TEMPLATE_ID == templateId ||
+            NewLinkedOrdersDecoder.TEMPLATE_ID == templateId || CancelOrderListDecoder.TEMPLATE_ID == templateId;
+    }
+
+    private static boolean isNewOrder(final int templateId)
+    {
+        return NewOrderDecoder.TEMPLATE_ID == templateId || NewOrderAgainDecoder.TEMPLATE_ID == templateId ||
+            NewTrailingStopDecoder.TEMPLATE_ID == templateId;
+    }
+
+    private static boolean isAmendment(final int templateId)
+    {
+        return AmendOrderQuantityDecoder.TEMPLATE_ID == templateId ||
+            AmendAndRenameOrderDecoder.TEMPLATE_ID == templateId;
+    }
+
+    public void endCommand()
+    {
+        sendKeptBack(Bool.TRUE);
+    }
+
+    private void sendKeptBack(final Bool lastOfCommand)
+    {
+        if (isKeptBack)
+        {
+            isKeptBack = false;
+            keptBack.putByte(LAST_OF_COMMAND_OFFSET, (byte)lastOfCommand.value());
+            send(commander, keptBack);
+        }
+    }
+
+    private void send(final ConnectedSession session, final UnsafeBuffer encoded)
+    {
+        if (isSending)
+        {
+            egress.send(session, encoded, REPORT_LENGTH);
+        }
+    }
+
+    @Override
+    public void onOrderListCreated(final long listId, final PlaceOrderList list)
+    {
+        commandOrderId = listId;
+        lastCommandOrderId = listId + list.contingencyType.orderCount() - 1;
+    }
+
+    @Override
+    public void onOrderHoldRaised(
+        final Order order, final int holdAsset, final long addedAmount, final BalanceLeg after)
+    {
+        // No report here: the trigger's report follows.
+    }
+
+    @Override
+    public void onOrderPending(final Order order, final long accountSeq)
+    {
+        if (isEncoding)
+        {
+            encode(order, accountSeq, ExecType.NEW, order.status());
+            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
+            route(order);
+        }
+    }
+
+    @Override
+    public void onOrderFollowing(final Order order, final long priceTicks)
+    {
+        // No report: the owner still sees an untriggered stop.
+    }
+
+    @Override
+    public void onOrderAccepted(
+        final Order order, final long accountSeq, final int holdAsset, final BalanceLeg after)
+    {
+        // Only the first accepted order is the one that the command placed. Later ones are pending orders that its
+        // trades have activated.
+        if (NO_ORDER == commandOrderId && isNewOrder(command.templateId))
+        {
+            commandOrderId = order.orderId();
+        }
+        if (isEncoding)
+        {
+            encode(order, accountSeq, ExecType.NEW, order.status());
+            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
+            route(order);
+        }
+    }
+
+    @Override
+    public void onOrderClosed(
+        final Order order,
+        final long accountSeq,
+        final OrderStatus status,
+        final CloseReason reason,
+        final int holdAsset,
+        final long releasedAmount,
+        final BalanceLeg after)
+    {
+        if (CancelOrderListDecoder.TEMPLATE_ID == command.templateId ||
+            (CancelOrderDecoder.TEMPLATE_ID == command.templateId && NO_ORDER == commandOrderId))
+        {
+            commandOrderId = order.orderId();
+        }
+        if (isEncoding)
+        {
+            final ExecType execType = OrderStatus.CANCELED == status ? ExecType.CANCELED : ExecType.EXPIRED;
+            encode(order, accountSeq, execType, status);
+            report.leavesQuantity(0).closeReason(io.lockstep.sbe.common.CloseReason.get((short)reason.code()));
+            route(order);
+        }
+    }
+
+    @Override
+    public void onOrderReduced(
+        final Order order,
+        final long accountSeq,
+        final CloseReason reason,
+        final long reducedLots,
+        final int holdAsset,
+        final long releasedAmount,
+        final BalanceLeg after)
+    {
+        if (isAmendment(command.templateId))
+        {
+            commandOrderId = order.orderId();
+        }
+        if (isEncoding)
+        {
+            encode(order, accountSeq, ExecType.REPLACED, order.status());
+            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
+            if (CloseReason.SELF_TRADE == reason)
+            {
+                report.closeReason(io.lockstep.sbe.common.CloseReason.SELF_TRADE);
+            }
+            route(order);
+        }
+    }
+
+    @Override
+    public void onOrderReplaced(
+        final Order order, final Order replaced, final long accountSeq, final int holdAsset, final BalanceLeg after)
+    {
+        commandOrderId = order.orderId();
+        if (isEncoding)
+        {
+            encode(order, accountSeq, ExecType.REPLACED, OrderStatus.NEW);
+            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
+            route(order);
+        }
+    }
+
+    @Override
+    public void onOrderMoved(
+        final Order order, final long accountSeq, final int holdAsset, final long addedAmount, final BalanceLeg after)
+    {
+        commandOrderId = order.orderId();
+        if (isEncoding)
+        {
+            encode(order, accountSeq, ExecType.REPLACED, order.status());
+            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
+            route(order);
+        }
+    }
+
+    @Override
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    {
+        if (isEncoding)
+        {
+            encode(order, accountSeq, ExecType.TRIGGERED, order.status());
+            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
+            route(order);
+        }
+    }
+
+    @Override
+    public void onTrade(final Trade trade)
+    {
+        if (isEncoding)
+        {
+            encodeFill(trade, trade.buyer());
+            route(trade.buyer());
+            encodeFill(trade, trade.seller());
+            route(trade.seller());
+        }
+    }
+
+    private void encodeFill(final Trade trade, final Order order)
+    {
+        final Instrument instrument = order.instrument();
+        final boolean isBuyer = Side.BUY == order.side();
+        encode(
+            order,
+            isBuyer ? trade.buyerAccountSeq() : trade.sellerAccountSeq(),
+            ExecType.TRADE,
+            0 == order.leavesLots() ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED);
+        report
+            .tradeId(trade.tradeId())
+            .lastPrice(instrument.price(trade.priceTicks()))
+            .lastQuantity(instrument.quantity(trade.lots()))
+            .lastQuoteAmount(trade.quoteAmount())
+            .leavesQuantity(instrument.quantity(order.leavesLots()))
+            .feeAmount(isBuyer ? trade.buyerFee() : trade.sellerFee())
+            .feeAssetId(isBuyer ? instrument.baseAssetId() : instrument.quoteAssetId())
+            .isMaker(order.side() == trade.takerSide() ? Bool.FALSE : Bool.TRUE);
+    }
+
+    private void encode(
+        final Order order, final long accountSeq, final ExecType execType, final OrderStatus status)
+    {
+        final Instrument instrument = order.instrument();
+        report.wrapAndApplyHeader(buffer, 0, messageHeader)
+            .correlationId(ExecutionReportEncoder.correlationIdNullValue())
+            .eventSeq(eventPublisher.eventSeq())
+            .accountSeq(accountSeq)
+            .accountId(order.accountId())
+            .orderId(order.orderId())
+            .tradeId(ExecutionReportEncoder.tradeIdNullValue())
+            .clusterTimeNs(clusterTimeNs)
+            .createTimeNs(order.createTimeNs())
+            .price(WireValues.price(instrument, order.priceTicks()))
+            .quantity(WireValues.quantity(instrument, order.quantityLots()))
+            .quoteQuantity(order.quoteQuantity())
+            .lastPrice(ExecutionReportEncoder.lastPriceNullValue())
+            .lastQuantity(ExecutionReportEncoder.lastQuantityNullValue())
+            .lastQuoteAmount(ExecutionReportEncoder.lastQuoteAmountNullValue())
+            .cumQuantity(instrument.quantity(order.cumLots()))
+            .cumQuoteAmount(order.cumQuoteAmount())
+            .feeAmount(ExecutionReportEncoder.feeAmountNullValue())
+            .instrumentId(instrument.instrumentId())
+            .feeAssetId(ExecutionReportEncoder.feeAssetIdNullValue())
+            .side(io.lockstep.sbe.common.Side.get((short)order.side().code()))
+            .orderType(OrderType.get((short)order.orderType().code()))
+            .timeInForce(TimeInForce.get((short)order.timeInForce().code()))
+            .execType(execType)
+            .orderStatus(io.lockstep.sbe.common.OrderStatus.get((short)status.code()))
+            .closeReason(io.lockstep.sbe.common.CloseReason.NONE)
+            .isMaker(Bool.FALSE)
+            .lastOfCommand(Bool.FALSE)
+            .duplicate(Bool.FALSE);
+        AsciiFields.put(
+            buffer,
+            MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.clientOrderIdEncodingOffset(),
+            order.clientOrderId());
+    }
+
+    /** Holds the report back for the command's sender, and sends it to the account's other trader sessions. */
+    private void route(final Order order)
+    {
+        if (null != commander &&
+            (isOfCommand(order.orderId()) || commander.principal().tradesFor(order.accountId())))
+        {
+            if (!isKeptBackDispensable(order))
+            {
+                sendKeptBack(Bool.FALSE);
+            }
+            keptBackOrderId = order.orderId();
+            keptBack.putBytes(0, buffer, 0, REPORT_LENGTH);
+            keptBack.putLong(CORRELATION_ID_OFFSET, command.correlationId, ByteOrder.LITTLE_ENDIAN);
+            isKeptBack = true;
+        }
+        final List<ConnectedSession> traders = sessions.traders();
+        for (int i = 0, size = traders.size(); i < size; i++)
+        {
+            final ConnectedSession trader = traders.get(i);
+            if (trader != commander && trader.principal().tradesFor(order.accountId()))
+            {
+                send(trader, buffer);
+            }
+        }
+    }
+
+    /**
+     * Whether the held-back report may be dropped: a gateway's backlog is nearly full, and the next report is for the
+     * same order. Otherwise one order with very many fills could overflow the backlog and close the session that all
+     * the gateway's users share. The next report has the cumulative quantity, and the event stream has every fill.
+     */
+    private boolean isKeptBackDispensable(final Order next)
+    {
+        return command.isForwarded && keptBackOrderId == next.orderId() && egress.isNearlyFull(commander);
+    }
+
+    @Override
+    public void onGenesis(final long chainId)
+    {
+        // This event and those below have no execution report: a CommandResult answers their commands.
+    }
+
+    @Override
+    public void onAssetCreated(final Asset asset)
+    {
+    }
+
+    @Override
+    public void onInstrumentCreated(final Instrument instrument)
+    {
+    }
+
+    @Override
+    public void onAccountCreated(final Account account)
+    {
+    }
+
+    @Override
+    public void onAccountChanged(final Account account)
+    {
+    }
+
+    @Override
+    public void onInstrumentStatusChanged(
+        final Instrument instrument,
+        final InstrumentStatus oldStatus,
+        final long auctionPriceTicks,
+        final long auctionLots)
+    {
+    }
+
+    @Override
+    public void onFeesChanged(
+        final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
+    {
+    }
+
+    @Override
+    public void onOrderRatesChanged(final long accountId, final int perTenSeconds, final int perDay)
+    {
+    }
+
+    @Override
+    public void onBalanceChanged(final BalanceChange change)
+    {
+    }
+
+    @Override
+    public void onCommandRejected(
+        final RejectCode code,
+        final long accountId,
+        final long orderId,
+        final int instrumentId,
+        final int assetId,
+        final RequestId requestId)
+    {
+    }
+
+    @Override
+    public void onStateHashTaken(final long stateHash)
+    {
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * Sends results and execution reports to client sessions.
+ */
+package io.lockstep.service.egress;

@@ -1,0 +1,719 @@
+package io.lockstep.service.events;
+
+import io.lockstep.core.Approval;
+import io.lockstep.core.BalanceChange;
+import io.lockstep.core.ExchangeEvents;
+import io.lockstep.core.Trade;
+import io.lockstep.core.book.Order;
+import io.lockstep.core.command.PlaceOrderList;
+import io.lockstep.core.instrument.Asset;
+import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.OrderLimits;
+import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.core.ubs.Account;
+import io.lockstep.core.ubs.BalanceLeg;
+import io.lockstep.sbe.common.AccountStatus;
+import io.lockstep.sbe.common.BalanceLegEncoder;
+import io.lockstep.sbe.common.ContingencyType;
+import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
+import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.event.AccountChangedEncoder;
+import io.lockstep.sbe.event.AccountCreatedEncoder;
+import io.lockstep.sbe.event.ApiKeyChangedEncoder;
+import io.lockstep.sbe.event.ApiKeyRevokedEncoder;
+import io.lockstep.sbe.event.ApprovalChangedEncoder;
+import io.lockstep.sbe.event.ApprovalRuleChangedEncoder;
+import io.lockstep.sbe.event.AssetCreatedEncoder;
+import io.lockstep.sbe.event.BalanceChangedEncoder;
+import io.lockstep.sbe.event.CancelRequestedEncoder;
+import io.lockstep.sbe.event.ClosureChangedEncoder;
+import io.lockstep.sbe.event.CommandRejectedEncoder;
+import io.lockstep.sbe.event.FeesChangedEncoder;
+import io.lockstep.sbe.event.GenesisRecordedEncoder;
+import io.lockstep.sbe.event.InstrumentCreatedEncoder;
+import io.lockstep.sbe.event.InstrumentStatusChangedEncoder;
+import io.lockstep.sbe.event.InstrumentUpdatedEncoder;
+import io.lockstep.sbe.event.ListenKeyChangedEncoder;
+import io.lockstep.sbe.event.OrderAcceptedEncoder;
+import io.lockstep.sbe.event.OrderClosedEncoder;
+import io.lockstep.sbe.event.OrderFollowingEncoder;
+import io.lockstep.sbe.event.OrderHoldRaisedEncoder;
+import io.lockstep.sbe.event.OrderLimitsChangedEncoder;
+import io.lockstep.sbe.event.OrderListCreatedEncoder;
+import io.lockstep.sbe.event.OrderMovedEncoder;
+import io.lockstep.sbe.event.OrderOptionsSetEncoder;
+import io.lockstep.sbe.event.OrderPeggedEncoder;
+import io.lockstep.sbe.event.OrderPendingEncoder;
+import io.lockstep.sbe.event.OrderRatesChangedEncoder;
+import io.lockstep.sbe.event.OrderReducedEncoder;
+import io.lockstep.sbe.event.OrderRenamedEncoder;
+import io.lockstep.sbe.event.OrderReplacedEncoder;
+import io.lockstep.sbe.event.OrderTriggeredEncoder;
+import io.lockstep.sbe.event.SelfTradePreventedEncoder;
+import io.lockstep.sbe.event.StateHashTakenEncoder;
+import io.lockstep.sbe.event.TradeEncoder;
+import io.lockstep.service.codec.ApprovalCodec;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.codec.EventLayoutCheck;
+import io.lockstep.service.codec.EventWordPacker;
+import io.lockstep.service.codec.SealedFields;
+import io.lockstep.service.codec.WireValues;
+import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.status.ServiceStatus;
+
+import static io.lockstep.service.codec.EventWordPacker.join;
+import static org.agrona.UnsafeApi.putLong;
+
+/**
+ * Encodes the changes of the core as events of the recorded stream.
+ * <p>
+ * Frequent events are written as 64-bit words at the offsets of their SBE encoders. The encoders themselves would check
+ * bounds and reload their buffer for every field.
+ */
+public final class EventEncoder implements ExchangeEvents
+{
+    private final GenesisRecordedEncoder genesisRecorded = new GenesisRecordedEncoder();
+    private final AssetCreatedEncoder assetCreated = new AssetCreatedEncoder();
+    private final InstrumentCreatedEncoder instrumentCreated = new InstrumentCreatedEncoder();
+    private final InstrumentUpdatedEncoder instrumentUpdated = new InstrumentUpdatedEncoder();
+    private final AccountCreatedEncoder accountCreated = new AccountCreatedEncoder();
+    private final AccountChangedEncoder accountChanged = new AccountChangedEncoder();
+    private final InstrumentStatusChangedEncoder instrumentStatusChanged = new InstrumentStatusChangedEncoder();
+    private final FeesChangedEncoder feesChanged = new FeesChangedEncoder();
+    private final OrderListCreatedEncoder orderListCreated = new OrderListCreatedEncoder();
+    private final OrderHoldRaisedEncoder orderHoldRaised = new OrderHoldRaisedEncoder();
+    private final OrderRatesChangedEncoder orderRatesChanged = new OrderRatesChangedEncoder();
+    private final OrderFollowingEncoder orderFollowing = new OrderFollowingEncoder();
+    private final OrderPendingEncoder orderPending = new OrderPendingEncoder();
+    private final OrderTriggeredEncoder orderTriggered = new OrderTriggeredEncoder();
+    private final BalanceChangedEncoder balanceChanged = new BalanceChangedEncoder();
+    private final OrderReducedEncoder orderReduced = new OrderReducedEncoder();
+    private final OrderRenamedEncoder orderRenamed = new OrderRenamedEncoder();
+    private final ClosureChangedEncoder closureChanged = new ClosureChangedEncoder();
+    private final ApprovalRuleChangedEncoder approvalRuleChanged = new ApprovalRuleChangedEncoder();
+    private final ApprovalChangedEncoder approvalChanged = new ApprovalChangedEncoder();
+    private final OrderLimitsChangedEncoder orderLimitsChanged = new OrderLimitsChangedEncoder();
+    private final ApiKeyChangedEncoder apiKeyChanged = new ApiKeyChangedEncoder();
+    private final ApiKeyRevokedEncoder apiKeyRevoked = new ApiKeyRevokedEncoder();
+    private final ListenKeyChangedEncoder listenKeyChanged = new ListenKeyChangedEncoder();
+    private final OrderOptionsSetEncoder orderOptionsSet = new OrderOptionsSetEncoder();
+    private final OrderPeggedEncoder orderPegged = new OrderPeggedEncoder();
+    private final CancelRequestedEncoder cancelRequested = new CancelRequestedEncoder();
+    private final SelfTradePreventedEncoder selfTradePrevented = new SelfTradePreventedEncoder();
+    private final CommandRejectedEncoder commandRejected = new CommandRejectedEncoder();
+    private final StateHashTakenEncoder stateHashTaken = new StateHashTakenEncoder();
+    private final RequestId noRequestId = new RequestId();
+    private final CommandContext command;
+    private final EventPublisher events;
+    private final ServiceStatus status;
+
+    static
+    {
+        EventLayoutCheck.check();
+    }
+
+    public EventEncoder(final CommandContext command, final EventPublisher events, final ServiceStatus status)
+    {
+        this.command = command;
+        this.events = events;
+        this.status = status;
+    }
+
+    /** Opens an event for an SBE encoder. Returns the offset of its body in the publisher's buffer. */
+    private int openInBuffer(final int templateId, final int blockLength)
+    {
+        events.open(templateId, blockLength);
+        return EventPublisher.BODY_OFFSET;
+    }
+
+    @Override
+    public void onGenesis(final long chainId)
+    {
+        events.beginChain(chainId);
+        final int body = openInBuffer(GenesisRecordedEncoder.TEMPLATE_ID, GenesisRecordedEncoder.BLOCK_LENGTH);
+        genesisRecorded.wrap(events.buffer(), body)
+            .chainId(chainId)
+            .revenueAccountId(ExchangeLimits.REVENUE_ACCOUNT_ID);
+    }
+
+    @Override
+    public void onAssetCreated(final Asset asset)
+    {
+        final int body = openInBuffer(AssetCreatedEncoder.TEMPLATE_ID, AssetCreatedEncoder.BLOCK_LENGTH);
+        assetCreated.wrap(events.buffer(), body).assetId(asset.assetId()).scale(asset.scale());
+        AsciiFields.put(events.buffer(), body + AssetCreatedEncoder.codeEncodingOffset(), asset.code());
+    }
+
+    @Override
+    public void onInstrumentCreated(final Instrument instrument)
+    {
+        final InstrumentDefinition definition = instrument.definition();
+        final int body = openInBuffer(InstrumentCreatedEncoder.TEMPLATE_ID, InstrumentCreatedEncoder.BLOCK_LENGTH);
+        instrumentCreated.wrap(events.buffer(), body)
+            .tickSize(definition.tickSize())
+            .minPrice(definition.minPrice())
+            .maxPrice(definition.maxPrice())
+            .lotSize(definition.lotSize())
+            .minQuantity(definition.minQuantity())
+            .maxQuantity(definition.maxQuantity())
+            .minNotional(definition.minNotional())
+            .maxNotional(definition.maxNotional())
+            .referencePrice(definition.referencePrice())
+            .instrumentId(definition.instrumentId())
+            .baseAssetId(definition.baseAssetId())
+            .quoteAssetId(definition.quoteAssetId())
+            .maxOpenOrders(definition.maxOpenOrders())
+            .makerFeePpm(definition.makerFeePpm())
+            .takerFeePpm(definition.takerFeePpm())
+            .priceBandBps(definition.priceBandBps())
+            .priceScale((short)definition.priceScale())
+            .quantityScale((short)definition.quantityScale())
+            .instrumentStatus(InstrumentStatus.get((short)instrument.status().code()))
+            .reserved((short)0);
+        AsciiFields.put(events.buffer(), body + InstrumentCreatedEncoder.symbolEncodingOffset(), definition.symbol());
+    }
+
+    @Override
+    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    {
+        final int body = openInBuffer(InstrumentUpdatedEncoder.TEMPLATE_ID, InstrumentUpdatedEncoder.BLOCK_LENGTH);
+        instrumentUpdated.wrap(events.buffer(), body)
+            .instrumentId(definition.instrumentId())
+            .lastPrice(lastPrice)
+            .referencePrice(definition.referencePrice())
+            .maxOpenOrders(definition.maxOpenOrders())
+            .priceBandBps(definition.priceBandBps())
+            .tickSize(definition.tickSize())
+            .minPrice(definition.minPrice())
+            .maxPrice(definition.maxPrice())
+            .lotSize(definition.lotSize())
+            .minQuantity(definition.minQuantity())
+            .maxQuantity(definition.maxQuantity())
+            .minNotional(definition.minNotional())
+            .maxNotional(definition.maxNotional());
+    }
+
+    @Override
+    public void onAccountCreated(final Account account)
+    {
+        final int body = openInBuffer(AccountCreatedEncoder.TEMPLATE_ID, AccountCreatedEncoder.BLOCK_LENGTH);
+        accountCreated.wrap(events.buffer(), body)
+            .accountId(account.accountId())
+            .feeGroupId(account.feeGroupId())
+            .accountStatus(AccountStatus.get((short)account.status().code()));
+    }
+
+    @Override
+    public void onAccountChanged(final Account account)
+    {
+        final int body = openInBuffer(AccountChangedEncoder.TEMPLATE_ID, AccountChangedEncoder.BLOCK_LENGTH);
+        accountChanged.wrap(events.buffer(), body)
+            .accountId(account.accountId())
+            .feeGroupId(account.feeGroupId())
+            .accountStatus(AccountStatus.get((short)account.status().code()));
+    }
+
+    @Override
+    public void onInstrumentStatusChanged(
+        final Instrument instrument,
+        final io.lockstep.core.types.InstrumentStatus oldStatus,
+        final long auctionPriceTicks,
+        final long auctionLots)
+    {
+        final int body = openInBuffer(
+            InstrumentStatusChangedEncoder.TEMPLATE_ID, InstrumentStatusChangedEncoder.BLOCK_LENGTH);
+        instrumentStatusChanged.wrap(events.buffer(), body)
+            .auctionPrice(WireValues.price(instrument, auctionPriceTicks))
+            .auctionQuantity(WireValues.quantity(instrument, auctionLots))
+            .instrumentId(instrument.instrumentId())
+            .oldStatus(InstrumentStatus.get((short)oldStatus.code()))
+            .instrumentStatus(InstrumentStatus.get((short)instrument.status().code()));
+    }
+
+    @Override
+    public void onFeesChanged(
+        final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
+    {
+        final int body = openInBuffer(FeesChangedEncoder.TEMPLATE_ID, FeesChangedEncoder.BLOCK_LENGTH);
+        feesChanged.wrap(events.buffer(), body)
+            .feeGroupId(feeGroupId)
+            .instrumentId(0 == instrumentId ? FeesChangedEncoder.instrumentIdNullValue() : instrumentId)
+            .makerFeePpm(makerFeePpm)
+            .takerFeePpm(takerFeePpm);
+    }
+
+    @Override
+    public void onOrderListCreated(final long listId, final PlaceOrderList list)
+    {
+        final int body = openInBuffer(OrderListCreatedEncoder.TEMPLATE_ID, OrderListCreatedEncoder.BLOCK_LENGTH);
+        orderListCreated.wrap(events.buffer(), body)
+            .orderListId(listId)
+            .accountId(list.accountId)
+            .instrumentId(list.instrumentId)
+            .contingencyType(ContingencyType.get((short)list.contingencyType.code()))
+            .orderCount((short)list.contingencyType.orderCount())
+            .reserved(0);
+        AsciiFields.put(
+            events.buffer(), body + OrderListCreatedEncoder.clientListIdEncodingOffset(), list.clientListId);
+    }
+
+    @Override
+    public void onOrderHoldRaised(
+        final Order order, final int holdAsset, final long addedAmount, final BalanceLeg after)
+    {
+        final int body = openInBuffer(OrderHoldRaisedEncoder.TEMPLATE_ID, OrderHoldRaisedEncoder.BLOCK_LENGTH);
+        orderHoldRaised.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .addedAmount(addedAmount)
+            .holdAssetId(holdAsset)
+            .instrumentId(order.instrumentId());
+        put(orderHoldRaised.balance(), after);
+    }
+
+    @Override
+    public void onOrderRatesChanged(final long accountId, final int perTenSeconds, final int perDay)
+    {
+        final int body = openInBuffer(OrderRatesChangedEncoder.TEMPLATE_ID, OrderRatesChangedEncoder.BLOCK_LENGTH);
+        orderRatesChanged.wrap(events.buffer(), body)
+            .accountId(accountId)
+            .ordersPer10Seconds(perTenSeconds)
+            .ordersPerDay(perDay);
+    }
+
+    @Override
+    public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
+    {
+        final int body = openInBuffer(OrderLimitsChangedEncoder.TEMPLATE_ID, OrderLimitsChangedEncoder.BLOCK_LENGTH);
+        orderLimitsChanged.wrap(events.buffer(), body)
+            .instrumentId(0 == instrumentId ? OrderLimitsChangedEncoder.instrumentIdNullValue() : instrumentId)
+            .maxOrders(limits.maxOrders())
+            .maxAlgoOrders(limits.maxAlgoOrders())
+            .maxIcebergOrders(limits.maxIcebergOrders())
+            .maxOrderLists(limits.maxOrderLists())
+            .maxAmendments(limits.maxAmendments());
+    }
+
+    @Override
+    public void onApiKeyChanged(final ApiKeyState key, final ApiKeyAction action)
+    {
+        final int body = openInBuffer(ApiKeyChangedEncoder.TEMPLATE_ID, ApiKeyChangedEncoder.BLOCK_LENGTH);
+        apiKeyChanged.wrap(events.buffer(), body)
+            .digestHigh(key.digestHigh)
+            .digestLow(key.digestLow)
+            .accountId(key.accountId)
+            .keyVersion(key.version)
+            .issuedTimeNs(key.issuedTimeNs)
+            .permissions(key.permissions)
+            .sealedBytes(key.sealedLength)
+            .action(io.lockstep.sbe.common.ApiKeyAction.get((short)action.code()))
+            .reserved((short)0);
+        AsciiFields.put(events.buffer(), body + ApiKeyChangedEncoder.nameEncodingOffset(), key.name);
+        AsciiFields.put(events.buffer(), body + ApiKeyChangedEncoder.issuedByEncodingOffset(), key.issuedBy);
+        SealedFields.put(
+            events.buffer(), body + ApiKeyChangedEncoder.sealedKeyEncodingOffset(),
+            ApiKeyChangedEncoder.sealedKeyLength(), key);
+    }
+
+    @Override
+    public void onApiKeyRevoked(final ApiKeyState key)
+    {
+        final int body = openInBuffer(ApiKeyRevokedEncoder.TEMPLATE_ID, ApiKeyRevokedEncoder.BLOCK_LENGTH);
+        apiKeyRevoked.wrap(events.buffer(), body)
+            .digestHigh(key.digestHigh)
+            .digestLow(key.digestLow)
+            .accountId(key.accountId);
+        AsciiFields.put(events.buffer(), body + ApiKeyRevokedEncoder.nameEncodingOffset(), key.name);
+    }
+
+    @Override
+    public void onListenKeyChanged(final ApiKeyState key)
+    {
+        final int body = openInBuffer(ListenKeyChangedEncoder.TEMPLATE_ID, ListenKeyChangedEncoder.BLOCK_LENGTH);
+        listenKeyChanged.wrap(events.buffer(), body)
+            .digestHigh(key.digestHigh)
+            .digestLow(key.digestLow)
+            .openedTimeNs(key.listenOpenedTimeNs)
+            .expireTimeNs(key.listenExpireTimeNs);
+    }
+
+    @Override
+    public void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
+    {
+        final int body = openInBuffer(ClosureChangedEncoder.TEMPLATE_ID, ClosureChangedEncoder.BLOCK_LENGTH);
+        closureChanged.wrap(events.buffer(), body)
+            .idFloor(idFloor)
+            .lastTradeId(lastTradeId)
+            .reason(io.lockstep.sbe.common.ClosureReason.get((short)reason.code()))
+            .reserved1((short)0)
+            .reserved2(0)
+            .reserved3(0);
+    }
+
+    @Override
+    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+        final int body = openInBuffer(ApprovalRuleChangedEncoder.TEMPLATE_ID, ApprovalRuleChangedEncoder.BLOCK_LENGTH);
+        approvalRuleChanged.wrap(events.buffer(), body)
+            .adjustmentsAbove(adjustmentsAbove)
+            .withdrawalsAbove(withdrawalsAbove)
+            .assetId(assetId)
+            .reserved(0);
+    }
+
+    @Override
+    public void onApprovalChanged(final Approval approval)
+    {
+        final int body = openInBuffer(ApprovalChangedEncoder.TEMPLATE_ID, ApprovalChangedEncoder.BLOCK_LENGTH);
+        approvalChanged.wrap(events.buffer(), body);
+        ApprovalCodec.put(approvalChanged.approval(), approval);
+    }
+
+    @Override
+    public void onOrderOptionsSet(final Order order)
+    {
+        final int body = openInBuffer(OrderOptionsSetEncoder.TEMPLATE_ID, OrderOptionsSetEncoder.BLOCK_LENGTH);
+        orderOptionsSet.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .strategyId(order.strategyId())
+            .instrumentId(order.instrumentId())
+            .strategyType(order.strategyType())
+            .pegPriceType(PegPriceType.get((short)order.pegPriceType().code()))
+            .pegOffset((short)order.pegOffset());
+    }
+
+    @Override
+    public void onOrderPegged(final Order order)
+    {
+        final int body = openInBuffer(OrderPeggedEncoder.TEMPLATE_ID, OrderPeggedEncoder.BLOCK_LENGTH);
+        orderPegged.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .price(order.instrument().price(order.priceTicks()))
+            .instrumentId(order.instrumentId());
+    }
+
+    @Override
+    public void onCancelRequested(final Order order, final RequestId cancelId)
+    {
+        final int body = openInBuffer(CancelRequestedEncoder.TEMPLATE_ID, CancelRequestedEncoder.BLOCK_LENGTH);
+        cancelRequested.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .instrumentId(order.instrumentId());
+        AsciiFields.put(events.buffer(), body + CancelRequestedEncoder.cancelClientOrderIdEncodingOffset(), cancelId);
+    }
+
+    @Override
+    public void onSelfTradePrevented(final Order taker, final Order maker, final long takerLots, final long makerLots)
+    {
+        final int body = openInBuffer(SelfTradePreventedEncoder.TEMPLATE_ID, SelfTradePreventedEncoder.BLOCK_LENGTH);
+        final Instrument instrument = maker.instrument();
+        selfTradePrevented.wrap(events.buffer(), body)
+            .takerOrderId(taker.orderId())
+            .makerOrderId(maker.orderId())
+            .accountId(maker.accountId())
+            .price(instrument.price(maker.priceTicks()))
+            .takerPreventedQuantity(WireValues.quantity(instrument, takerLots))
+            .makerPreventedQuantity(WireValues.quantity(instrument, makerLots))
+            .instrumentId(instrument.instrumentId())
+            .selfTradePrevention(SelfTradePrevention.get((short)taker.selfTradePrevention().code()));
+    }
+
+    @Override
+    public void onOrderPending(final Order order, final long accountSeq)
+    {
+        final Instrument instrument = order.instrument();
+        final int body = openInBuffer(OrderPendingEncoder.TEMPLATE_ID, OrderPendingEncoder.BLOCK_LENGTH);
+        orderPending.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .accountSeq(accountSeq)
+            .price(WireValues.price(instrument, order.priceTicks()))
+            .quantity(instrument.quantity(order.quantityLots()))
+            .stopPrice(WireValues.price(instrument, order.stopPriceTicks()))
+            .displayQuantity(WireValues.quantity(instrument, order.displayLots()))
+            .instrumentId(order.instrumentId())
+            .trailingDelta(order.trailingBps())
+            .side(Side.get((short)order.side().code()))
+            .orderType(OrderType.get((short)order.orderType().code()))
+            .timeInForce(TimeInForce.get((short)order.timeInForce().code()))
+            .selfTradePrevention(SelfTradePrevention.get((short)order.selfTradePrevention().code()));
+        AsciiFields.put(
+            events.buffer(), body + OrderPendingEncoder.clientOrderIdEncodingOffset(), order.clientOrderId());
+    }
+
+    @Override
+    public void onOrderFollowing(final Order order, final long priceTicks)
+    {
+        final int body = openInBuffer(OrderFollowingEncoder.TEMPLATE_ID, OrderFollowingEncoder.BLOCK_LENGTH);
+        orderFollowing.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .price(WireValues.price(order.instrument(), priceTicks))
+            .trailingDelta(order.trailingBps())
+            .instrumentId(order.instrumentId());
+    }
+
+    @Override
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    {
+        final int body = openInBuffer(OrderTriggeredEncoder.TEMPLATE_ID, OrderTriggeredEncoder.BLOCK_LENGTH);
+        orderTriggered.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .accountSeq(accountSeq)
+            .stopPrice(WireValues.price(order.instrument(), order.stopPriceTicks()))
+            .lastPrice(WireValues.price(order.instrument(), lastPriceTicks))
+            .instrumentId(order.instrument().instrumentId())
+            .side(Side.get((short)order.side().code()))
+            .orderType(OrderType.get((short)order.orderType().code()))
+            .reserved(0);
+        AsciiFields.put(events.buffer(), body + OrderTriggeredEncoder.clientOrderIdEncodingOffset(),
+            order.clientOrderId());
+    }
+
+    @Override
+    public void onBalanceChanged(final BalanceChange change)
+    {
+        final int body = openInBuffer(BalanceChangedEncoder.TEMPLATE_ID, BalanceChangedEncoder.BLOCK_LENGTH);
+        balanceChanged.wrap(events.buffer(), body)
+            .accountId(change.accountId)
+            .availableDelta(change.availableDelta)
+            .heldDelta(change.heldDelta)
+            .counterpartyAccountId(change.counterpartyAccountId)
+            .assetId(change.assetId)
+            .reason(io.lockstep.sbe.common.BalanceReason.get((short)change.reason.code()));
+        put(balanceChanged.balance(), change.after);
+        AsciiFields.put(events.buffer(), body + BalanceChangedEncoder.transferIdEncodingOffset(), change.transferId);
+        AsciiFields.put(events.buffer(), body + BalanceChangedEncoder.noteEncodingOffset(), change.note);
+    }
+
+    @Override
+    public void onOrderAccepted(
+        final Order order, final long accountSeq, final int holdAsset, final BalanceLeg after)
+    {
+        final long body = events.open(OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH);
+        putLong(body + OrderAcceptedEncoder.orderIdEncodingOffset(), order.orderId());
+        putLong(body + OrderAcceptedEncoder.accountIdEncodingOffset(), order.accountId());
+        putLong(body + OrderAcceptedEncoder.accountSeqEncodingOffset(), accountSeq);
+        putLong(body + OrderAcceptedEncoder.priceEncodingOffset(),
+            WireValues.price(order.instrument(), order.priceTicks()));
+        putLong(body + OrderAcceptedEncoder.quantityEncodingOffset(),
+            WireValues.quantity(order.instrument(), order.quantityLots()));
+        putLong(body + OrderAcceptedEncoder.quoteQuantityEncodingOffset(), order.quoteQuantity());
+        putLong(body + OrderAcceptedEncoder.stopPriceEncodingOffset(),
+            WireValues.price(order.instrument(), order.stopPriceTicks()));
+        putLong(body + OrderAcceptedEncoder.displayQuantityEncodingOffset(),
+            WireValues.quantity(order.instrument(), order.displayLots()));
+        putLong(body + OrderAcceptedEncoder.expireTimeNsEncodingOffset(), order.expireTimeNs());
+        putLong(body + OrderAcceptedEncoder.holdAmountEncodingOffset(), order.heldAmount());
+        put(body + OrderAcceptedEncoder.balanceEncodingOffset(), after);
+        putLong(body + OrderAcceptedEncoder.holdAssetIdEncodingOffset(),
+            join(holdAsset, order.instrument().instrumentId()));
+        EventWordPacker.put(body + OrderAcceptedEncoder.sideEncodingOffset(), order.wireCodes(), order.clientOrderId());
+    }
+
+    @Override
+    public void onOrderClosed(
+        final Order order,
+        final long accountSeq,
+        final OrderStatus status,
+        final CloseReason reason,
+        final int holdAsset,
+        final long releasedAmount,
+        final BalanceLeg after)
+    {
+        final long body = events.open(OrderClosedEncoder.TEMPLATE_ID, OrderClosedEncoder.BLOCK_LENGTH);
+        putLong(body + OrderClosedEncoder.orderIdEncodingOffset(), order.orderId());
+        putLong(body + OrderClosedEncoder.accountIdEncodingOffset(), order.accountId());
+        putLong(body + OrderClosedEncoder.accountSeqEncodingOffset(), accountSeq);
+        putLong(body + OrderClosedEncoder.priceEncodingOffset(),
+            WireValues.price(order.instrument(), order.priceTicks()));
+        putLong(body + OrderClosedEncoder.cumQuantityEncodingOffset(), order.instrument().quantity(order.cumLots()));
+        putLong(body + OrderClosedEncoder.cumQuoteAmountEncodingOffset(), order.cumQuoteAmount());
+        putLong(body + OrderClosedEncoder.leavesQuantityEncodingOffset(),
+            order.instrument().quantity(order.leavesLots()));
+        putLong(body + OrderClosedEncoder.releasedAmountEncodingOffset(), releasedAmount);
+        put(body + OrderClosedEncoder.balanceEncodingOffset(), after);
+        putLong(body + OrderClosedEncoder.holdAssetIdEncodingOffset(),
+            join(holdAsset, order.instrument().instrumentId()));
+        EventWordPacker.put(body + OrderClosedEncoder.sideEncodingOffset(),
+            order.sideCode() | status.code() << 8 | reason.code() << 16, order.clientOrderId());
+    }
+
+    @Override
+    public void onOrderRenamed(final Order order, final RequestId before)
+    {
+        final int body = openInBuffer(OrderRenamedEncoder.TEMPLATE_ID, OrderRenamedEncoder.BLOCK_LENGTH);
+        orderRenamed.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .instrumentId(order.instrumentId());
+        AsciiFields.put(events.buffer(), body + OrderRenamedEncoder.oldClientOrderIdEncodingOffset(), before);
+        AsciiFields.put(
+            events.buffer(), body + OrderRenamedEncoder.clientOrderIdEncodingOffset(), order.clientOrderId());
+    }
+
+    @Override
+    public void onOrderReduced(
+        final Order order,
+        final long accountSeq,
+        final CloseReason reason,
+        final long reducedLots,
+        final int holdAsset,
+        final long releasedAmount,
+        final BalanceLeg after)
+    {
+        final Instrument instrument = order.instrument();
+        final int body = openInBuffer(OrderReducedEncoder.TEMPLATE_ID, OrderReducedEncoder.BLOCK_LENGTH);
+        orderReduced.wrap(events.buffer(), body)
+            .orderId(order.orderId())
+            .accountId(order.accountId())
+            .accountSeq(accountSeq)
+            .price(WireValues.price(instrument, order.priceTicks()))
+            .reducedQuantity(instrument.quantity(reducedLots))
+            .quantity(instrument.quantity(order.quantityLots()))
+            .leavesQuantity(instrument.quantity(order.leavesLots()))
+            .releasedAmount(releasedAmount)
+            .holdAssetId(holdAsset)
+            .instrumentId(instrument.instrumentId())
+            .side(Side.get((short)order.side().code()))
+            .closeReason(io.lockstep.sbe.common.CloseReason.get((short)reason.code()))
+            .reserved(order.isWaiting() ? order.status().code() : 0);
+        put(orderReduced.balance(), after);
+    }
+
+    @Override
+    public void onOrderReplaced(
+        final Order order, final Order replaced, final long accountSeq, final int holdAsset, final BalanceLeg after)
+    {
+        final Instrument instrument = order.instrument();
+        final long body = events.open(OrderReplacedEncoder.TEMPLATE_ID, OrderReplacedEncoder.BLOCK_LENGTH);
+        putLong(body + OrderReplacedEncoder.orderIdEncodingOffset(), order.orderId());
+        putLong(body + OrderReplacedEncoder.replacedOrderIdEncodingOffset(), replaced.orderId());
+        putLong(body + OrderReplacedEncoder.accountIdEncodingOffset(), order.accountId());
+        putLong(body + OrderReplacedEncoder.accountSeqEncodingOffset(), accountSeq);
+        putLong(body + OrderReplacedEncoder.priceEncodingOffset(), instrument.price(order.priceTicks()));
+        putLong(body + OrderReplacedEncoder.quantityEncodingOffset(), instrument.quantity(order.quantityLots()));
+        putLong(body + OrderReplacedEncoder.replacedPriceEncodingOffset(), instrument.price(replaced.priceTicks()));
+        putLong(body + OrderReplacedEncoder.replacedLeavesQuantityEncodingOffset(),
+            instrument.quantity(replaced.leavesLots()));
+        putLong(body + OrderReplacedEncoder.releasedAmountEncodingOffset(), replaced.heldAmount());
+        putLong(body + OrderReplacedEncoder.holdAmountEncodingOffset(), order.heldAmount());
+        put(body + OrderReplacedEncoder.balanceEncodingOffset(), after);
+        putLong(body + OrderReplacedEncoder.holdAssetIdEncodingOffset(), join(holdAsset, instrument.instrumentId()));
+        EventWordPacker.put(body + OrderReplacedEncoder.sideEncodingOffset(), order.wireCodes(), order.clientOrderId());
+    }
+
+    @Override
+    public void onOrderMoved(
+        final Order order, final long accountSeq, final int holdAsset, final long addedAmount, final BalanceLeg after)
+    {
+        final Instrument instrument = order.instrument();
+        final long body = events.open(OrderMovedEncoder.TEMPLATE_ID, OrderMovedEncoder.BLOCK_LENGTH);
+        putLong(body + OrderMovedEncoder.orderIdEncodingOffset(), order.orderId());
+        putLong(body + OrderMovedEncoder.accountIdEncodingOffset(), order.accountId());
+        putLong(body + OrderMovedEncoder.accountSeqEncodingOffset(), accountSeq);
+        putLong(body + OrderMovedEncoder.priceEncodingOffset(), instrument.price(order.priceTicks()));
+        putLong(body + OrderMovedEncoder.addedAmountEncodingOffset(), addedAmount);
+        put(body + OrderMovedEncoder.balanceEncodingOffset(), after);
+        putLong(body + OrderMovedEncoder.holdAssetIdEncodingOffset(), join(holdAsset, instrument.instrumentId()));
+    }
+
+    @Override
+    public void onTrade(final Trade trade)
+    {
+        final long body = events.open(TradeEncoder.TEMPLATE_ID, TradeEncoder.BLOCK_LENGTH);
+        final Order buyer = trade.buyer();
+        final Order seller = trade.seller();
+        final Instrument instrument = buyer.instrument();
+        putLong(body + TradeEncoder.tradeIdEncodingOffset(), trade.tradeId());
+        putLong(body + TradeEncoder.priceEncodingOffset(), instrument.price(trade.priceTicks()));
+        putLong(body + TradeEncoder.quantityEncodingOffset(), instrument.quantity(trade.lots()));
+        putLong(body + TradeEncoder.quoteAmountEncodingOffset(), trade.quoteAmount());
+        putLong(body + TradeEncoder.buyerOrderIdEncodingOffset(), buyer.orderId());
+        putLong(body + TradeEncoder.sellerOrderIdEncodingOffset(), seller.orderId());
+        putLong(body + TradeEncoder.buyerAccountIdEncodingOffset(), buyer.accountId());
+        putLong(body + TradeEncoder.sellerAccountIdEncodingOffset(), seller.accountId());
+        putLong(body + TradeEncoder.buyerAccountSeqEncodingOffset(), trade.buyerAccountSeq());
+        putLong(body + TradeEncoder.sellerAccountSeqEncodingOffset(), trade.sellerAccountSeq());
+        putLong(body + TradeEncoder.buyerLeavesQuantityEncodingOffset(), instrument.quantity(buyer.leavesLots()));
+        putLong(body + TradeEncoder.sellerLeavesQuantityEncodingOffset(), instrument.quantity(seller.leavesLots()));
+        putLong(body + TradeEncoder.buyerCumQuantityEncodingOffset(), instrument.quantity(buyer.cumLots()));
+        putLong(body + TradeEncoder.sellerCumQuantityEncodingOffset(), instrument.quantity(seller.cumLots()));
+        putLong(body + TradeEncoder.buyerCumQuoteAmountEncodingOffset(), buyer.cumQuoteAmount());
+        putLong(body + TradeEncoder.sellerCumQuoteAmountEncodingOffset(), seller.cumQuoteAmount());
+        putLong(body + TradeEncoder.buyerFeeEncodingOffset(), trade.buyerFee());
+        putLong(body + TradeEncoder.sellerFeeEncodingOffset(), trade.sellerFee());
+        putLong(body + TradeEncoder.buyerRefundEncodingOffset(), trade.buyerRefund());
+        putLong(body + TradeEncoder.baseAmountEncodingOffset(), trade.baseAmount());
+        putLong(body + TradeEncoder.instrumentIdEncodingOffset(),
+            join(instrument.instrumentId(), instrument.baseAssetId()));
+        putLong(body + TradeEncoder.quoteAssetIdEncodingOffset(),
+            join(instrument.quoteAssetId(), trade.takerSide().code() | (trade.isAuction() ? 1 << 8 : 0) |
+            (trade.isCreditingFirstFills() ? 1 << 16 : 0)));
+        put(body + TradeEncoder.buyerQuoteEncodingOffset(), trade.buyerQuote());
+        put(body + TradeEncoder.buyerBaseEncodingOffset(), trade.buyerBase());
+        put(body + TradeEncoder.sellerBaseEncodingOffset(), trade.sellerBase());
+        put(body + TradeEncoder.sellerQuoteEncodingOffset(), trade.sellerQuote());
+        put(body + TradeEncoder.revenueBaseEncodingOffset(), trade.revenueBase());
+        put(body + TradeEncoder.revenueQuoteEncodingOffset(), trade.revenueQuote());
+    }
+
+    @Override
+    public void onCommandRejected(
+        final RejectCode code,
+        final long accountId,
+        final long orderId,
+        final int instrumentId,
+        final int assetId,
+        final RequestId requestId)
+    {
+        final int body = openInBuffer(CommandRejectedEncoder.TEMPLATE_ID, CommandRejectedEncoder.BLOCK_LENGTH);
+        commandRejected.wrap(events.buffer(), body)
+            .accountId(accountId)
+            .orderId(orderId)
+            .instrumentId(0 == instrumentId ? CommandRejectedEncoder.instrumentIdNullValue() : instrumentId)
+            .assetId(0 == assetId ? CommandRejectedEncoder.assetIdNullValue() : assetId)
+            .refTemplateId(command.templateId)
+            .code(io.lockstep.sbe.common.RejectCode.get(code.code()));
+        AsciiFields.put(
+            events.buffer(),
+            body + CommandRejectedEncoder.requestIdEncodingOffset(),
+            requestId.isValid() ? requestId : noRequestId);
+    }
+
+    @Override
+    public void onStateHashTaken(final long stateHash)
+    {
+        final int body = openInBuffer(StateHashTakenEncoder.TEMPLATE_ID, StateHashTakenEncoder.BLOCK_LENGTH);
+        stateHashTaken.wrap(events.buffer(), body).stateHash(stateHash);
+        status.onStateHash(stateHash, command.logPosition);
+    }
+
+    private static void put(final long address, final BalanceLeg leg)
+    {
+        putLong(address, leg.available());
+        putLong(address + 8, leg.held());
+        putLong(address + 16, leg.version());
+    }
+
+    private static void put(final BalanceLegEncoder encoder, final BalanceLeg leg)
+    {
+        encoder.available(leg.available()).held(leg.held()).version(leg.version());
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * Encodes the events of the core, chains them, and records them.
+ */
+package io.lockstep.service.events;

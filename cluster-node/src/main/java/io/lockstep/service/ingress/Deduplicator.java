@@ -1,0 +1,329 @@
+package io.lockstep.service.ingress;
+
+import io.lockstep.core.CommandOutcome;
+import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.types.ClosureReason;
+import io.lockstep.core.types.Hashing64;
+import io.lockstep.core.types.Quantities;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.sbe.client.IdempotentCommandDecoder;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.egress.ResultPublisher;
+import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.ingress.DeduplicationRule.Scope;
+import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.verdict.Verdict;
+import io.lockstep.service.verdict.VerdictLog;
+import io.lockstep.service.verdict.VerdictStore;
+import org.agrona.DirectBuffer;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+/**
+ * Makes commands idempotent: a duplicate gets the original's stored result, its verdict. A client resends a command
+ * after a timeout and acts on the first reply. If the core evaluated each duplicate afresh, a rejected withdrawal could
+ * be paid a moment later, and an applied amendment could be reported as rejected. A duplicate therefore never changes
+ * state or emits an event. Allocates nothing.
+ */
+final class Deduplicator
+{
+    /** The outcome of looking a command up in the stored verdicts. */
+    enum Identity
+    {
+        /** Not a duplicate: apply the command, then call {@link #remember}. */
+        FIRST,
+        /** A duplicate of an applied money command. The core recognises its transfer id and replies accordingly. */
+        APPLIED_MONEY,
+        /** A duplicate, or possibly one whose verdict was evicted: call {@link #answerCopy}. */
+        COPY
+    }
+
+    private static final long KEY_SALT = 0x6B65_7973;
+
+    private final IdempotencyKey idempotencyKey = new IdempotencyKey();
+    private final Verdict first = new Verdict();
+    private final Verdict scratch = new Verdict();
+    private final RequestId requestId = new RequestId();
+    private final CommandContext command;
+    private final ExchangeStateMachine core;
+    private final EventPublisher events;
+    private final ResultPublisher replies;
+    private final VerdictStore verdicts;
+    private final OptionsEnvelope options;
+    private final QuoteIngress quotes;
+    private DeduplicationRule identity;
+    private boolean isKeyed;
+    private boolean hasOwnKey;
+    private boolean isEvicted;
+    private long requestKey;
+    private long ownKey;
+    private long ownDigest;
+    private long ownRequestTimeNs;
+
+    Deduplicator(
+        final CommandContext command,
+        final ExchangeStateMachine core,
+        final EventPublisher events,
+        final ResultPublisher replies,
+        final VerdictStore verdicts,
+        final OptionsEnvelope options,
+        final QuoteIngress quotes)
+    {
+        this.command = command;
+        this.core = core;
+        this.events = events;
+        this.replies = replies;
+        this.verdicts = verdicts;
+        this.options = options;
+        this.quotes = quotes;
+    }
+
+    /** The current command's idempotency key. */
+    IdempotencyKey idempotencyKey()
+    {
+        return idempotencyKey;
+    }
+
+    /** Looks up the current command. The core's time must already be advanced. */
+    Identity identify(final CommandDecoder decoder, final DirectBuffer buffer)
+    {
+        identity = DeduplicationRule.of(decoder.kind());
+        command.verdict.clearResult();
+        command.verdict.accountId = decoder.accountId();
+        isKeyed = idempotencyKey.isPresent && Scope.NONE != identity.scope();
+        // Money commands are also matched by their fields, because a caller may retry under another key.
+        hasOwnKey = core.featureLevel() >= VerdictStore.FEATURE_LEVEL &&
+            (!isKeyed || Scope.MONEY == identity.scope()) && hashFields(decoder, buffer);
+        isEvicted = false;
+        if (isKeyed)
+        {
+            requestKey = stir(stir(secret(), KEY_SALT), idempotencyKey.high);
+            if (verdicts.requests.find(requestKey, idempotencyKey.low, first))
+            {
+                return copy();
+            }
+            if (identity.isMoney() && verdicts.moneyRejects.find(requestKey, idempotencyKey.low, first))
+            {
+                rememberCopyOfReject();
+                return copy();
+            }
+            isEvicted = !identity.isMoney() &&
+                verdicts.requests.mayHaveEvicted(idempotencyKey.requestTimeNs, core.nowNs());
+        }
+        final VerdictLog log = identity.isMoney() ? verdicts.moneyRejects : verdicts.commands;
+        if (hasOwnKey && log.find(ownKey, ownDigest, first))
+        {
+            return copy();
+        }
+        return isEvicted ? Identity.COPY : Identity.FIRST;
+    }
+
+    /**
+     * Also stores the reject under the duplicate's own fields. A duplicate may have a later request time than the
+     * original. It would then still be fresh enough to be applied after the original's verdict has expired.
+     */
+    private void rememberCopyOfReject()
+    {
+        if (hasOwnKey && !isRetryable(first.code) && !verdicts.moneyRejects.find(ownKey, ownDigest, scratch))
+        {
+            command.verdict.code = first.code;
+            command.verdict.value = first.value;
+            stamp();
+            add(verdicts.moneyRejects, ownKey, ownDigest, ownRequestTimeNs);
+        }
+    }
+
+    private Identity copy()
+    {
+        replies.copy(first);
+        return identity.isMoney() && !first.isRejected() ? Identity.APPLIED_MONEY : Identity.COPY;
+    }
+
+    /** Computes the command's key and digest from its fields. Returns false if its fields do not identify it. */
+    private boolean hashFields(final CommandDecoder decoder, final DirectBuffer buffer)
+    {
+        final Scope scope = identity.scope();
+        final int body = decoder.body();
+        final boolean hasTime = DeduplicationRule.ABSENT != identity.requestTimeOffset();
+        ownRequestTimeNs = hasTime ? buffer.getLong(body + identity.requestTimeOffset(), LITTLE_ENDIAN) : 0;
+        if (Scope.ADMINISTRATION != scope && ownRequestTimeNs <= 0)
+        {
+            return false;
+        }
+        final int length = Scope.QUOTES == scope ? decoder.bodyLength() : decoder.kind().blockLength;
+        long hash = stirBlock(stir(secret(), decoder.templateId()), buffer, body, length);
+        if (options.isPresent())
+        {
+            hash = stirBlock(hash, buffer, options.body(), CommandKind.ORDER_OPTIONS.blockLength);
+        }
+        if (Scope.ADMINISTRATION == scope)
+        {
+            // The key identifies only the session and the correlation id, and the digest covers the fields. A different
+            // command with the same correlation id thus replaces the verdict, so clients may reuse correlation ids.
+            ownKey = stir(stir(secret(), command.session.id()), command.correlationId);
+            ownDigest = hash;
+        }
+        else
+        {
+            ownKey = Scope.CHANGE == scope || Scope.COMPLETION == scope ? stir(hash, command.correlationId) : hash;
+            ownDigest = decoder.accountId();
+        }
+        return true;
+    }
+
+    /** Hashes a message's block, without the correlation id at its start. */
+    private static long stirBlock(final long seed, final DirectBuffer buffer, final int body, final int blockLength)
+    {
+        final int limit = body + blockLength;
+        long hash = seed;
+        int at = body + Long.BYTES;
+        for (; at <= limit - Long.BYTES; at += Long.BYTES)
+        {
+            hash = stir(hash, buffer.getLong(at, LITTLE_ENDIAN));
+        }
+        for (; at < limit; at++)
+        {
+            hash = stir(hash, buffer.getByte(at));
+        }
+        return hash;
+    }
+
+    /** The hash seed. Traders do not know the chain id, so they cannot craft colliding keys. */
+    private long secret()
+    {
+        return core.chainId();
+    }
+
+    private static long stir(final long hash, final long value)
+    {
+        final long mixed = Hashing64.mix(hash, value);
+        return mixed ^ mixed >>> 32;
+    }
+
+    /** Whether the current money command may duplicate a rejected one whose verdict was evicted. */
+    boolean mayBeForgottenMoneyCopy()
+    {
+        final VerdictLog log = verdicts.moneyRejects;
+        return hasOwnKey && log.mayHaveEvicted(ownRequestTimeNs, core.nowNs()) ||
+            isKeyed && log.mayHaveEvicted(idempotencyKey.requestTimeNs, core.nowNs());
+    }
+
+    void answerCopy(final CommandDecoder decoder, final DirectBuffer buffer)
+    {
+        events.endCommand();
+        if (isEvicted)
+        {
+            // The envelope's template id signals to the client that the original's outcome is unknown.
+            command.templateId = IdempotentCommandDecoder.TEMPLATE_ID;
+            replies.reject(RejectCode.STALE_REQUEST, decoder.accountId(), core.nowNs());
+            return;
+        }
+        if (!first.isRejected() && Scope.QUOTES == identity.scope())
+        {
+            quotes.answerCopy(decoder, buffer);
+            return;
+        }
+        if (!first.isRejected() && first.orderCount > 0 && Scope.KEY != identity.scope())
+        {
+            final CommandOutcome orders = core.queryOrders(decoder.accountId(), first.value, first.orderCount);
+            if (orders.hasOrderState())
+            {
+                replies.duplicateOrders(orders, core);
+                return;
+            }
+            if (!isKeyed && Scope.CHANGE != identity.scope())
+            {
+                // The command succeeded, but its orders have been evicted and cannot be reported. Reply with
+                // STALE_REQUEST: existing clients treat that as an unknown outcome, and any other CommandResult as a
+                // reject.
+                first.code = RejectCode.STALE_REQUEST;
+            }
+        }
+        requestId.clear();
+        if (DeduplicationRule.ABSENT != identity.requestIdOffset())
+        {
+            AsciiFields.get(buffer, decoder.body() + identity.requestIdOffset(), requestId);
+        }
+        replies.firstResult(first, identity.isMoney(), decoder.accountId(), requestId);
+    }
+
+    void onRejectRequest()
+    {
+        command.verdict.code = idempotencyKey.rejectCode;
+        events.endCommand();
+        replies.reject(idempotencyKey.rejectCode, Quantities.NULL_VALUE, core.nowNs());
+    }
+
+    /** Stores the verdict of the current command, which is not a duplicate. */
+    void remember()
+    {
+        final Verdict verdict = command.verdict;
+        stamp();
+        final boolean isMoneyReject = identity.isMoney() && verdict.isRejected();
+        if (isKeyed)
+        {
+            add(isMoneyReject ? verdicts.moneyRejects : verdicts.requests,
+                requestKey, idempotencyKey.low, idempotencyKey.requestTimeNs);
+        }
+        // A retryable reject is stored under the idempotency key only, so that a retry with a new key is evaluated.
+        if (hasOwnKey && !(isKeyed && isRetryable(verdict.code)) && (isMoneyReject || !identity.isMoney()))
+        {
+            verdict.isNewOrder = Scope.ORDER == identity.scope();
+            verdict.isQuotes = Scope.QUOTES == identity.scope();
+            add(isMoneyReject ? verdicts.moneyRejects : verdicts.commands, ownKey, ownDigest, ownRequestTimeNs);
+        }
+    }
+
+    /** After a restore, a correction may yet apply the very transfer that is rejected now. */
+    private boolean isRetryable(final RejectCode code)
+    {
+        return RejectCode.BUSY == code || RejectCode.EXCHANGE_CLOSED == code && ClosureReason.RESTORE == core.closure();
+    }
+
+    private void stamp()
+    {
+        command.verdict.clusterTimeNs = core.nowNs();
+        command.verdict.eventSeq = events.eventSeq();
+        command.verdict.correlationId = command.correlationId;
+    }
+
+    private void add(final VerdictLog log, final long key, final long digest, final long requestTimeNs)
+    {
+        if (log.isFull())
+        {
+            removeOldest(log, core.nowNs());
+        }
+        command.verdict.key = key;
+        command.verdict.digest = digest;
+        command.verdict.requestTimeNs = requestTimeNs;
+        log.add(command.verdict);
+    }
+
+    void expire(final long nowNs)
+    {
+        expire(verdicts.commands, nowNs);
+        expire(verdicts.requests, nowNs);
+        expire(verdicts.moneyRejects, nowNs);
+    }
+
+    private void expire(final VerdictLog log, final long nowNs)
+    {
+        while (log.hasExpired(nowNs))
+        {
+            removeOldest(log, nowNs);
+        }
+    }
+
+    private void removeOldest(final VerdictLog log, final long nowNs)
+    {
+        log.removeOldest(nowNs, scratch);
+        // Once a rejected order's verdict is gone, the core must reject a resend as stale. The same holds for all
+        // quotes, which have no id to be recognised by. A request time in the future is not passed on, because it would
+        // make the account's next orders stale too.
+        if ((scratch.isQuotes || (scratch.isNewOrder && scratch.isRejected())) && scratch.requestTimeNs <= nowNs)
+        {
+            core.onVerdictEvicted(scratch.accountId, scratch.requestTimeNs);
+        }
+    }
+}

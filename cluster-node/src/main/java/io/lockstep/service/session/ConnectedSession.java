@@ -1,0 +1,81 @@
+package io.lockstep.service.session;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.service.ClientSession;
+import io.lockstep.aeronpatch.ReplyBacklog;
+
+/**
+ * A client session with its principal.
+ */
+public final class ConnectedSession
+{
+    private final ClientSession clientSession;
+    private final Principal principal;
+    /** Null until the session is first back pressured. */
+    private ReplyBacklog backlog;
+    private boolean wasProofOffered;
+
+    public ConnectedSession(final ClientSession clientSession, final Principal principal)
+    {
+        this.clientSession = clientSession;
+        this.principal = principal;
+        this.wasProofOffered = principal.wasOfferedProof();
+    }
+
+    /** The cluster's id of the session, which is the same on every node. */
+    public long id()
+    {
+        return null == clientSession ? 0 : clientSession.id();
+    }
+
+    public ClientSession clientSession()
+    {
+        return clientSession;
+    }
+
+    public Principal principal()
+    {
+        return principal;
+    }
+
+    /** Whether each of its messages must carry a proof of sender. */
+    public boolean hasProof()
+    {
+        return null != principal.sessionKey();
+    }
+
+    /** Returns true unless the proof was offered before, at logon or by this node. This differs between nodes. */
+    public boolean markProofOffered()
+    {
+        final boolean isFirst = !wasProofOffered;
+        wasProofOffered = true;
+        return isFirst;
+    }
+
+    /**
+     * Whether the session has a backlog of replies. This differs between nodes, so replicated state must not depend on
+     * it.
+     */
+    public boolean isBehind()
+    {
+        return null != backlog && !backlog.isEmpty();
+    }
+
+    public ReplyBacklog backlog()
+    {
+        if (null == backlog)
+        {
+            backlog = new ReplyBacklog(clientSession);
+        }
+        return backlog;
+    }
+
+    public void closeBacklog(final Aeron aeron)
+    {
+        if (null != backlog)
+        {
+            backlog.close(aeron);
+            backlog = null;
+        }
+    }
+}

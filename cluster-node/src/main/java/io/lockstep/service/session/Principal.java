@@ -1,0 +1,240 @@
+package io.lockstep.service.session;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+import io.lockstep.sbe.proof.SessionKey;
+
+/**
+ * The authenticated identity of a session: an id, its roles and, for traders, its accounts.
+ * <p>
+ * The log carries it as ASCII text {@code <id>;<ROLE,ROLE>;<account,first-last,…>}, so every node authorises the same
+ * commands. A session with proof of sender appends {@code ;<session key in hex>}, so a replay of the log needs no
+ * secret. The key is empty if the client declined the proof. Immutable.
+ */
+public final class Principal
+{
+    /** A principal without any rights. */
+    public static final Principal NOBODY = new Principal("", 0, new long[0], false, null);
+
+    /**
+     * The most accounts that a principal with cancel-on-disconnect may have. Commands of all other sessions wait while
+     * its orders are cancelled.
+     */
+    private static final int MAX_ACCOUNTS_TO_CANCEL = 1_000;
+
+    private final String id;
+    private final int roles;
+    private final long[] accountRanges;
+    private final boolean wasOfferedProof;
+    private final SessionKey sessionKey;
+
+    private Principal(
+        final String id, final int roles, final long[] accountRanges, final boolean wasOfferedProof,
+        final SessionKey sessionKey)
+    {
+        this.wasOfferedProof = wasOfferedProof;
+        this.sessionKey = sessionKey;
+        this.id = id;
+        this.roles = roles;
+        this.accountRanges = accountRanges;
+    }
+
+    /**
+     * Decodes the output of {@link #encode} from the log. Invalid bytes yield {@link #NOBODY}, because an exception
+     * would stop every node.
+     */
+    public static Principal decode(final byte[] encodedPrincipal)
+    {
+        if (null == encodedPrincipal)
+        {
+            return NOBODY;
+        }
+        final String[] parts = new String(encodedPrincipal, StandardCharsets.US_ASCII).split(";", -1);
+        try
+        {
+            if (4 == parts.length && (parts[3].isEmpty() || 2 * SessionKey.LENGTH == parts[3].length()))
+            {
+                final Principal bare = of(parts[0], parts[1], parts[2]);
+                return new Principal(bare.id, bare.roles, bare.accountRanges, true,
+                    parts[3].isEmpty() ? null : new SessionKey(HexFormat.of().parseHex(parts[3])));
+            }
+            return 3 == parts.length ? of(parts[0], parts[1], parts[2]) : NOBODY;
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return NOBODY;
+        }
+    }
+
+    /**
+     * @param id 1 to 64 printable ASCII characters, without space, colon or semicolon.
+     * @param roles comma-separated {@link Role} names, at least one.
+     * @param accounts comma-separated account ids and {@code first-last} ranges for a trader, otherwise empty.
+     * @throws IllegalArgumentException if an argument is invalid.
+     */
+    public static Principal of(final String id, final String roles, final String accounts)
+    {
+        if (!id.matches("[!-~&&[^:;]]{1,64}"))
+        {
+            throw new IllegalArgumentException(
+                "principal id must be 1 to 64 printable ASCII characters without space, ':' or ';': " + id);
+        }
+        int bits = 0;
+        for (final String role : roles.split(",", -1))
+        {
+            bits |= Role.valueOf(role.strip()).bit;
+        }
+        final List<Long> ranges = new ArrayList<>();
+        for (final String range : accounts.isBlank() ? new String[0] : accounts.split(",", -1))
+        {
+            final String[] ends = range.strip().split("-", -1);
+            final long first = Long.parseLong(ends[0]);
+            final long last = Long.parseLong(ends[ends.length - 1]);
+            if (ends.length > 2 || first < 1 || last < first)
+            {
+                throw new IllegalArgumentException("accounts must be ids or first-last, from 1: " + range);
+            }
+            ranges.add(first);
+            ranges.add(last);
+        }
+        final Principal principal =
+            new Principal(id, bits, ranges.stream().mapToLong(Long::longValue).toArray(), false, null);
+        if (principal.has(Role.CANCEL_ON_DISCONNECT) &&
+            !(principal.has(Role.TRADER) && principal.hasAtMost(MAX_ACCOUNTS_TO_CANCEL)))
+        {
+            throw new IllegalArgumentException(
+                "CANCEL_ON_DISCONNECT requires TRADER and at most " + MAX_ACCOUNTS_TO_CANCEL + " accounts");
+        }
+        return principal;
+    }
+
+    private boolean hasAtMost(final long accounts)
+    {
+        long left = accounts;
+        for (int i = 0; i < accountRanges.length && left >= 0; i += 2)
+        {
+            // Both ends are positive, so their difference cannot overflow.
+            left = accountRanges[i + 1] - accountRanges[i] < left ?
+                left - (accountRanges[i + 1] - accountRanges[i] + 1) : -1;
+        }
+        return left >= 0;
+    }
+
+    /** Returns {@code <id>;<ROLE,ROLE>;<accounts>} in ASCII. */
+    public byte[] encode()
+    {
+        final StringBuilder text = new StringBuilder(id).append(';');
+        char separator = 0;
+        for (final Role role : Role.values())
+        {
+            if (has(role))
+            {
+                append(text, separator, role.name());
+                separator = ',';
+            }
+        }
+        text.append(';');
+        separator = 0;
+        for (int i = 0; i < accountRanges.length; i += 2)
+        {
+            final boolean isOne = accountRanges[i] == accountRanges[i + 1];
+            append(text, separator, isOne ? "" + accountRanges[i] : accountRanges[i] + "-" + accountRanges[i + 1]);
+            separator = ',';
+        }
+        return text.toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /**
+     * Returns the encoding for a session that was offered proof of sender. Earlier releases cannot decode it.
+     *
+     * @param sessionKey empty if the client declined.
+     */
+    public byte[] encode(final byte[] sessionKey)
+    {
+        return (new String(encode(), StandardCharsets.US_ASCII) + ';' + HexFormat.of().formatHex(sessionKey))
+            .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** False for a session that began below feature level 7. */
+    boolean wasOfferedProof()
+    {
+        return wasOfferedProof;
+    }
+
+    /** Null unless the session has proof of sender. */
+    public SessionKey sessionKey()
+    {
+        return sessionKey;
+    }
+
+    private static void append(final StringBuilder text, final char separator, final String value)
+    {
+        if (0 != separator)
+        {
+            text.append(separator);
+        }
+        text.append(value);
+    }
+
+    public String id()
+    {
+        return id;
+    }
+
+    /** The principal's highest account id; 0 if it has no accounts. */
+    public long highestAccountId()
+    {
+        long highest = 0;
+        for (final long end : accountRanges)
+        {
+            highest = Math.max(highest, end);
+        }
+        return highest;
+    }
+
+    public boolean has(final Role role)
+    {
+        return 0 != (roles & role.bit);
+    }
+
+    /** Whether the principal has any role in this mask of {@link Role#bit} values. */
+    public boolean hasAny(final int roleBits)
+    {
+        return 0 != (roles & roleBits);
+    }
+
+    /** Visits every account id, in the order given to {@link #of}. */
+    public void forEachAccount(final LongConsumer target)
+    {
+        for (int i = 0; i < accountRanges.length; i += 2)
+        {
+            // Count by distance: a range in an old log may end at Long.MAX_VALUE, where a loop over the ids would
+            // overflow and never stop.
+            final long distance = accountRanges[i + 1] - accountRanges[i];
+            for (long n = 0; n <= distance; n++)
+            {
+                target.accept(accountRanges[i] + n);
+            }
+        }
+    }
+
+    /** Whether the principal is a trader that owns this account. Any account id may be passed. */
+    public boolean tradesFor(final long accountId)
+    {
+        if (has(Role.TRADER))
+        {
+            for (int i = 0; i < accountRanges.length; i += 2)
+            {
+                if (accountId >= accountRanges[i] && accountId <= accountRanges[i + 1])
+                {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}
