@@ -33,7 +33,7 @@
                 <systemProperty><key>sbe.validation.warnings.fatal</key><value>true</value></systemProperty>
                 <systemProperty><key>sbe.xinclude.aware</key><value>true</value></systemProperty>
                 <systemProperty><key>sbe.types.package.override</key><value>true</value></systemProperty>
-                <systemProperty><key>sbe.java.generate.interfaces</key><value>false</value></systemProperty>
+                <systemProperty><key>sbe.java.generate.interfaces</key><value>true</value></systemProperty>
                 <systemProperty><key>sbe.generate.precedence.checks</key><value>false</value></systemProperty>
                 <systemProperty><key>sbe.decode.unknown.enum.values</key><value>true</value></systemProperty>
               </systemProperties>
