@@ -4,11 +4,11 @@ import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
-import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.fix.FixAcceptor;
 import io.lockstep.gateway.fix.FixLimits;
 import io.lockstep.gateway.fix.FixProfile;
@@ -210,7 +210,7 @@ public final class GatewayWarmUp implements AsyncClusterClient
     /** Reports every command as applied. */
     @Override
     public CompletableFuture<Outcome> submit(
-        final Requester requester,
+        final Caller caller,
         final ClusterCommand command,
         final RequestKey key,
         final long expiresAtUs,
@@ -235,7 +235,7 @@ public final class GatewayWarmUp implements AsyncClusterClient
 
     @Override
     public <T> CompletableFuture<T> read(
-        final Requester requester,
+        final Caller caller,
         final Function<ReadModel, T> query,
         final Supplier<T> fallback,
         final Executor handOff)

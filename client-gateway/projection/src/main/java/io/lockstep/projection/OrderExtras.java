@@ -4,7 +4,7 @@ import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.event.OrderOptionsSetDecoder;
 
 /**
- * The fields that few orders have. Absent longs are {@link OrderState#NONE}.
+ * The fields that few orders have. Absent longs are {@link OrderInfo#NONE}.
  *
  * @param strategyType 0 for none.
  * @param decrementedQuantity the quantity by which self-trade prevention has reduced the order, or 0.
@@ -23,12 +23,12 @@ public record OrderExtras(
     /** The strategy type of an order in a chain of replacements. Its strategy id is what the earlier orders filled. */
     public static final int CHAIN_STRATEGY_TYPE = -1000;
     public static final OrderExtras NONE =
-        new OrderExtras(OrderState.NONE, 0, PegPriceType.NONE, 0, 0, OrderState.NONE, false);
+        new OrderExtras(OrderInfo.NONE, 0, PegPriceType.NONE, 0, 0, OrderInfo.NONE, false);
 
     static OrderExtras of(final OrderOptionsSetDecoder event)
     {
         return new OrderExtras(
-            event.strategyId(), event.strategyType(), event.pegPriceType(), event.pegOffset(), 0, OrderState.NONE,
+            event.strategyId(), event.strategyType(), event.pegPriceType(), event.pegOffset(), 0, OrderInfo.NONE,
             false);
     }
 

@@ -5,7 +5,7 @@ import io.lockstep.sbe.common.OrderStatus;
 
 /**
  * An order's execution state. With its {@link OrderTerms}, it is enough to save and restore the order. See {@link
- * OrderState}.
+ * OrderInfo}.
  *
  * @param displayedQuantity the part of the leaves quantity that is visible in the book.
  * @param updateEventSeq the last event that changed the order.

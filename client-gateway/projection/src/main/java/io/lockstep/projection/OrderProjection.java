@@ -50,7 +50,7 @@ import io.lockstep.sbe.event.TradeDecoder;
  */
 public final class OrderProjection implements EventListener
 {
-    private final HashIndex<OrderView> orders = new HashIndex<>(OrderView::orderId);
+    private final KeyedSet<OrderView> orders = new KeyedSet<>(OrderView::orderId);
     private final OrderListener listener;
     /** The latest aggressing order, and the first event of its command. */
     private OrderView taker;
@@ -65,7 +65,7 @@ public final class OrderProjection implements EventListener
 
     /** The id of the latest cancel that had one, and the first event of its command. */
     private String cancelId;
-    private long cancelEventSeq = OrderState.NONE;
+    private long cancelEventSeq = OrderInfo.NONE;
 
     /** The latest order that closed for a reason of its own. The other orders of its list close next. */
     private long closedOrderId;
@@ -157,10 +157,10 @@ public final class OrderProjection implements EventListener
     {
         final OrderView order = new OrderView(new OrderTerms(
             event.orderId(), event.accountId(), event.instrumentId(), event.clientOrderId(), event.price(),
-            event.quantity(), OrderState.NONE, event.stopPrice(), event.displayQuantity(), OrderState.NONE,
+            event.quantity(), OrderInfo.NONE, event.stopPrice(), event.displayQuantity(), OrderInfo.NONE,
             event.side(), event.orderType(), event.timeInForce(), event.selfTradePrevention(),
             event.eventHeader().clusterTimeNs(), OrderView.NO_ORDER));
-        order.trail(event.trailingDelta(), OrderState.NONE);
+        order.trail(event.trailingDelta(), OrderInfo.NONE);
         order.pend();
         open(order, event.eventHeader());
     }
@@ -275,7 +275,7 @@ public final class OrderProjection implements EventListener
         final long timeNs = event.eventHeader().clusterTimeNs();
         final OrderView order = new OrderView(new OrderTerms(
             event.orderId(), event.accountId(), event.instrumentId(), event.clientOrderId(), event.price(),
-            event.quantity(), OrderState.NONE, OrderState.NONE, OrderState.NONE, OrderState.NONE, event.side(),
+            event.quantity(), OrderInfo.NONE, OrderInfo.NONE, OrderInfo.NONE, OrderInfo.NONE, event.side(),
             event.orderType(), event.timeInForce(), event.selfTradePrevention(), timeNs, event.replacedOrderId()));
         order.startWorking(timeNs);
         arrive(order, event.eventHeader());

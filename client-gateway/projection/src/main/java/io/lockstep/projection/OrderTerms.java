@@ -5,7 +5,7 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
-/** The terms of an order, with its current price, quantity and client order id. See {@link OrderState}. */
+/** The terms of an order, with its current price, quantity and client order id. See {@link OrderInfo}. */
 public record OrderTerms(
     long orderId,
     long accountId,

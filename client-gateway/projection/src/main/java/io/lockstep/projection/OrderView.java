@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
  * are stored as ordinals, the client order id as bytes, and the fields that a plain limit order lacks in a second
  * object.
  */
-public final class OrderView implements OrderState
+public final class OrderView implements OrderInfo
 {
     /** The replaced order id of an order that replaced none. */
     public static final long NO_ORDER = 0;
@@ -124,9 +124,9 @@ public final class OrderView implements OrderState
     }
 
     /**
-     * Returns a copy for another thread. Other implementations of {@link OrderState} are immutable and are not copied.
+     * Returns a copy for another thread. Other implementations of {@link OrderInfo} are immutable and are not copied.
      */
-    public static OrderState snapshotOf(final OrderState order)
+    public static OrderInfo snapshotOf(final OrderInfo order)
     {
         if (!(order instanceof OrderView view))
         {

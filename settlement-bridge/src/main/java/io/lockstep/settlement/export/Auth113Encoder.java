@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
-import static io.lockstep.projection.OrderState.NONE;
+import static io.lockstep.projection.OrderInfo.NONE;
 
 /**
  * Encodes order records as JSON, with the element names of the ISO 20022 order book message auth.113. Single-threaded.

@@ -19,7 +19,7 @@ import io.lockstep.sbe.event.CommandRejectedDecoder;
 import java.time.LocalDate;
 import java.util.Set;
 
-import static io.lockstep.projection.OrderState.NONE;
+import static io.lockstep.projection.OrderInfo.NONE;
 
 /**
  * Encodes order records as JSON of the ISO 20022 message auth.118, CryptoAssetOrderBookReport. Its schema uses strings

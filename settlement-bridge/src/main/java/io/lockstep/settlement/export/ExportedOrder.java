@@ -1,6 +1,6 @@
 package io.lockstep.settlement.export;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 
 /**
@@ -13,11 +13,11 @@ import io.lockstep.projection.OrderView;
  */
 record ExportedOrder(OrderView view, long priorityNs, long requeuedNs)
 {
-    /** Returns {@link OrderState#NONE} for an order by quote quantity that has no fill yet. */
+    /** Returns {@link OrderInfo#NONE} for an order by quote quantity that has no fill yet. */
     long leavesQuantity()
     {
-        return OrderState.NONE == view.quantity() && 0 == view.cumQuantity() ?
-            OrderState.NONE : view.progress().leavesQuantity();
+        return OrderInfo.NONE == view.quantity() && 0 == view.cumQuantity() ?
+            OrderInfo.NONE : view.progress().leavesQuantity();
     }
 
     /** Returns whether the order's last fill left nothing of it. */
@@ -29,7 +29,7 @@ record ExportedOrder(OrderView view, long priorityNs, long requeuedNs)
     /** Returns false for an untriggered stop or a pending order of a list, even after it has closed. */
     boolean isActivated()
     {
-        return OrderState.NONE != view.workingTimeNs();
+        return OrderInfo.NONE != view.workingTimeNs();
     }
 
     boolean isActive()

@@ -3,9 +3,9 @@ package io.lockstep.settlement.export;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.EventDispatcher;
 import io.lockstep.projection.OrderChange;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderListener;
 import io.lockstep.projection.OrderProjection;
-import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
@@ -30,9 +30,9 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
     private final OrderProjection projection = new OrderProjection(this);
     private final MarketFormatter markets = new MarketFormatter();
     /** By id of an open order: when it was last moved to another price. */
-    private final Long2LongHashMap movedNs = new Long2LongHashMap(OrderState.NONE);
+    private final Long2LongHashMap movedNs = new Long2LongHashMap(OrderInfo.NONE);
     /** By id of an open iceberg: when it last replenished its displayed quantity. */
-    private final Long2LongHashMap replenishedNs = new Long2LongHashMap(OrderState.NONE);
+    private final Long2LongHashMap replenishedNs = new Long2LongHashMap(OrderInfo.NONE);
     /** It has the options of one run and no state, so a checkpoint leaves it out. */
     private final transient OrderRecordEncoder encoder;
     private EventView event;
@@ -100,7 +100,7 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
     private void trackReplenishment(final long orderId, final long takenQuantity, final long leavesQuantity)
     {
         final OrderView order = projection.order(orderId);
-        if (OrderState.NONE != order.displayQuantity() && takenQuantity >= order.displayedQuantity() &&
+        if (OrderInfo.NONE != order.displayQuantity() && takenQuantity >= order.displayedQuantity() &&
             leavesQuantity > 0)
         {
             replenishedNs.put(orderId, timeNs());
@@ -162,7 +162,7 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
     private ExportedOrder export(final OrderView order)
     {
         final long orderId = order.orderId();
-        final long enteredNs = OrderState.NONE == order.workingTimeNs() ? order.createTimeNs() : order.workingTimeNs();
+        final long enteredNs = OrderInfo.NONE == order.workingTimeNs() ? order.createTimeNs() : order.workingTimeNs();
         final long priorityNs = movedNs.getOrDefault(orderId, enteredNs);
         final long requeuedNs = Math.max(priorityNs, replenishedNs.get(orderId));
         if (!order.isOpen())

@@ -25,7 +25,7 @@ import io.lockstep.gateway.model.TradeView;
 import io.lockstep.gateway.model.TrailCoverage;
 import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.projection.AuditEvent;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.SelfTradePrevention;
@@ -284,7 +284,7 @@ class CqlHistoryStoreTest
     }
 
     /** Every field that an answer can have, except the two on prevented matches, which the store lacks. */
-    private static String comparable(final OrderState order)
+    private static String comparable(final OrderInfo order)
     {
         return OrderReport.of(order).toString().replaceAll("decrementedQuantity=\\d+, preventedMatchId=-?\\d+", "") +
             ", trailing since " + order.trailingTimeNs();
@@ -293,11 +293,11 @@ class CqlHistoryStoreTest
     @Test
     void shouldKeepEveryFieldOfEveryClosedOrder()
     {
-        final List<OrderState> closed = MODEL.account(1001).orders(HistoryQuery.newest(1, EVERYTHING)).entries()
+        final List<OrderInfo> closed = MODEL.account(1001).orders(HistoryQuery.newest(1, EVERYTHING)).entries()
             .stream().filter((order) -> !((OrderView)order).isOpen()).toList();
-        final OrderState trailing =
-            closed.stream().filter((order) -> OrderState.NONE != order.trailingTimeNs()).findFirst().orElseThrow();
-        final OrderState pending = MODEL.account(1001).order(pendingTrailingListId + 1);
+        final OrderInfo trailing =
+            closed.stream().filter((order) -> OrderInfo.NONE != order.trailingTimeNs()).findFirst().orElseThrow();
+        final OrderInfo pending = MODEL.account(1001).order(pendingTrailingListId + 1);
         assertEquals(250, pending.trailingDelta());
         try (CqlHistoryStore history = open())
         {
@@ -306,7 +306,7 @@ class CqlHistoryStoreTest
                 closed.stream().map(CqlHistoryStoreTest::comparable).toList(),
                 history.orders(1001, HistoryQuery.newest(1, EVERYTHING), everything()).stream()
                     .map(CqlHistoryStoreTest::comparable).toList());
-            for (final OrderState order : List.of(trailing, pending))
+            for (final OrderInfo order : List.of(trailing, pending))
             {
                 assertEquals(comparable(order), comparable(history.closedOrder(order.orderId(), MODEL.chainId())));
                 assertEquals(
@@ -325,13 +325,13 @@ class CqlHistoryStoreTest
         some.forEach((event) -> model.apply(event.buffer(), 0));
         store.createKeyspace(keyspace);
         ReleasedStore.fill(store, keyspace, some);
-        final OrderState trailing = LongStream.rangeClosed(1001, 1008).boxed()
+        final OrderInfo trailing = LongStream.rangeClosed(1001, 1008).boxed()
             .flatMap((id) -> model.account(id).orders(HistoryQuery.newest(1, EVERYTHING)).entries().stream())
             .filter((order) -> 0 != order.trailingDelta()).findFirst().orElseThrow();
         try (CqlHistoryStore history = open(keyspace))
         {
             assertTrue(history.isThere());
-            final OrderState old = history.closedOrder(trailing.orderId(), model.chainId());
+            final OrderInfo old = history.closedOrder(trailing.orderId(), model.chainId());
             assertEquals(SelfTradePrevention.NULL_VAL, old.selfTradePrevention());
             assertEquals(trailing.stopPrice(), old.stopPrice());
             assertEquals(trailing.trailingTimeNs() - SUB_MILLISECOND_NS, old.trailingTimeNs());
@@ -483,11 +483,11 @@ class CqlHistoryStoreTest
                 final String expected = comparable(list);
                 assertEquals(expected, comparable(history.orderList(1001, listId, null, everything())));
                 assertEquals(expected, comparable(
-                    history.orderList(1001, OrderState.NONE, list.clientListId(), everything())));
+                    history.orderList(1001, OrderInfo.NONE, list.clientListId(), everything())));
                 assertNull(history.orderList(1002, listId, null, everything()));
                 assertNull(history.orderList(1001, listId + 1, null, everything()));
             }
-            assertNull(history.orderList(1001, OrderState.NONE, "nobody's", everything()));
+            assertNull(history.orderList(1001, OrderInfo.NONE, "nobody's", everything()));
         }
     }
 
@@ -645,7 +645,7 @@ class CqlHistoryStoreTest
         final long lastTradeId = MODEL.book(1).trades(1).get(0).tradeId();
         final HistoryQuery oldest = new HistoryQuery(
             1, HistoryQuery.ANY_ORDER, 0, -1, Long.MAX_VALUE, false, true, 10);
-        final OrderState firstOrder = MODEL.account(1001).orders(oldest).entries().get(0);
+        final OrderInfo firstOrder = MODEL.account(1001).orders(oldest).entries().get(0);
         try (CqlHistoryStore history = open(keyspace))
         {
             assertTrue(history.isThere());

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.cluster.Requester;
-import io.lockstep.gateway.cluster.Requester.Lane;
+import io.lockstep.gateway.cluster.Caller;
+import io.lockstep.gateway.cluster.Caller.Lane;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.RawRequest;
@@ -281,7 +281,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         final long clientId = null == call.key() ? -AddressRateLimiter.keyOf(call.address()) : call.accountId();
         final Lane lane = route.lane();
         call.admitted(
-            new Requester(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
+            new Caller(lane, clientId), Lane.QUERY == lane ? queryRenderer : commandRenderer, readTimeLimits);
         call.whenSized((httpStatus, bytes) -> meter.chargeAnswer(call, httpStatus, bytes));
     }
 

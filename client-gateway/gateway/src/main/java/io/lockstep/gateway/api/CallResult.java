@@ -3,7 +3,7 @@ package io.lockstep.gateway.api;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.limits.RateUsage;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 import java.util.List;
 
@@ -30,7 +30,7 @@ public sealed interface CallResult
         }
     }
 
-    record Orders(List<OrderState> orders) implements CallResult
+    record Orders(List<OrderInfo> orders) implements CallResult
     {
     }
 

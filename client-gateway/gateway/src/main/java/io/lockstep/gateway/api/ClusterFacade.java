@@ -36,7 +36,7 @@ public final class ClusterFacade
     /** Sends a command, and completes with its outcome, whatever that is. */
     public CompletableFuture<Outcome> submit(final HttpCall call, final ClusterCommand command)
     {
-        return port.submit(call.requester(), command, call.requestKey(command), call.expiresAtUs(), call.handOff())
+        return port.submit(call.caller(), command, call.requestKey(command), call.expiresAtUs(), call.handOff())
             .thenCompose((outcome) ->
             {
                 call.chargeFills(outcome.fills().size());
@@ -55,7 +55,7 @@ public final class ClusterFacade
     /** As {@link #submit}, for a request without a signature, whose copies cannot be told from new requests. */
     public CompletableFuture<Outcome> submitUnsigned(final HttpCall call, final ClusterCommand command)
     {
-        return port.submit(call.requester(), command, null, call.expiresAtUs(), call.handOff());
+        return port.submit(call.caller(), command, null, call.expiresAtUs(), call.handOff());
     }
 
     /**
@@ -138,7 +138,7 @@ public final class ClusterFacade
     public <T> CompletableFuture<T> readOrElse(
         final HttpCall call, final Function<ReadModel, T> query, final Supplier<T> fallback)
     {
-        return port.read(call.requester(), (model) -> call.metered(() -> query.apply(model)), fallback, call.handOff());
+        return port.read(call.caller(), (model) -> call.metered(() -> query.apply(model)), fallback, call.handOff());
     }
 
     /** As {@link #read}, for a reader without a result, such as one that passes rows to {@link HttpCall#render}. */

@@ -17,7 +17,7 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -47,11 +47,11 @@ public final class HistoryPager
     /** Serves only the read model's entries, without a store. */
     public static final HistoryPager RECENT = new HistoryPager(null, Runnable::run);
 
-    private static final Comparator<OrderState> ORDERS_BY_ID = Comparator.comparingLong(OrderState::orderId);
-    private static final Kind<OrderState> ORDERS = new Kind<>(
-        "orders", OrderState::orderId, ORDERS_BY_ID, OrderView::snapshotOf);
-    private static final Kind<OrderState> ORDERS_BY_TIME = new Kind<>(
-        "orders", OrderState::orderId, Comparator.comparingLong(OrderState::updateTimeNs).thenComparing(ORDERS_BY_ID),
+    private static final Comparator<OrderInfo> ORDERS_BY_ID = Comparator.comparingLong(OrderInfo::orderId);
+    private static final Kind<OrderInfo> ORDERS = new Kind<>(
+        "orders", OrderInfo::orderId, ORDERS_BY_ID, OrderView::snapshotOf);
+    private static final Kind<OrderInfo> ORDERS_BY_TIME = new Kind<>(
+        "orders", OrderInfo::orderId, Comparator.comparingLong(OrderInfo::updateTimeNs).thenComparing(ORDERS_BY_ID),
         OrderView::snapshotOf);
     private static final Kind<AccountTrade> ACCOUNT_TRADES = new Kind<>(
         "trades", (trade) -> new Side(trade.trade().tradeId(), trade.isBuyer()),
@@ -119,10 +119,10 @@ public final class HistoryPager
         final ReadModel model,
         final AccountView account,
         final HistoryQuery query,
-        final Consumer<List<OrderState>> reader,
+        final Consumer<List<OrderInfo>> reader,
         final String... bounds)
     {
-        final HistoryPage<OrderState> page = account.orders(query);
+        final HistoryPage<OrderInfo> page = account.orders(query);
         final long accountId = account.accountId();
         final Dropped dropped = droppedFrom(page, model);
         complete(
@@ -324,10 +324,10 @@ public final class HistoryPager
         final ReadModel model,
         final Instrument instrument,
         final String clientOrderId,
-        final Consumer<OrderState> reader)
+        final Consumer<OrderInfo> reader)
     {
         final AccountView account = call.accountIn(model);
-        final HistoryPage<OrderState> oldest = account.orders(new HistoryQuery(
+        final HistoryPage<OrderInfo> oldest = account.orders(new HistoryQuery(
             instrument.instrumentId(), HistoryQuery.ANY_ORDER, 0, 0, Long.MAX_VALUE, false, true, 1));
         final String unknown = "origClientOrderId: " + clientOrderId + " is no order of this account in " +
             instrument.compactSymbol();
@@ -343,7 +343,7 @@ public final class HistoryPager
                 "; the orders before are no longer kept here, and " + store),
             () ->
             {
-                final OrderState order = older.order(accountId, instrument.instrumentId(), clientOrderId, dropped);
+                final OrderInfo order = older.order(accountId, instrument.instrumentId(), clientOrderId, dropped);
                 if (null == order)
                 {
                     throw unknownOrder(unknown);
@@ -358,7 +358,7 @@ public final class HistoryPager
      * if the store is absent, down or behind.
      */
     public void withStoredTerms(
-        final HttpCall call, final long chainId, final OrderState reported, final Consumer<OrderState> reader)
+        final HttpCall call, final long chainId, final OrderInfo reported, final Consumer<OrderInfo> reader)
     {
         if (null == older || null != reported.selfTradePrevention())
         {
@@ -375,11 +375,11 @@ public final class HistoryPager
         }
     }
 
-    private OrderState storedOr(final OrderState reported, final long chainId)
+    private OrderInfo storedOr(final OrderInfo reported, final long chainId)
     {
         try
         {
-            final OrderState stored = older.isThere() ? older.closedOrder(reported.orderId(), chainId) : null;
+            final OrderInfo stored = older.isThere() ? older.closedOrder(reported.orderId(), chainId) : null;
             return null != stored && stored.status() == reported.status() ? stored : reported;
         }
         catch (final ApiException ex)
@@ -395,7 +395,7 @@ public final class HistoryPager
         final OrderIdentifier name,
         final Consumer<OrderListView> reader)
     {
-        final boolean isById = OrderState.NONE != name.orderId();
+        final boolean isById = OrderInfo.NONE != name.orderId();
         final long accountId = call.accountId();
         final HistoryPage<OrderListView> later = model.orderLists().page(accountId, new HistoryQuery(
             HistoryQuery.EVERYWHERE, HistoryQuery.ANY_ORDER, isById ? name.orderId() : 0, 0, Long.MAX_VALUE, false,
@@ -428,7 +428,7 @@ public final class HistoryPager
     {
         return ApiErrors.badRequest(
             -2018, "Order list does not exist.",
-            (OrderState.NONE == name.orderId() ? "origClientOrderId: " + name.clientOrderId() :
+            (OrderInfo.NONE == name.orderId() ? "origClientOrderId: " + name.clientOrderId() :
             "orderListId: " + name.orderId() + (name.hasBoth() ? " with origClientOrderId " + name.clientOrderId() :
             "")) + " is no list of this account" + more);
     }

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Outcome;
-import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.http.ReplySink;
@@ -68,7 +68,7 @@ public final class HttpCall
     private String reason;
     private IntConsumer answerListener;
     private SizeListener sizeListener;
-    private Requester requester = Requester.ANONYMOUS;
+    private Caller caller = Caller.ANONYMOUS;
     private RenderQueue renderQueue;
     private QueryTimeLimiter readTimeLimits;
     /** Null unless the request places orders. */
@@ -154,7 +154,7 @@ public final class HttpCall
         part.isBinanceRuleWaived = isBinanceRuleWaived;
         // A part's error reaches the caller through its sink.
         part.resultConsumer = takesResults() ? IGNORES_RESULTS : null;
-        part.admitted(requester, renderQueue, readTimeLimits);
+        part.admitted(caller, renderQueue, readTimeLimits);
         part.start(handler);
         return partSink.response;
     }
@@ -292,27 +292,27 @@ public final class HttpCall
         expiresAtUs = expiryUs;
     }
 
-    void admitted(final Requester origin, final RenderQueue queue, final QueryTimeLimiter limits)
+    void admitted(final Caller origin, final RenderQueue queue, final QueryTimeLimiter limits)
     {
-        requester = origin;
+        caller = origin;
         renderQueue = queue;
         readTimeLimits = limits;
     }
 
-    public Requester requester()
+    public Caller caller()
     {
-        return requester;
+        return caller;
     }
 
     /** Runs a query on the read model's thread. In the query lane, its CPU time is charged to the client. */
     <T> T metered(final Supplier<T> query)
     {
-        if (Requester.Lane.QUERY != requester.lane())
+        if (Caller.Lane.QUERY != caller.lane())
         {
             return query.get();
         }
         final MutableReference<T> result = new MutableReference<>();
-        readTimeLimits.run(requester.clientId(), () -> result.set(query.get()));
+        readTimeLimits.run(caller.clientId(), () -> result.set(query.get()));
         return result.get();
     }
 
@@ -324,7 +324,7 @@ public final class HttpCall
     {
         if (0 == reservedRows && rows > RenderQueue.MAX_INLINE_ROWS)
         {
-            renderQueue.reserve(requester, rows);
+            renderQueue.reserve(caller, rows);
             reservedRows = rows;
         }
     }
@@ -338,7 +338,7 @@ public final class HttpCall
             return;
         }
         reserve(rows);
-        renderQueue.execute(requester, () -> run(renderer));
+        renderQueue.execute(caller, () -> run(renderer));
     }
 
     /** Replies with a JSON array. The rows must be immutable, as for {@link #render}. */
@@ -642,7 +642,7 @@ public final class HttpCall
             }
             if (0 != reservedRows)
             {
-                renderQueue.release(requester, reservedRows);
+                renderQueue.release(caller, reservedRows);
             }
             if (null != sizeListener)
             {

@@ -7,7 +7,7 @@ import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.RejectCode;
@@ -65,18 +65,18 @@ public final class OrderFilterChecker
             filters.fail(RejectCode.INVALID_COMBINATION, "selfTradePreventionMode: DECREMENT goes with a LIMIT or " +
                 "LIMIT_MAKER order only, and not with timeInForce FOK");
         }
-        if (null != model && OrderState.NONE != order.expireTimeNs() && order.expireTimeNs() <= model.clusterTimeNs())
+        if (null != model && OrderInfo.NONE != order.expireTimeNs() && order.expireTimeNs() <= model.clusterTimeNs())
         {
             filters.fail(RejectCode.INVALID_EXPIRY, "goodTillDate: " + NANOSECONDS.toMillis(order.expireTimeNs()) +
                 " is not after the exchange's time " + NANOSECONDS.toMillis(model.clusterTimeNs()));
         }
         filters.checkPrice("price", order.price());
-        if (null != model && !OrderState.isConditional(order.orderType()))
+        if (null != model && !OrderInfo.isConditional(order.orderType()))
         {
             filters.checkBand(model);
         }
         filters.checkPrice("stopPrice", order.stopPrice());
-        if (OrderState.NONE != order.quoteQuantity() && order.quoteQuantity() <= 0)
+        if (OrderInfo.NONE != order.quoteQuantity() && order.quoteQuantity() <= 0)
         {
             filters.fail(RejectCode.INVALID_QUANTITY, "quoteOrderQty: must be more than 0");
         }
@@ -108,7 +108,7 @@ public final class OrderFilterChecker
 
     private void checkPrice(final String name, final long price)
     {
-        if (OrderState.NONE == price)
+        if (OrderInfo.NONE == price)
         {
             return;
         }
@@ -133,7 +133,7 @@ public final class OrderFilterChecker
     private void checkBand(final ReadModel model)
     {
         final long lastPrice = model.book(instrument.instrumentId()).fittedLastPrice();
-        if (0 == instrument.priceBandBps() || 0 == lastPrice || OrderState.NONE == order.price())
+        if (0 == instrument.priceBandBps() || 0 == lastPrice || OrderInfo.NONE == order.price())
         {
             return;
         }
@@ -152,7 +152,7 @@ public final class OrderFilterChecker
     private void checkQuantity()
     {
         final long quantity = order.quantity();
-        if (OrderState.NONE == quantity)
+        if (OrderInfo.NONE == quantity)
         {
             return;
         }
@@ -176,7 +176,7 @@ public final class OrderFilterChecker
     private void checkDisplay()
     {
         final long display = order.displayQuantity();
-        if (OrderState.NONE == display)
+        if (OrderInfo.NONE == display)
         {
             return;
         }
@@ -185,7 +185,7 @@ public final class OrderFilterChecker
             fail(RejectCode.INVALID_QUANTITY, "icebergQty: " + quantity(display) + " is below minQty " +
                 quantity(instrument.minQuantity()));
         }
-        else if (OrderState.NONE != order.quantity() && display <= (order.quantity() - 1) / MAX_ICEBERG_PARTS)
+        else if (OrderInfo.NONE != order.quantity() && display <= (order.quantity() - 1) / MAX_ICEBERG_PARTS)
         {
             failures.add(new Failure(RejectCode.INVALID_QUANTITY, "ICEBERG_PARTS", "icebergQty: " +
                 quantity(display) + " splits quantity " + quantity(order.quantity()) + " into more than " +
@@ -218,8 +218,8 @@ public final class OrderFilterChecker
         }
         final BigDecimal min = BigDecimal.valueOf(instrument.minNotional(), quoteScale);
         final BigDecimal max = BigDecimal.valueOf(instrument.maxNotional(), quoteScale);
-        final String name = OrderState.NONE != order.price() ? "price × quantity" :
-            OrderState.NONE != order.quoteQuantity() ? "quoteOrderQty" : "stopPrice × quantity";
+        final String name = OrderInfo.NONE != order.price() ? "price × quantity" :
+            OrderInfo.NONE != order.quoteQuantity() ? "quoteOrderQty" : "stopPrice × quantity";
         final String value = name + ": " + notional.toPlainString() + ' ' + instrument.quote().code();
         if (notional.compareTo(BigDecimal.valueOf(Long.MAX_VALUE, quoteScale)) > 0)
         {
@@ -238,13 +238,13 @@ public final class OrderFilterChecker
     /** An order's value in the quote asset; null for a market order by quantity, whose value depends on the book. */
     static BigDecimal notional(final OrderRequest order, final Instrument instrument)
     {
-        final long price = OrderState.NONE != order.price() ? order.price() : order.stopPrice();
-        if (OrderState.NONE == order.price() && OrderState.NONE != order.quoteQuantity())
+        final long price = OrderInfo.NONE != order.price() ? order.price() : order.stopPrice();
+        if (OrderInfo.NONE == order.price() && OrderInfo.NONE != order.quoteQuantity())
         {
             return BigDecimal.valueOf(order.quoteQuantity(), instrument.quote().scale());
         }
-        if (OrderState.NONE == price || OrderState.NONE == order.quantity() ||
-            OrderState.NONE == order.price() && PegPriceType.NONE != order.pegPriceType())
+        if (OrderInfo.NONE == price || OrderInfo.NONE == order.quantity() ||
+            OrderInfo.NONE == order.price() && PegPriceType.NONE != order.pegPriceType())
         {
             return null;
         }

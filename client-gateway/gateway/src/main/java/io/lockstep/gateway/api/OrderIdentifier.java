@@ -3,30 +3,30 @@ package io.lockstep.gateway.api;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.RejectCode;
 
 /**
  * Identifies an order by its order id, its client order id, or both.
  *
- * @param orderId {@link OrderState#NONE} if absent.
+ * @param orderId {@link OrderInfo#NONE} if absent.
  * @param clientOrderId null if absent.
  */
 public record OrderIdentifier(long orderId, String clientOrderId)
 {
-    public OrderState find(final AccountView account)
+    public OrderInfo find(final AccountView account)
     {
-        return OrderState.NONE == orderId ? account.order(clientOrderId) : account.order(orderId);
+        return OrderInfo.NONE == orderId ? account.order(clientOrderId) : account.order(orderId);
     }
 
     /** Whether both ids were sent, which must then name the same order. */
     public boolean hasBoth()
     {
-        return OrderState.NONE != orderId && null != clientOrderId;
+        return OrderInfo.NONE != orderId && null != clientOrderId;
     }
 
     /** Rejects an order that matches only one of the two ids that were sent. */
-    public void requireNames(final OrderState order, final RejectCodeMapper.Request request)
+    public void requireNames(final OrderInfo order, final RejectCodeMapper.Request request)
     {
         if (hasBoth() && !clientOrderId.equals(order.clientOrderId()))
         {

@@ -10,7 +10,7 @@ import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.PegPriceType;
@@ -61,7 +61,7 @@ final class OrderOptionRejectExplainer
     private static ApiException ofAmendment(final AmendOrder amend, final RejectCode reject, final ReadModel model)
     {
         final AccountView account = model.account(amend.accountId());
-        final OrderState order =
+        final OrderInfo order =
             null == account ? null : new OrderIdentifier(amend.orderId(), amend.origClientOrderId()).find(account);
         if (RejectCode.AMEND_NOT_SMALLER == reject && null != order && order.quantity() == amend.quantity())
         {

@@ -19,7 +19,7 @@ import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderType;
@@ -123,7 +123,7 @@ final class RejectExplainer
         }
         if (command instanceof CancelOrderList list)
         {
-            return RejectCodeMapper.errorOf(reject, request, (OrderState.NONE == list.orderListId() ?
+            return RejectCodeMapper.errorOf(reject, request, (OrderInfo.NONE == list.orderListId() ?
                 "listClientOrderId: " + list.clientListId() : "orderListId: " + list.orderListId()) +
                 " is no list of this account in " + data.instrument(list.instrumentId()).compactSymbol() +
                 " with an open order");
@@ -152,7 +152,7 @@ final class RejectExplainer
         {
             final Side side = orders.get(orders.size() - 1).terms().side();
             final boolean hasIcebergStop = orders.stream().map(NewOrder::terms).anyMatch((order) ->
-                OrderState.isConditional(order.orderType()) && OrderState.NONE != order.displayQuantity());
+                OrderInfo.isConditional(order.orderType()) && OrderInfo.NONE != order.displayQuantity());
             return new ApiException(
                 400, -2010, BAD_PRICES,
                 "a " + side + " list takes its profit at a " + (Side.SELL == side ? "higher" : "lower") +
@@ -167,7 +167,7 @@ final class RejectExplainer
         final Instrument instrument = data.instrument(orders.get(0).terms().instrumentId());
         final NewOrder broken = orders.stream()
             .filter((order) -> RejectCode.STOP_WOULD_TRIGGER == reject ?
-                OrderState.isConditional(order.terms().orderType()) :
+                OrderInfo.isConditional(order.terms().orderType()) :
                 OrderFilterChecker.failures(order.terms(), instrument, model).stream()
                     .anyMatch((failure) -> reject == failure.reject()))
             .reduce((earlier, later) -> later).orElse(orders.get(0));
@@ -210,7 +210,7 @@ final class RejectExplainer
             case NO_LIQUIDITY -> 0 != newOrder.trailingDelta() ? "stopPrice: without it there must be a last price" :
                 "nobody " + (Side.BUY == order.side() ? "sells" : "buys") + " in " +
                 instrument.compactSymbol() + " what this order could trade";
-            case PRICE_OUTSIDE_BAND -> (OrderState.NONE == order.price() ? "the pegged price" :
+            case PRICE_OUTSIDE_BAND -> (OrderInfo.NONE == order.price() ? "the pegged price" :
                 "price: " + price(order.price(), instrument)) + " is more than " +
                 Decimals.toText(instrument.priceBandBps(), 2) + " % from the last price" +
                 lastPrice(instrument, model);
@@ -251,7 +251,7 @@ final class RejectExplainer
     {
         final boolean isBuy = Side.BUY == order.side();
         final Asset asset = isBuy ? instrument.quote() : instrument.base();
-        final BigDecimal needed = isBuy ? cost(order, instrument) : OrderState.NONE == order.quantity() ? null :
+        final BigDecimal needed = isBuy ? cost(order, instrument) : OrderInfo.NONE == order.quantity() ? null :
             BigDecimal.valueOf(order.quantity(), instrument.quantityScale());
         final String needs = "the order needs " + (null == needed ? "more " : needed.toPlainString() + ' ') +
             asset.code();
@@ -270,13 +270,13 @@ final class RejectExplainer
     private static BigDecimal cost(final OrderRequest order, final Instrument instrument)
     {
         final BigDecimal notional = OrderFilterChecker.notional(order, instrument);
-        return null == notional || OrderState.NONE != order.price() || OrderState.NONE != order.quoteQuantity() ?
+        return null == notional || OrderInfo.NONE != order.price() || OrderInfo.NONE != order.quoteQuantity() ?
             notional : notional.multiply(new BigDecimal("1.05"));
     }
 
     private static String duplicate(final String clientOrderId, final AccountView account)
     {
-        final OrderState other = null == account ? null : account.order(clientOrderId);
+        final OrderInfo other = null == account ? null : account.order(clientOrderId);
         return "newClientOrderId: " + clientOrderId + " is taken by " +
             (null == other ? "another order" : "order " + other.orderId()) + ", which is open or has other terms";
     }
@@ -309,7 +309,7 @@ final class RejectExplainer
         final Instrument instrument,
         final AccountView account)
     {
-        final boolean isById = OrderState.NONE != orderId;
+        final boolean isById = OrderInfo.NONE != orderId;
         final String name = isById ? idName + ": " + orderId : clientIdName + ": " + clientOrderId;
         if (RejectCode.UNKNOWN_ORDER == reject)
         {
@@ -318,10 +318,10 @@ final class RejectExplainer
         }
         if (RejectCode.ORDER_ALREADY_CLOSED == reject)
         {
-            final OrderState order = null == account ? null :
+            final OrderInfo order = null == account ? null :
                 isById ? account.order(orderId) : account.order(clientOrderId);
             return name + " has ended" +
-                (null == order ? "" : ": " + OrderState.statusName(order.status(), order.closeReason()));
+                (null == order ? "" : ": " + OrderInfo.statusName(order.status(), order.closeReason()));
         }
         return null;
     }
@@ -329,7 +329,7 @@ final class RejectExplainer
     private static String ofAmendment(
         final AmendOrder command, final RejectCode reject, final Instrument instrument, final AccountView account)
     {
-        final OrderState order = null == account ? null : OrderState.NONE == command.orderId() ?
+        final OrderInfo order = null == account ? null : OrderInfo.NONE == command.orderId() ?
             account.order(command.origClientOrderId()) : account.order(command.orderId());
         final String newQuantity = "newQty: " + quantity(command.quantity(), instrument);
         return switch (reject)

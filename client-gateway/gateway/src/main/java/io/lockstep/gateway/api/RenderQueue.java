@@ -1,7 +1,7 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.cluster.Requester;
-import io.lockstep.gateway.cluster.Requester.Lane;
+import io.lockstep.gateway.cluster.Caller;
+import io.lockstep.gateway.cluster.Caller.Lane;
 import io.lockstep.gateway.error.ApiErrors;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
@@ -26,8 +26,8 @@ final class RenderQueue
     static final int MAX_CLIENT_ROWS = 100_000;
     static final int MAX_ROWS = 300_000;
 
-    private final Map<Requester, Queue<Runnable>> renderers = new LinkedHashMap<>();
-    private final Map<Requester, Long> rowsByClient = new HashMap<>();
+    private final Map<Caller, Queue<Runnable>> renderers = new LinkedHashMap<>();
+    private final Map<Caller, Long> rowsByClient = new HashMap<>();
     private final Executor executor;
     private long rows;
 
@@ -47,35 +47,35 @@ final class RenderQueue
      * Reserves rows for a response. A query is rejected while too many rows are reserved, in total or by its client. A
      * command's response is always accepted, because the command has been applied.
      */
-    synchronized void reserve(final Requester requester, final int rowCount)
+    synchronized void reserve(final Caller caller, final int rowCount)
     {
-        if (Lane.QUERY == requester.lane() &&
-            (rows >= MAX_ROWS || rowsByClient.getOrDefault(requester, 0L) >= MAX_CLIENT_ROWS))
+        if (Lane.QUERY == caller.lane() &&
+            (rows >= MAX_ROWS || rowsByClient.getOrDefault(caller, 0L) >= MAX_CLIENT_ROWS))
         {
             throw ApiErrors.busy("too many long answers are waiting to be written");
         }
         rows += rowCount;
-        rowsByClient.merge(requester, (long)rowCount, Long::sum);
+        rowsByClient.merge(caller, (long)rowCount, Long::sum);
     }
 
-    synchronized void release(final Requester requester, final int rowCount)
+    synchronized void release(final Caller caller, final int rowCount)
     {
         rows -= rowCount;
-        rowsByClient.computeIfPresent(requester, (key, known) -> known == rowCount ? null : known - rowCount);
+        rowsByClient.computeIfPresent(caller, (key, known) -> known == rowCount ? null : known - rowCount);
     }
 
-    void execute(final Requester requester, final Runnable renderer)
+    void execute(final Caller caller, final Runnable renderer)
     {
         synchronized (this)
         {
-            renderers.computeIfAbsent(requester, (key) -> new ArrayDeque<>()).add(renderer);
+            renderers.computeIfAbsent(caller, (key) -> new ArrayDeque<>()).add(renderer);
         }
         executor.execute(() -> next().run());
     }
 
     private synchronized Runnable next()
     {
-        final Requester first = renderers.keySet().iterator().next();
+        final Caller first = renderers.keySet().iterator().next();
         final Queue<Runnable> backlog = renderers.remove(first);
         final Runnable renderer = backlog.remove();
         if (!backlog.isEmpty())

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.api.HttpCall.ErrorStyle;
-import io.lockstep.gateway.cluster.Requester.Lane;
+import io.lockstep.gateway.cluster.Caller.Lane;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.Permission;
 

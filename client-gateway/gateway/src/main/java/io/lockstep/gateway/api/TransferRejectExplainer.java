@@ -6,7 +6,7 @@ import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.Asset;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
@@ -37,7 +37,7 @@ final class TransferRejectExplainer
                 " more, all accounts together would have more than any amount can be, " +
                 amount(Long.MAX_VALUE, asset);
             case UNKNOWN_ACCOUNT -> "account " + movement.accountId() +
-                (OrderState.NONE == movement.toAccountId() ? "" : " or " + movement.toAccountId()) + " does not exist";
+                (OrderInfo.NONE == movement.toAccountId() ? "" : " or " + movement.toAccountId()) + " does not exist";
             case ACCOUNT_NOT_ACTIVE -> "account " + movement.accountId() + " is not ACTIVE" +
                 (null == account ? "" : ", it is " + account.status());
             case DUPLICATE_TRANSFER_ID -> id + " was used for another movement of money";
@@ -52,7 +52,7 @@ final class TransferRejectExplainer
     /** Prefers the balance in the cluster's reply, because the model may already show a later one. */
     private static String free(final Outcome outcome, final AccountView account, final Asset asset)
     {
-        if (OrderState.NONE != outcome.available())
+        if (OrderInfo.NONE != outcome.available())
         {
             return ", free is " + amount(outcome.available(), asset);
         }

@@ -14,7 +14,7 @@ import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.websocket.WebSocketAcceptor;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import org.agrona.concurrent.EpochClock;
 
 import java.util.HashMap;
@@ -105,11 +105,11 @@ public final class BadDayResource
         final Map<Long, OrderFate> fates = new HashMap<>();
         for (final long orderId : orderIds)
         {
-            final OrderState order = null == account ? null : account.order(orderId);
+            final OrderInfo order = null == account ? null : account.order(orderId);
             if (null != order)
             {
                 fates.put(orderId, new OrderFate(
-                    OrderState.statusName(order.status(), order.closeReason()), account.isOpen(orderId),
+                    OrderInfo.statusName(order.status(), order.closeReason()), account.isOpen(orderId),
                     TimeUnit.NANOSECONDS.toMillis(order.updateTimeNs())));
             }
         }

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.cluster;
 
-import io.lockstep.gateway.cluster.Requester.Lane;
+import io.lockstep.gateway.cluster.Caller.Lane;
 import org.agrona.collections.Hashing;
 
 import java.util.Arrays;
@@ -50,10 +50,10 @@ final class AdmissionControl
     /** Every admitted request must be {@link #release}d exactly once. */
     boolean tryAcquire(final PendingRequest request)
     {
-        final Lane lane = request.requester.lane();
+        final Lane lane = request.caller.lane();
         final int capacity = capacity(lane, maxInFlight);
         final int ofLane = byLane.incrementAndGet(lane.ordinal());
-        final int ofClient = byClient.incrementAndGet(slotOf(request.requester));
+        final int ofClient = byClient.incrementAndGet(slotOf(request.caller));
         final boolean isAdmitted = ofLane <= capacity && switch (lane)
         {
             case QUERY, CANCEL -> ofLane <= capacity - capacity / 4 || ofClient <= FEW_REQUESTS;
@@ -69,8 +69,8 @@ final class AdmissionControl
 
     void release(final PendingRequest request)
     {
-        byLane.decrementAndGet(request.requester.lane().ordinal());
-        byClient.decrementAndGet(slotOf(request.requester));
+        byLane.decrementAndGet(request.caller.lane().ordinal());
+        byClient.decrementAndGet(slotOf(request.caller));
     }
 
     /** Orders and transfers in flight. */
@@ -84,8 +84,8 @@ final class AdmissionControl
         return Arrays.stream(LANES).mapToInt((lane) -> byLane.get(lane.ordinal())).sum();
     }
 
-    private static int slotOf(final Requester requester)
+    private static int slotOf(final Caller caller)
     {
-        return requester.lane().ordinal() * CLIENT_SLOTS + Hashing.hash(requester.clientId(), CLIENT_SLOTS - 1);
+        return caller.lane().ordinal() * CLIENT_SLOTS + Hashing.hash(caller.clientId(), CLIENT_SLOTS - 1);
     }
 }

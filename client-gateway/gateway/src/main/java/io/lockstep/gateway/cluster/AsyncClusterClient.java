@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 public interface AsyncClusterClient
 {
     /**
-     * Sends a command in the requester's lane.
+     * Sends a command in the caller's lane.
      *
      * @param key the idempotency key, or null for none.
      * @param expiresAtUs the time since the epoch after which the command must not be sent.
@@ -28,7 +28,7 @@ public interface AsyncClusterClient
      *     with {@link ClusterStatus#busyError()}.
      */
     CompletableFuture<Outcome> submit(
-        Requester requester, ClusterCommand command, RequestKey key, long expiresAtUs, Executor handOff);
+        Caller caller, ClusterCommand command, RequestKey key, long expiresAtUs, Executor handOff);
 
     /**
      * The client's timestamp on the request that cancelled an order. Call it only inside a query passed to {@link
@@ -51,7 +51,7 @@ public interface AsyncClusterClient
      * @return the result or the exception of the function that ran.
      */
     <T> CompletableFuture<T> read(
-        Requester requester, Function<ReadModel, T> query, Supplier<T> fallback, Executor handOff);
+        Caller caller, Function<ReadModel, T> query, Supplier<T> fallback, Executor handOff);
 
     /**
      * Whether the model includes every command that this gateway has acknowledged. If so, a cached response is valid

@@ -2,8 +2,8 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.cluster.Caller.Lane;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.gateway.cluster.Requester.Lane;
 import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.SealedKey;
@@ -11,7 +11,7 @@ import io.lockstep.gateway.model.SealedKeys;
 import io.lockstep.gateway.security.KeyReplica;
 import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.metrics.Histogram;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.Agent;
@@ -258,14 +258,14 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
 
     @Override
     public CompletableFuture<Outcome> submit(
-        final Requester requester,
+        final Caller caller,
         final ClusterCommand command,
         final RequestKey key,
         final long expiresAtUs,
         final Executor handOff)
     {
         final PendingRequest request =
-            PendingRequest.of(requester, command, key, new CompletableFuture<>(), expiresAtUs, clock.nanoTime());
+            PendingRequest.of(caller, command, key, new CompletableFuture<>(), expiresAtUs, clock.nanoTime());
         admit(request, isConnected, handOff);
         return request.result;
     }
@@ -284,14 +284,14 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
 
     @Override
     public <T> CompletableFuture<T> read(
-        final Requester requester,
+        final Caller caller,
         final Function<ReadModel, T> query,
         final Supplier<T> fallback,
         final Executor handOff)
     {
         final ModelQuery<T> read = new ModelQuery<>(query, fallback, new CompletableFuture<>());
         final boolean isReady = feed.hasCaughtUp() && null == feed.fault();
-        admit(PendingRequest.of(requester, read, clock.nanoTime()), isReady, handOff);
+        admit(PendingRequest.of(caller, read, clock.nanoTime()), isReady, handOff);
         return read.result();
     }
 
@@ -456,7 +456,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private static long orderingKeyOf(final PendingRequest request)
     {
         final long accountId = request.command.accountId();
-        return switch (request.requester.lane())
+        return switch (request.caller.lane())
         {
             case HALT -> HALT_ORDERING_KEY;
             case ADMIN -> ADMIN_ORDERING_KEY;
@@ -466,7 +466,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
 
     private boolean giveUpIfOverdue(final PendingRequest request, final long nowNs)
     {
-        final Lane lane = request.requester.lane();
+        final Lane lane = request.caller.lane();
         final long timeoutNs = Lane.CANCEL == lane || Lane.HALT == lane ? URGENT_SEND_TIMEOUT_NS : sendTimeoutNs;
         if (nowNs - request.submittedNs < timeoutNs)
         {
@@ -519,7 +519,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     }
 
     /** A waiting query may run on a model that lacks the order. Its answer must not follow the order's report. */
-    private void onAcceptance(final OrderState order, final long eventSeq, final long accountSeq)
+    private void onAcceptance(final OrderInfo order, final long eventSeq, final long accountSeq)
     {
         if (!reads.hasQueryOf(order.accountId()))
         {

@@ -6,14 +6,14 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.client.ReplaceRequest;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.model.MassCancelCollector;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
 
 /**
  * A command for the cluster: the call on the SBE client, and the fields that the gateway needs after sending it. A
- * command owns its request object, which must not change after submission. {@link OrderState#NONE} marks an absent
+ * command owns its request object, which must not change after submission. {@link OrderInfo#NONE} marks an absent
  * number.
  */
 public sealed interface ClusterCommand
@@ -46,7 +46,7 @@ public sealed interface ClusterCommand
     Request request();
 
     /**
-     * The account concerned, or {@link OrderState#NONE}. An account's commands are sent in the order of their arrival.
+     * The account concerned, or {@link OrderInfo#NONE}. An account's commands are sent in the order of their arrival.
      */
     long accountId();
 
@@ -421,7 +421,7 @@ public sealed interface ClusterCommand
      * Transfers, holds or releases funds. The fields other than {@code request} serve to explain a reject.
      *
      * @param name the command's name in logs.
-     * @param toAccountId the receiving account, or {@link OrderState#NONE}.
+     * @param toAccountId the receiving account, or {@link OrderInfo#NONE}.
      * @param assetId 0 if the id of a hold implies the asset.
      * @param amount in minor units, without a sign.
      * @param requestId unique per account.
@@ -442,7 +442,7 @@ public sealed interface ClusterCommand
      * A command of which the gateway needs only the result.
      *
      * @param name the command's name in logs.
-     * @param accountId the account concerned, or {@link OrderState#NONE}.
+     * @param accountId the account concerned, or {@link OrderInfo#NONE}.
      */
     record PlainCommand(String name, long accountId, boolean awaitsModel, Request request) implements Change
     {

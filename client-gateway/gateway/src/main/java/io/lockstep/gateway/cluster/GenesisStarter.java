@@ -1,7 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.sbe.common.RejectCode;
 import org.slf4j.Logger;
@@ -85,7 +85,7 @@ public final class GenesisStarter
     private void send()
     {
         final PlainCommand command =
-            new PlainCommand("Genesis", OrderState.NONE, false, (client) -> client.genesis(chainId));
+            new PlainCommand("Genesis", OrderInfo.NONE, false, (client) -> client.genesis(chainId));
         try
         {
             final Outcome outcome =

@@ -5,7 +5,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.model.KeyDigest;
 import io.lockstep.gateway.model.SealedKey;
 import io.lockstep.gateway.security.ApiKey;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ListenKeyAction;
 
@@ -31,13 +31,13 @@ public final class KeyCommands
             .permissions(key.permissionBits())
             .keyVersion(version)
             .sealed(sealed);
-        return new PlainCommand(name, OrderState.NONE, false, (client) -> client.putApiKey(request));
+        return new PlainCommand(name, OrderInfo.NONE, false, (client) -> client.putApiKey(request));
     }
 
     public static PlainCommand revoke(final KeyDigest digest)
     {
         return new PlainCommand(
-            "RevokeApiKey", OrderState.NONE, false, (client) -> client.revokeApiKey(digest.high(), digest.low()));
+            "RevokeApiKey", OrderInfo.NONE, false, (client) -> client.revokeApiKey(digest.high(), digest.low()));
     }
 
     /**
@@ -51,7 +51,7 @@ public final class KeyCommands
             .accountId(key.accountId())
             .keyVersion(version);
         return new PlainCommand(
-            "VerifyApiKey", OrderState.NONE, false,
+            "VerifyApiKey", OrderInfo.NONE, false,
             (client) -> client.changeListenKey(ListenKeyAction.KEEP_ALIVE, request, 0));
     }
 

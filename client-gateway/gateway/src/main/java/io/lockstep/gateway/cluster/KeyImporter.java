@@ -17,7 +17,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
  */
 public final class KeyImporter
 {
-    static final Requester BACKGROUND = new Requester(Requester.Lane.ADMIN, 0);
+    static final Caller BACKGROUND = new Caller(Caller.Lane.ADMIN, 0);
 
     private final AsyncClusterClient port;
     private final ApiKeyStore keys;
@@ -34,7 +34,7 @@ public final class KeyImporter
      * @return true once the read model has the cluster's record of the key. False if the key stays in the file: below
      *     feature level 7, or if the cluster cannot store it. It fails as busy if a cluster that stores keys is silent.
      */
-    public CompletableFuture<Boolean> ensure(final Requester requester, final ApiKey key)
+    public CompletableFuture<Boolean> ensure(final Caller caller, final ApiKey key)
     {
         if (null == keys.sealer() || null != keys.sealed(key.digest()))
         {
@@ -46,12 +46,12 @@ public final class KeyImporter
             return completedFuture(false);
         }
         final ClusterCommand command = KeyCommands.put("ImportApiKey", ApiKeyAction.IMPORT, key, sealed, 0);
-        return port.submit(requester, command, null, Long.MAX_VALUE, Runnable::run)
+        return port.submit(caller, command, null, Long.MAX_VALUE, Runnable::run)
             .exceptionally((error) -> Outcome.of(Outcome.Kind.NOT_SENT, null))
-            .thenCompose((outcome) -> onOutcome(requester, key, outcome));
+            .thenCompose((outcome) -> onOutcome(caller, key, outcome));
     }
 
-    private CompletableFuture<Boolean> onOutcome(final Requester requester, final ApiKey key, final Outcome outcome)
+    private CompletableFuture<Boolean> onOutcome(final Caller caller, final ApiKey key, final Outcome outcome)
     {
         final boolean isAnswered = Outcome.Kind.APPLIED == outcome.kind() || Outcome.Kind.REJECTED == outcome.kind();
         if (!isAnswered || RejectCode.UNKNOWN_MESSAGE == outcome.reject())
@@ -59,7 +59,7 @@ public final class KeyImporter
             return completedFuture(keys.isReplicated() && busy());
         }
         keys.onClusterHasKeys();
-        return port.read(requester, (model) -> null != keys.sealed(key.digest()), KeyImporter::busy, Runnable::run);
+        return port.read(caller, (model) -> null != keys.sealed(key.digest()), KeyImporter::busy, Runnable::run);
     }
 
     private static boolean busy()

@@ -2,7 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.model.ModelListener;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 
 import java.util.concurrent.TimeUnit;
@@ -35,7 +35,7 @@ public interface ModelObserver extends ModelListener
      * @param order immutable, as it was before it traded.
      */
     default void onEarlyAcceptance(
-        final OrderState order, final long eventSeq, final long accountSeq, final ReferenceData data)
+        final OrderInfo order, final long eventSeq, final long accountSeq, final ReferenceData data)
     {
     }
 

@@ -5,7 +5,7 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.OrderChange;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.Side;
 
@@ -27,7 +27,7 @@ record ModelObserverPair(ModelObserver first, ModelObserver second) implements M
 
     @Override
     public void onEarlyAcceptance(
-        final OrderState order, final long eventSeq, final long accountSeq, final ReferenceData data)
+        final OrderInfo order, final long eventSeq, final long accountSeq, final ReferenceData data)
     {
         first.onEarlyAcceptance(order, eventSeq, accountSeq, data);
         second.onEarlyAcceptance(order, eventSeq, accountSeq, data);
@@ -69,14 +69,14 @@ record ModelObserverPair(ModelObserver first, ModelObserver second) implements M
     }
 
     @Override
-    public void onOrder(final OrderState order, final OrderChange change)
+    public void onOrder(final OrderInfo order, final OrderChange change)
     {
         first.onOrder(order, change);
         second.onOrder(order, change);
     }
 
     @Override
-    public void onFill(final OrderState order, final AccountTrade fill)
+    public void onFill(final OrderInfo order, final AccountTrade fill)
     {
         first.onFill(order, fill);
         second.onFill(order, fill);

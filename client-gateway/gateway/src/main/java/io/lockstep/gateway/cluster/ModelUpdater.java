@@ -3,7 +3,7 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
@@ -198,7 +198,7 @@ final class ModelUpdater implements EventHandler
     }
 
     /** The cluster's reply has accepted an order. It usually arrives before the event does. */
-    void onAcceptance(final OrderState order, final long acceptedEventSeq, final long accountSeq)
+    void onAcceptance(final OrderInfo order, final long acceptedEventSeq, final long accountSeq)
     {
         if (isObserved && null == fault && model.isAtCommandBoundary() && acceptedEventSeq > model.eventSeq())
         {

@@ -3,7 +3,7 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.projection.OrderExtras;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ExecType;
@@ -13,7 +13,7 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
-/** An immutable copy of an order, for use on any thread. The components are those of {@link OrderState}. */
+/** An immutable copy of an order, for use on any thread. The components are those of {@link OrderInfo}. */
 public record OrderReport(
     long orderId,
     long accountId,
@@ -38,7 +38,7 @@ public record OrderReport(
     long updateTimeNs,
     long orderListId,
     int trailingDelta,
-    OrderExtras extras) implements OrderState
+    OrderExtras extras) implements OrderInfo
 {
     /**
      * Copies an execution report. Reports lack the stop price, display quantity, expiry and self-trade prevention mode.
@@ -47,7 +47,7 @@ public record OrderReport(
      * @param placed the command that placed this single order, or null.
      * @param known the order in the read model, which may lag; null if the model lacks it.
      */
-    static OrderReport of(final ExecutionReportDecoder report, final NewOrder placed, final OrderState known)
+    static OrderReport of(final ExecutionReportDecoder report, final NewOrder placed, final OrderInfo known)
     {
         final OrderRequest order = null == placed ? null : placed.terms();
         return new OrderReport(
@@ -78,7 +78,7 @@ public record OrderReport(
     }
 
     private static OrderExtras extras(
-        final ExecutionReportDecoder report, final OrderRequest placed, final OrderState known)
+        final ExecutionReportDecoder report, final OrderRequest placed, final OrderInfo known)
     {
         if (null == placed || ExecType.STATUS == report.execType())
         {
@@ -90,7 +90,7 @@ public record OrderReport(
             placed.quantity() - report.quantity(), NONE, false);
     }
 
-    private static long workingTimeNs(final ExecutionReportDecoder report, final OrderState known)
+    private static long workingTimeNs(final ExecutionReportDecoder report, final OrderInfo known)
     {
         if (OrderStatus.PENDING_TRIGGER == report.orderStatus() || OrderStatus.PENDING_NEW == report.orderStatus())
         {
@@ -101,7 +101,7 @@ public record OrderReport(
             return known.workingTimeNs();
         }
         // A stop order that was cancelled without a fill is assumed never to have triggered.
-        return OrderState.isConditional(report.orderType()) && OrderStatus.CANCELED == report.orderStatus() &&
+        return OrderInfo.isConditional(report.orderType()) && OrderStatus.CANCELED == report.orderStatus() &&
             0 == report.cumQuantity() ? NONE : report.createTimeNs();
     }
 
@@ -112,7 +112,7 @@ public record OrderReport(
     }
 
     /** Copies an order of the read model, which is confined to the agent's thread. */
-    public static OrderReport of(final OrderState order)
+    public static OrderReport of(final OrderInfo order)
     {
         return new OrderReport(
             order.orderId(),

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.cluster;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
@@ -13,8 +13,8 @@ import java.util.List;
  * @param eventSeq the command's last event.
  * @param clusterTimeNs the command's cluster time, since the epoch.
  * @param order the order after a command on it; otherwise null.
- * @param available the balance after a money command, in minor units; otherwise {@link OrderState#NONE}.
- * @param held the held balance after a money command, in minor units; otherwise {@link OrderState#NONE}.
+ * @param available the balance after a money command, in minor units; otherwise {@link OrderInfo#NONE}.
+ * @param held the held balance after a money command, in minor units; otherwise {@link OrderInfo#NONE}.
  * @param isDuplicate whether the command had been applied before.
  * @param stateHash unsigned; set only in the reply to a state hash request.
  * @param logPosition set only in the reply to a state hash request.
@@ -28,7 +28,7 @@ public record Outcome(
     String detail,
     long eventSeq,
     long clusterTimeNs,
-    OrderState order,
+    OrderInfo order,
     List<FillReport> fills,
     long available,
     long held,
@@ -80,20 +80,20 @@ public record Outcome(
     public static Outcome of(final Kind kind, final String detail)
     {
         return new Outcome(
-            kind, RejectCode.NONE, detail, 0, 0, null, List.of(), OrderState.NONE, OrderState.NONE, false, 0, 0, 0,
+            kind, RejectCode.NONE, detail, 0, 0, null, List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, 0,
             false, null);
     }
 
     /** The outcome of an applied command on an order. */
     public static Outcome ofOrder(
-        final OrderState order,
+        final OrderInfo order,
         final List<FillReport> fills,
         final long eventSeq,
         final long clusterTimeNs,
         final boolean isDuplicate)
     {
         return new Outcome(
-            Kind.APPLIED, RejectCode.NONE, null, eventSeq, clusterTimeNs, order, fills, OrderState.NONE,
-            OrderState.NONE, isDuplicate, 0, 0, 0, false, null);
+            Kind.APPLIED, RejectCode.NONE, null, eventSeq, clusterTimeNs, order, fills, OrderInfo.NONE,
+            OrderInfo.NONE, isDuplicate, 0, 0, 0, false, null);
     }
 }

@@ -3,7 +3,7 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.gateway.cluster.PendingRequest.FirstCopy;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
@@ -53,7 +53,7 @@ final class OutcomeAssembler implements ExchangeListener
     /** Gets a new working order at its first report, before the rest of the reply. */
     interface AcceptanceListener
     {
-        void onAcceptance(OrderState order, long eventSeq, long accountSeq);
+        void onAcceptance(OrderInfo order, long eventSeq, long accountSeq);
     }
 
     OutcomeAssembler(
@@ -259,7 +259,7 @@ final class OutcomeAssembler implements ExchangeListener
             null == first ? last.clusterTimeNs() : first.clusterTimeNs();
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, null == first ? last.eventSeq() : first.eventSeq(), timeNs,
-            request.order, request.fills, OrderState.NONE, OrderState.NONE, isDuplicate(first, isRepeat), 0, 0, 0,
+            request.order, request.fills, OrderInfo.NONE, OrderInfo.NONE, isDuplicate(first, isRepeat), 0, 0, 0,
             isReplay(first), null);
     }
 
@@ -379,8 +379,8 @@ final class OutcomeAssembler implements ExchangeListener
         if (null != request)
         {
             finisher.accept(request, new Outcome(
-                Outcome.Kind.APPLIED, RejectCode.NONE, null, report.eventSeq(), 0, null, List.of(), OrderState.NONE,
-                OrderState.NONE, false, report.stateHash(), report.logPosition(), 0, false, null));
+                Outcome.Kind.APPLIED, RejectCode.NONE, null, report.eventSeq(), 0, null, List.of(), OrderInfo.NONE,
+                OrderInfo.NONE, false, report.stateHash(), report.logPosition(), 0, false, null));
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 /** A command or a read in flight. Once dequeued, it is confined to the agent's thread. */
 final class PendingRequest
 {
-    final Requester requester;
+    final Caller caller;
     final ClusterCommand command;
     final CompletableFuture<Outcome> result;
     final ModelQuery<?> query;
@@ -36,14 +36,14 @@ final class PendingRequest
     }
 
     private PendingRequest(
-        final Requester requester,
+        final Caller caller,
         final ClusterCommand command,
         final CompletableFuture<Outcome> result,
         final ModelQuery<?> query,
         final long expiresAtUs,
         final long submittedNs)
     {
-        this.requester = requester;
+        this.caller = caller;
         this.command = command;
         this.result = result;
         this.query = query;
@@ -52,21 +52,21 @@ final class PendingRequest
     }
 
     static PendingRequest of(
-        final Requester requester,
+        final Caller caller,
         final ClusterCommand command,
         final RequestKey key,
         final CompletableFuture<Outcome> result,
         final long expiresAtUs,
         final long nowNs)
     {
-        final PendingRequest request = new PendingRequest(requester, command, result, null, expiresAtUs, nowNs);
+        final PendingRequest request = new PendingRequest(caller, command, result, null, expiresAtUs, nowNs);
         request.key = key;
         return request;
     }
 
-    static PendingRequest of(final Requester requester, final ModelQuery<?> query, final long nowNs)
+    static PendingRequest of(final Caller caller, final ModelQuery<?> query, final long nowNs)
     {
-        return new PendingRequest(requester, null, null, query, 0, nowNs);
+        return new PendingRequest(caller, null, null, query, 0, nowNs);
     }
 
     boolean isRead()

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.cluster;
 
-import io.lockstep.gateway.cluster.Requester.Lane;
+import io.lockstep.gateway.cluster.Caller.Lane;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.concurrent.NanoClock;
 
@@ -38,10 +38,10 @@ final class ReadScheduler
     void add(final PendingRequest request, final long minEventSeq)
     {
         request.seenEventSeq = minEventSeq;
-        if (Lane.QUERY == request.requester.lane())
+        if (Lane.QUERY == request.caller.lane())
         {
             queryReads.addLast(request);
-            queryCountsByClient.incrementAndGet(request.requester.clientId());
+            queryCountsByClient.incrementAndGet(request.caller.clientId());
         }
         else
         {
@@ -91,7 +91,7 @@ final class ReadScheduler
             reads.removeFirst();
             if (reads == queryReads)
             {
-                queryCountsByClient.decrementAndGet(request.requester.clientId());
+                queryCountsByClient.decrementAndGet(request.caller.clientId());
             }
             done++;
             if (isReadable)

@@ -1,11 +1,11 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 /**
  * One account's side of a trade.
  *
- * @param orderListId the order's list, or {@link OrderState#NO_LIST}.
+ * @param orderListId the order's list, or {@link OrderInfo#NO_LIST}.
  * @param fee in minor units of the fee asset; negative for a rebate.
  */
 public record AccountTrade(
@@ -25,7 +25,7 @@ public record AccountTrade(
     {
         return new AccountTrade(
             trade.image(image), image.value(instrumentId), image.value(orderId),
-            image.isSince(3) ? image.value(orderListId) : OrderState.NO_LIST, image.value(fee),
+            image.isSince(3) ? image.value(orderListId) : OrderInfo.NO_LIST, image.value(fee),
             image.value(feeAssetId), image.value(isBuyer), image.value(isMaker), image.value(eventSeq));
     }
 

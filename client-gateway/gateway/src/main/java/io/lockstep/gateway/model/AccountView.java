@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.CloseReason;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  */
 public final class AccountView
 {
-    private static final Comparator<OrderState> BY_ID = Comparator.comparingLong(OrderState::orderId);
+    private static final Comparator<OrderInfo> BY_ID = Comparator.comparingLong(OrderInfo::orderId);
     private static final int BALANCE_LONGS = 4;
     private static final long[] NO_BALANCES = new long[0];
     private static final AccountMarketView[] NO_MARKETS = new AccountMarketView[0];
@@ -80,29 +80,29 @@ public final class AccountView
     }
 
     /** Returns an open or recently closed order of this account, or null. */
-    public OrderState order(final long orderId)
+    public OrderInfo order(final long orderId)
     {
         return own(orderId);
     }
 
     /** Returns the latest open or recently closed order with this client order id, or null. */
-    public OrderState order(final String clientOrderId)
+    public OrderInfo order(final String clientOrderId)
     {
         return orders.order(accountId, clientOrderId);
     }
 
     /** Returns the order that the given order replaced; null if there is none or it was evicted. */
-    public OrderState replacedBy(final long orderId)
+    public OrderInfo replacedBy(final long orderId)
     {
         final OrderView order = own(orderId);
         return null == order ? null : own(order.replacedOrderId());
     }
 
     /** Returns the orders that closed for one of the reasons within an inclusive event range, sorted by id. */
-    public List<OrderState> closedOrders(
+    public List<OrderInfo> closedOrders(
         final Set<CloseReason> reasons, final long beginEventSeq, final long endEventSeq)
     {
-        final List<OrderState> found = new ArrayList<>();
+        final List<OrderInfo> found = new ArrayList<>();
         for (final AccountMarketView market : markets)
         {
             for (final OrderHistoryEntry entry : market.closedOrders().entries())
@@ -132,9 +132,9 @@ public final class AccountView
     }
 
     /** Returns the matching open orders, sorted by id. */
-    public List<OrderState> openOrders(final Predicate<OrderState> filter)
+    public List<OrderInfo> openOrders(final Predicate<OrderInfo> filter)
     {
-        final List<OrderState> found = new ArrayList<>();
+        final List<OrderInfo> found = new ArrayList<>();
         for (final AccountMarketView market : markets)
         {
             market.openOrders.forEach((order) ->
@@ -150,7 +150,7 @@ public final class AccountView
     }
 
     /** Returns a page of open orders. */
-    public HistoryPage<OrderState> openOrderPage(final HistoryQuery query)
+    public HistoryPage<OrderInfo> openOrderPage(final HistoryQuery query)
     {
         final PageCollector<OrderHistoryEntry> collector = new PageCollector<>(query);
         for (final AccountMarketView market : marketsOf(query))
@@ -173,7 +173,7 @@ public final class AccountView
     }
 
     /** Returns a page of open and recently closed orders. */
-    public HistoryPage<OrderState> orders(final HistoryQuery query)
+    public HistoryPage<OrderInfo> orders(final HistoryQuery query)
     {
         final PageCollector<OrderHistoryEntry> collector = new PageCollector<>(query);
         for (final AccountMarketView market : marketsOf(query))

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.HashIndex;
+import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderView;
 
 import java.security.SecureRandom;
@@ -11,15 +11,15 @@ final class ClientOrderIdIndex
     /** A random seed prevents hash flooding, since clients choose the ids. */
     private static final long SEED = new SecureRandom().nextLong();
 
-    private final HashIndex<OrderView> orders =
-        new HashIndex<>((order) -> keyOf(order.accountId(), order.clientOrderId()));
+    private final KeyedSet<OrderView> orders =
+        new KeyedSet<>((order) -> keyOf(order.accountId(), order.clientOrderId()));
 
     private static long keyOf(final long accountId, final String clientOrderId)
     {
-        long key = HashIndex.mix(SEED ^ accountId);
+        long key = KeyedSet.mix(SEED ^ accountId);
         for (int i = 0; i < clientOrderId.length(); i++)
         {
-            key = 7 == i % 8 ? HashIndex.mix(key) : Long.rotateLeft(key, Byte.SIZE);
+            key = 7 == i % 8 ? KeyedSet.mix(key) : Long.rotateLeft(key, Byte.SIZE);
             key ^= clientOrderId.charAt(i);
         }
         return key;

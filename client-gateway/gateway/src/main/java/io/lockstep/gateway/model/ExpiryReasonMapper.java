@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 
@@ -21,7 +21,7 @@ public final class ExpiryReasonMapper
      * Whether the order is reported as EXPIRED. Self-trade prevention has a status of its own. Binance also reports an
      * order that the operator cancelled as expired.
      */
-    public static boolean isExpired(final OrderState order, final boolean hasBinanceRule)
+    public static boolean isExpired(final OrderInfo order, final boolean hasBinanceRule)
     {
         final CloseReason reason = order.closeReason();
 
@@ -30,17 +30,17 @@ public final class ExpiryReasonMapper
     }
 
     /** Only for an order that {@link #isExpired}. */
-    public static String expiryReason(final OrderState order)
+    public static String expiryReason(final OrderInfo order)
     {
-        final boolean hasWorked = OrderState.NONE != order.workingTimeNs();
+        final boolean hasWorked = OrderInfo.NONE != order.workingTimeNs();
 
         return switch (order.closeReason())
         {
             case IOC_REMAINDER -> "UNFILLED_IOC_QUANTITY_EXPIRED";
             case FOK_NOT_FILLABLE -> "UNFILLED_FOK_ORDER_EXPIRED";
             case NO_LIQUIDITY -> hasWorked ? NO_LIQUIDITY : REJECTED;
-            case BUDGET_SPENT -> OrderState.NONE == order.quantity() ? NO_LIQUIDITY : REJECTED;
-            case PRICE_BAND -> hasWorked && OrderState.NONE == order.price() ?
+            case BUDGET_SPENT -> OrderInfo.NONE == order.quantity() ? NO_LIQUIDITY : REJECTED;
+            case PRICE_BAND -> hasWorked && OrderInfo.NONE == order.price() ?
                 "EXECUTION_RULE_PRICE_RANGE_EXCEEDED" : REJECTED;
             case ORDER_LIST -> order.extras().isClosedWhilePending() ? "OTO_PHASE_ONE_EXPIRED" : "OCO_TRIGGER";
             case GTD_EXPIRED, ACCOUNT_STATUS, INSTRUMENT_STATUS -> "EXCHANGE_CANCELED";
@@ -49,7 +49,7 @@ public final class ExpiryReasonMapper
     }
 
     /** Why the exchange could not place a pending or triggered order. Only for an order that {@link #isExpired}. */
-    public static String rejectReason(final OrderState order)
+    public static String rejectReason(final OrderInfo order)
     {
         if (!REJECTED.equals(expiryReason(order)))
         {

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.AuditEvent;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 import java.util.Iterator;
 import java.util.List;
@@ -28,7 +28,7 @@ public interface HistoryStore
     List<AccountTrade> trades(long accountId, HistoryQuery query, Dropped dropped);
 
     /** Returns a page of an account's orders that closed up to {@code dropped}, oldest first. */
-    List<OrderState> orders(long accountId, HistoryQuery query, Dropped dropped);
+    List<OrderInfo> orders(long accountId, HistoryQuery query, Dropped dropped);
 
     /** Returns a page of a market's public trades up to {@code lastTradeId}, oldest first. */
     List<TradeView> marketTrades(HistoryQuery query, long chainId, long lastTradeId);
@@ -61,7 +61,7 @@ public interface HistoryStore
         long accountId, int assetId, HistoryQuery query, Predicate<MoneyMovement> filter, Dropped dropped);
 
     /** Returns an account's latest order with this client order id in a market, or in any. Null if it has none. */
-    OrderState order(long accountId, int instrumentId, String clientOrderId, Dropped dropped);
+    OrderInfo order(long accountId, int instrumentId, String clientOrderId, Dropped dropped);
 
     /**
      * Returns a page of an account's order lists that closed up to {@code dropped}, oldest first. The query's times
@@ -72,7 +72,7 @@ public interface HistoryStore
     /**
      * Returns an order list that closed up to {@code dropped}, or null.
      *
-     * @param orderListId {@link OrderState#NONE} to find the latest list with {@code clientListId} instead.
+     * @param orderListId {@link OrderInfo#NONE} to find the latest list with {@code clientListId} instead.
      */
     OrderListView orderList(long accountId, long orderListId, String clientListId, Dropped dropped);
 
@@ -80,13 +80,13 @@ public interface HistoryStore
      * Returns an order of any account if the store has it as closed, else null. The store may lag, so the caller
      * compares the result with the cluster's report.
      */
-    OrderState closedOrder(long orderId, long chainId);
+    OrderInfo closedOrder(long orderId, long chainId);
 
     /** Returns an order of any account that closed up to {@code dropped}, or null. */
-    OrderState closedOrder(long orderId, Dropped dropped);
+    OrderInfo closedOrder(long orderId, Dropped dropped);
 
     /** Returns an order's triggers, reductions and moves up to {@code last}, oldest first. */
-    List<OrderChangeRecord> changesOf(OrderState order, Dropped last);
+    List<OrderChangeRecord> changesOf(OrderInfo order, Dropped last);
 
     TrailCoverage trailCoverage(long chainId);
 

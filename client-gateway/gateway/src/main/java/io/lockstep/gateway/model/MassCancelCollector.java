@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 
@@ -43,12 +43,12 @@ public final class MassCancelCollector
     }
 
     /** Returns the orders closed within a command's inclusive event range, sorted by id. */
-    public List<OrderState> orders(final long beginEventSeq, final long endEventSeq)
+    public List<OrderInfo> orders(final long beginEventSeq, final long endEventSeq)
     {
         return orders.stream()
             .filter((order) -> order.updateEventSeq() >= beginEventSeq && order.updateEventSeq() <= endEventSeq)
             .sorted(Comparator.comparingLong(OrderView::orderId))
-            .map(OrderState.class::cast)
+            .map(OrderInfo.class::cast)
             .toList();
     }
 

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.OrderChange;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.Side;
 
 /**
@@ -28,12 +28,12 @@ public interface ModelListener
     {
     }
 
-    default void onOrder(final OrderState order, final OrderChange change)
+    default void onOrder(final OrderInfo order, final OrderChange change)
     {
     }
 
     /** An order was partly or fully filled. */
-    default void onFill(final OrderState order, final AccountTrade fill)
+    default void onFill(final OrderInfo order, final AccountTrade fill)
     {
     }
 

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.HashIndex;
+import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -53,7 +53,7 @@ final class ModelState
     long restoredEventSeq;
     boolean isAtCommandBoundary = true;
 
-    private final HashIndex<AccountView> accountsById = new HashIndex<>(AccountView::accountId);
+    private final KeyedSet<AccountView> accountsById = new KeyedSet<>(AccountView::accountId);
     private final Int2ObjectHashMap<BookView> books = new Int2ObjectHashMap<>();
     private final CandleEvictor candles = new CandleEvictor(Candles.MAX_CANDLES);
     /** Sorted, so that equal models serialize to the same bytes. */

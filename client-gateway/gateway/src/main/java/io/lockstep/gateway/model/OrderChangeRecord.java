@@ -1,13 +1,13 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 /**
  * A change of an open order other than a fill.
  *
  * @param timeNs epoch time.
- * @param price the trigger's last price, or a move's new price; otherwise {@link OrderState#NONE}.
- * @param quantity a reduction's new total; otherwise {@link OrderState#NONE}.
+ * @param price the trigger's last price, or a move's new price; otherwise {@link OrderInfo#NONE}.
+ * @param quantity a reduction's new total; otherwise {@link OrderInfo#NONE}.
  * @param reason the name of a reduction's close reason; otherwise null.
  */
 public record OrderChangeRecord(long eventSeq, long timeNs, Kind kind, long price, long quantity, String reason)

@@ -1,8 +1,8 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.OrderExtras;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderProgress;
-import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderTerms;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
@@ -72,6 +72,6 @@ final class OrderCodec
             OrderStatus.get(image.code(known.status().value())),
             CloseReason.get(image.code(known.closeReason().value())), image.value(known.isOpen()),
             image.value(known.orderListId()), image.isSince(2) ? image.value(known.trailingDelta()) : 0,
-            image.isSince(5) ? image.value(known.trailingTimeNs()) : OrderState.NONE);
+            image.isSince(5) ? image.value(known.trailingTimeNs()) : OrderInfo.NONE);
     }
 }

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
@@ -23,7 +23,7 @@ public final class OrderListView
     private final String clientListId;
     private final long createTimeNs;
     private final int orderCount;
-    private final List<OrderState> orders = new ArrayList<>(2);
+    private final List<OrderInfo> orders = new ArrayList<>(2);
     private int closedCount;
     private long updateTimeNs;
 
@@ -69,13 +69,13 @@ public final class OrderListView
         final ContingencyType contingencyType,
         final String clientListId,
         final long createTimeNs,
-        final List<OrderState> orders)
+        final List<OrderInfo> orders)
     {
-        final OrderState first = orders.get(0);
+        final OrderInfo first = orders.get(0);
         final OrderListView list = new OrderListView(
             first.orderId(), accountId, first.instrumentId(), contingencyType, clientListId, orders.size(),
             createTimeNs);
-        for (final OrderState order : orders)
+        for (final OrderInfo order : orders)
         {
             list.add(order);
             list.onOrderClosed(Math.max(list.updateTimeNs, order.updateTimeNs()));
@@ -84,7 +84,7 @@ public final class OrderListView
     }
 
     /** Returns a copy for another thread; {@code copier} copies each order. */
-    public OrderListView copy(final UnaryOperator<OrderState> copier)
+    public OrderListView copy(final UnaryOperator<OrderInfo> copier)
     {
         final OrderListView copy = new OrderListView(
             orderListId, accountId, instrumentId, contingencyType, clientListId, orderCount, createTimeNs);
@@ -128,7 +128,7 @@ public final class OrderListView
         return orderCount;
     }
 
-    void add(final OrderState order)
+    void add(final OrderInfo order)
     {
         orders.add(order);
     }
@@ -178,12 +178,12 @@ public final class OrderListView
     }
 
     /** Whether a pending order was rejected on activation. An order that was activated has a working time. */
-    private static boolean isRejected(final OrderState order)
+    private static boolean isRejected(final OrderInfo order)
     {
         return switch (order.closeReason())
         {
             case INSUFFICIENT_BALANCE, WOULD_TAKE_LIQUIDITY, NOTIONAL -> true;
-            case PRICE_BAND, NO_LIQUIDITY -> OrderState.NONE == order.workingTimeNs();
+            case PRICE_BAND, NO_LIQUIDITY -> OrderInfo.NONE == order.workingTimeNs();
             default -> false;
         };
     }
@@ -206,13 +206,13 @@ public final class OrderListView
     }
 
     /** The list's orders, sorted by id. */
-    public List<OrderState> orders()
+    public List<OrderInfo> orders()
     {
         return Collections.unmodifiableList(orders);
     }
 
     /** The list's orders, optionally in Binance's order. */
-    public List<OrderState> orders(final boolean isStopLossFirst)
+    public List<OrderInfo> orders(final boolean isStopLossFirst)
     {
         return isStopLossFirst && isComplete() ? stopLossFirst(contingencyType, orders) : orders();
     }

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -52,7 +52,7 @@ public final class OrderLists
     }
 
     /** Adds an accepted order to the list being created. Returns that list, or null if there is none. */
-    OrderListView accepted(final OrderState order)
+    OrderListView accepted(final OrderInfo order)
     {
         if (null == arriving)
         {
@@ -190,7 +190,7 @@ public final class OrderLists
         {
             ended.add(list);
         }
-        for (final OrderState order : list.orders())
+        for (final OrderInfo order : list.orders())
         {
             if (order instanceof final OrderView known && known.isOpen())
             {

@@ -1,10 +1,10 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.HashIndex;
+import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderChange;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderListener;
 import io.lockstep.projection.OrderProjection;
-import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.Side;
@@ -34,7 +34,7 @@ final class OrderStore implements OrderListener
     final PreventedMatchRecorder preventedMatches;
 
     private final ModelState state;
-    private final HashIndex<OrderView> closedById = new HashIndex<>(OrderView::orderId);
+    private final KeyedSet<OrderView> closedById = new KeyedSet<>(OrderView::orderId);
     private final ClientOrderIdIndex byClientOrderId = new ClientOrderIdIndex();
     private final HistoryEvictor<OrderHistoryEntry> closedOrders;
     private final HistoryEvictor<AccountTrade> accountTrades;
@@ -110,7 +110,7 @@ final class OrderStore implements OrderListener
         final long orderId = isBuyer ? event.buyerOrderId() : event.sellerOrderId();
         final OrderView order = projection.order(orderId);
         fill = new AccountTrade(
-            view, event.instrumentId(), orderId, null == order ? OrderState.NO_LIST : order.orderListId(),
+            view, event.instrumentId(), orderId, null == order ? OrderInfo.NO_LIST : order.orderListId(),
             isBuyer ? event.buyerFee() : event.sellerFee(), isBuyer ? event.baseAssetId() : event.quoteAssetId(),
             isBuyer, side != event.takerSide(), state.eventSeq);
         state.accountOf(isBuyer ? event.buyerAccountId() : event.sellerAccountId()).market(event.instrumentId())

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.SelfTradePrevention;
 
 /**
@@ -9,9 +9,9 @@ import io.lockstep.sbe.common.SelfTradePrevention;
  * @param matchId the sequence of its event.
  * @param mode the taker's mode.
  * @param quantity the quantity that would have traded.
- * @param takerQuantity the quantity that the taker lost, or {@link OrderState#NONE} if it lost none or goes by
+ * @param takerQuantity the quantity that the taker lost, or {@link OrderInfo#NONE} if it lost none or goes by
  *     quote quantity.
- * @param makerQuantity the quantity that the maker lost, or {@link OrderState#NONE}.
+ * @param makerQuantity the quantity that the maker lost, or {@link OrderInfo#NONE}.
  * @param timeNs epoch time.
  */
 public record PreventedMatch(

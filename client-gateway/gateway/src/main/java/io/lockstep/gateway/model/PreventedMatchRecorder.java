@@ -1,8 +1,8 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderProjection;
-import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.event.SelfTradePreventedDecoder;
 
@@ -46,7 +46,7 @@ final class PreventedMatchRecorder
     /** The open quantity. For an order by quote quantity, it is the lots that the remainder buys at the price. */
     private long leaves(final OrderView order, final long price)
     {
-        if (OrderState.NONE != order.quantity())
+        if (OrderInfo.NONE != order.quantity())
         {
             return order.quantity() - order.cumQuantity();
         }

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.DirectBuffer;
 
@@ -180,7 +180,7 @@ public final class ReadModel
     }
 
     /** Returns an open or recently closed order of any account, or null. */
-    public OrderState order(final long orderId)
+    public OrderInfo order(final long orderId)
     {
         return state.orders.order(orderId);
     }
@@ -198,7 +198,7 @@ public final class ReadModel
     }
 
     /** For a listener: the match whose prevention has just reduced or closed an order, or null. */
-    public PreventedMatch preventedMatchOf(final OrderState order)
+    public PreventedMatch preventedMatchOf(final OrderInfo order)
     {
         final PreventedMatch latest = state.orders.preventedMatches.latest();
 

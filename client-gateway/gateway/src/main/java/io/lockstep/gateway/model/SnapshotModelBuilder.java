@@ -3,9 +3,9 @@ package io.lockstep.gateway.model;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderExtras;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.OrderProgress;
-import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderTerms;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
@@ -286,7 +286,7 @@ public final class SnapshotModelBuilder
     {
         extras = new OrderExtras(
             record.strategyId(), record.strategyType(), record.pegPriceType(), record.pegOffset(),
-            record.decrementedLots(), OrderState.NONE, false);
+            record.decrementedLots(), OrderInfo.NONE, false);
     }
 
     private void onOrder(final OrderRecordDecoder record)
@@ -301,7 +301,7 @@ public final class SnapshotModelBuilder
             record.side(), record.orderType(), record.timeInForce(), record.selfTradePrevention(),
             record.createTimeNs(), OrderView.NO_ORDER);
         final boolean isWaiting =
-            isPending || (OrderState.isConditional(record.orderType()) && Bool.TRUE != record.triggered());
+            isPending || (OrderInfo.isConditional(record.orderType()) && Bool.TRUE != record.triggered());
         final boolean hasFills = 0 != record.cumLots();
         final OrderStatus status = isPending ? OrderStatus.PENDING_NEW : isWaiting ? OrderStatus.PENDING_TRIGGER :
             hasFills ? OrderStatus.PARTIALLY_FILLED : OrderStatus.NEW;
@@ -309,11 +309,11 @@ public final class SnapshotModelBuilder
         // fill.
         final OrderView restored = new OrderView(terms, new OrderProgress(
             record.leavesLots() * lot, isWaiting ? 0 : record.shownLots() * lot, record.cumLots() * lot,
-            record.cumQuoteAmount(), isWaiting ? OrderState.NONE : record.createTimeNs(),
+            record.cumQuoteAmount(), isWaiting ? OrderInfo.NONE : record.createTimeNs(),
             hasFills ? missing.timeNs() : record.createTimeNs(), missing.eventSeq(), status, CloseReason.NONE, true,
-            OrderState.NO_LIST, trailingDelta, OrderState.NONE), new OrderExtras(
+            OrderInfo.NO_LIST, trailingDelta, OrderInfo.NONE), new OrderExtras(
             extras.strategyId(), extras.strategyType(), extras.pegPriceType(), extras.pegOffset(),
-            extras.decrementedQuantity() * lot, OrderState.NONE, false));
+            extras.decrementedQuantity() * lot, OrderInfo.NONE, false));
         extras = OrderExtras.NONE;
         trailingDelta = 0;
         isPending = false;
@@ -333,7 +333,7 @@ public final class SnapshotModelBuilder
                 "an order list has an unknown type: " + record.contingencyType());
         };
         final long first = record.orderListId();
-        OrderState open = model.order(first);
+        OrderInfo open = model.order(first);
         for (int i = 1; null == open; i++)
         {
             open = model.order(first + i);
@@ -345,6 +345,6 @@ public final class SnapshotModelBuilder
 
     private static long times(final long count, final long step)
     {
-        return OrderState.NONE == count ? OrderState.NONE : count * step;
+        return OrderInfo.NONE == count ? OrderInfo.NONE : count * step;
     }
 }

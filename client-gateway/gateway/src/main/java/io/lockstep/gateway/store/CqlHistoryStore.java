@@ -15,7 +15,7 @@ import io.lockstep.gateway.model.RejectedCommand;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.gateway.model.TrailCoverage;
 import io.lockstep.projection.AuditEvent;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.StoreCredentials;
 import org.agrona.concurrent.NanoClock;
@@ -79,7 +79,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     }
 
     @Override
-    public List<OrderState> orders(final long accountId, final HistoryQuery query, final Dropped dropped)
+    public List<OrderInfo> orders(final long accountId, final HistoryQuery query, final Dropped dropped)
     {
         requireAll(dropped);
         return oldestFirst(
@@ -152,7 +152,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     }
 
     @Override
-    public OrderState order(
+    public OrderInfo order(
         final long accountId, final int instrumentId, final String clientOrderId, final Dropped dropped)
     {
         requireAll(dropped);
@@ -161,20 +161,20 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     }
 
     @Override
-    public OrderState closedOrder(final long orderId, final long chainId)
+    public OrderInfo closedOrder(final long orderId, final long chainId)
     {
         return closedOrder(orderId, new Dropped(chainId, 0, 0));
     }
 
     @Override
-    public OrderState closedOrder(final long orderId, final Dropped dropped)
+    public OrderInfo closedOrder(final long orderId, final Dropped dropped)
     {
         requireAll(dropped);
         return new StoredOrderReader(store).closedOrders(List.of(orderId), Long.MAX_VALUE).get(orderId);
     }
 
     @Override
-    public List<OrderChangeRecord> changesOf(final OrderState order, final Dropped last)
+    public List<OrderChangeRecord> changesOf(final OrderInfo order, final Dropped last)
     {
         requireAll(last);
         return new StoredOrderReader(store).changesOf(order, last, new QueryTimeout(clock));
@@ -217,7 +217,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
         requireAll(dropped);
         final StoredOrderListReader lists = new StoredOrderListReader(store, accountId, dropped);
         final HistoryQuery newest = HistoryQuery.newest(HistoryQuery.EVERYWHERE, 1);
-        final List<OrderListView> found = OrderState.NONE == orderListId ?
+        final List<OrderListView> found = OrderInfo.NONE == orderListId ?
             lists.find(newest, clientListId, new QueryTimeout(clock)) : lists.read(List.of(orderListId), newest, null);
         return found.isEmpty() ? null : found.get(0);
     }

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ContingencyType;
 
 import java.util.Collection;
@@ -35,7 +35,7 @@ final class OrderListLookup
     long idOf(final long orderId)
     {
         final Row list = listOf(orderId);
-        return null == list ? OrderState.NO_LIST : list.getLong("order_list_id");
+        return null == list ? OrderInfo.NO_LIST : list.getLong("order_list_id");
     }
 
     /** The time at which an order became pending on its list's working order; NONE if it was never pending. */
@@ -43,7 +43,7 @@ final class OrderListLookup
     {
         final Row list = listOf(orderId);
         return null == list || orderId == list.getLong("order_list_id") ||
-            ContingencyType.OCO.name().equals(list.getString("contingency_type")) ? OrderState.NONE :
+            ContingencyType.OCO.name().equals(list.getString("contingency_type")) ? OrderInfo.NONE :
             AccountEventScanner.timeNs(list.getInstant("created_at"), list.getLong("written_at"));
     }
 

@@ -2,8 +2,8 @@ package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.projection.OrderExtras;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderProgress;
-import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderTerms;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
@@ -36,7 +36,7 @@ final class OrderRowDecoder
         lists = new OrderListLookup(store, orders.stream().map((order) -> order.getLong("order_id")).toList());
         store.selectAll(
             "* FROM KS.trailing_stops WHERE order_id IN ?",
-            orders.stream().filter((order) -> !isExpired(order) && OrderState.isConditional(typeOf(order)))
+            orders.stream().filter((order) -> !isExpired(order) && OrderInfo.isConditional(typeOf(order)))
                 .map((order) -> order.getLong("order_id")).toList())
             .forEach((row) -> trailingStops.put(row.getLong("order_id"), row));
         store.selectAll(
@@ -76,15 +76,15 @@ final class OrderRowDecoder
 
     boolean wasPending(final long orderId)
     {
-        return OrderState.NONE != lists.pendingSinceNs(orderId);
+        return OrderInfo.NONE != lists.pendingSinceNs(orderId);
     }
 
-    OrderState decode(final Row row)
+    OrderInfo decode(final Row row)
     {
         return decode(row, timeNs(row, "updated_at"));
     }
 
-    OrderState decode(final Row row, final long updateTimeNs)
+    OrderInfo decode(final Row row, final long updateTimeNs)
     {
         final long orderId = row.getLong("order_id");
         final OrderTerms terms = new OrderTerms(
@@ -104,14 +104,14 @@ final class OrderRowDecoder
             row.isNull("close_reason") ? CloseReason.NONE : CloseReason.valueOf(row.getString("close_reason")),
             !isClosed(row), lists.idOf(orderId), null == trailing ? pendingDelta : trailing.getInt("trailing_delta"),
             // The last update of the trailing stop's row is the event at which the stop started to trail.
-            null == trailing || trailing.isNull("from_price") ? OrderState.NONE : timeNs(trailing, "updated_at"));
+            null == trailing || trailing.isNull("from_price") ? OrderInfo.NONE : timeNs(trailing, "updated_at"));
         final boolean isClosedWhilePending =
             isPendingClosedWithList(row) && unfilledWorkingOrders.contains(progress.orderListId());
 
         return new OrderView(terms, progress, new OrderExtras(
-            has(row, "strategy_id") ? row.getLong("strategy_id") : OrderState.NONE, integer(row, "strategy_type"),
+            has(row, "strategy_id") ? row.getLong("strategy_id") : OrderInfo.NONE, integer(row, "strategy_type"),
             has(row, "peg_price_type") ? PegPriceType.valueOf(row.getString("peg_price_type")) : PegPriceType.NONE,
-            integer(row, "peg_offset"), 0, OrderState.NONE, isClosedWhilePending));
+            integer(row, "peg_offset"), 0, OrderInfo.NONE, isClosedWhilePending));
     }
 
     private static OrderType typeOf(final Row order)
@@ -121,12 +121,12 @@ final class OrderRowDecoder
 
     private static long workingTimeNs(final Row row)
     {
-        if (OrderState.isConditional(typeOf(row)))
+        if (OrderInfo.isConditional(typeOf(row)))
         {
             return timeNs(row, "triggered_at");
         }
         // A pending order of a list has no hold yet.
-        return row.isNull("hold_asset_id") ? OrderState.NONE : timeNs(row, "created_at");
+        return row.isNull("hold_asset_id") ? OrderInfo.NONE : timeNs(row, "created_at");
     }
 
     private static boolean has(final Row row, final String column)
@@ -141,7 +141,7 @@ final class OrderRowDecoder
 
     static long number(final Row row, final String column)
     {
-        return row.isNull(column) ? OrderState.NONE : row.getLong(column);
+        return row.isNull(column) ? OrderInfo.NONE : row.getLong(column);
     }
 
     /**
@@ -152,7 +152,7 @@ final class OrderRowDecoder
     {
         if (row.isNull(column))
         {
-            return OrderState.NONE;
+            return OrderInfo.NONE;
         }
         final long timeMs = row.getInstant(column).toEpochMilli();
         final String exact = column + "_ns";

@@ -5,7 +5,7 @@ import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.TradeView;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -74,7 +74,7 @@ final class StoredFillReader
                 row.getLong("trade_id"), row.getLong("price"), row.getLong("quantity"), row.getLong("quote_amount"),
                 AccountEventScanner.timeNs(row.getInstant("settled_at"), row.getLong("written_at")),
                 isBuyer == isMaker),
-            row.getInt("instrument_id"), row.getLong("order_id"), OrderState.NO_LIST, row.getLong("fee"),
+            row.getInt("instrument_id"), row.getLong("order_id"), OrderInfo.NO_LIST, row.getLong("fee"),
             row.getInt("fee_asset_id"), isBuyer, isMaker, row.getLong("output_sequence"));
     }
 }

@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ContingencyType;
 
 import java.time.Instant;
@@ -69,12 +69,12 @@ final class StoredOrderListReader
                 lists.put(listId, row);
             }
         }
-        final Map<Long, OrderState> closed = orders.closedOrders(
+        final Map<Long, OrderInfo> closed = orders.closedOrders(
             lists.values().stream().flatMap((list) -> orderIds(list).boxed()).toList(), dropped.eventSeq());
         final List<OrderListView> found = new ArrayList<>();
         for (final Row list : listIds.stream().map(lists::get).filter(Objects::nonNull).toList())
         {
-            final List<OrderState> own = orderIds(list).mapToObj(closed::get).filter(Objects::nonNull).toList();
+            final List<OrderInfo> own = orderIds(list).mapToObj(closed::get).filter(Objects::nonNull).toList();
             if (own.size() == list.getInt("order_count"))
             {
                 found.add(OrderListView.ended(

@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.OrderChangeRecord;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,12 +40,12 @@ final class StoredOrderReader
         this.store = store;
     }
 
-    List<OrderState> find(
+    List<OrderInfo> find(
         final long accountId, final HistoryQuery query, final Dropped dropped, final QueryTimeout timeout)
     {
         final PeekableChanges changes = new PeekableChanges(query.isByTime() ?
             lastChanges(accountId, query, dropped, timeout) : beginnings(accountId, query, dropped, timeout));
-        final List<OrderState> found = new ArrayList<>();
+        final List<OrderInfo> found = new ArrayList<>();
         while (found.size() < query.limit() && changes.hasNext())
         {
             timeout.check();
@@ -57,7 +57,7 @@ final class StoredOrderReader
             final OrderRowDecoder decoder = new OrderRowDecoder(store, orders.values());
             for (final Change change : some)
             {
-                final OrderState order = read(change, orders.get(change.orderId()), decoder, query, dropped);
+                final OrderInfo order = read(change, orders.get(change.orderId()), decoder, query, dropped);
                 if (null != order && found.size() < query.limit())
                 {
                     found.add(order);
@@ -68,11 +68,11 @@ final class StoredOrderReader
     }
 
     /** Returns those of the given orders that had closed by {@code lastEventSeq}, keyed by id. */
-    Map<Long, OrderState> closedOrders(final Collection<Long> orderIds, final long lastEventSeq)
+    Map<Long, OrderInfo> closedOrders(final Collection<Long> orderIds, final long lastEventSeq)
     {
         final List<Row> rows = store.selectAll("* FROM KS.orders WHERE order_id IN ?", orderIds);
         final OrderRowDecoder decoder = new OrderRowDecoder(store, rows);
-        final Map<Long, OrderState> closedOrders = new HashMap<>();
+        final Map<Long, OrderInfo> closedOrders = new HashMap<>();
         for (final Row row : rows)
         {
             if (!OrderRowDecoder.isExpired(row) && row.getLong("event_seq") <= lastEventSeq &&
@@ -85,7 +85,7 @@ final class StoredOrderReader
     }
 
     /** Returns the latest order with this client order id in a market or in any, or null. */
-    OrderState findByClientOrderId(
+    OrderInfo findByClientOrderId(
         final long accountId,
         final int instrumentId,
         final String clientOrderId,
@@ -115,7 +115,7 @@ final class StoredOrderReader
         return OrderRowDecoder.isExpired(order) ? null : new OrderRowDecoder(store, List.of(order)).decode(order);
     }
 
-    List<OrderChangeRecord> changesOf(final OrderState order, final Dropped last, final QueryTimeout timeout)
+    List<OrderChangeRecord> changesOf(final OrderInfo order, final Dropped last, final QueryTimeout timeout)
     {
         final AccountEventScanner scanner = new AccountEventScanner(store, order.accountId(), true);
         scanner.within(order.createTimeNs(), last.timeNs());
@@ -201,7 +201,7 @@ final class StoredOrderReader
             return 0;
         }
         final long pendingSinceNs = new OrderListLookup(store, List.of(query.fromId())).pendingSinceNs(query.fromId());
-        return OrderState.NONE == pendingSinceNs ? OrderRowDecoder.timeNs(order, "created_at") : pendingSinceNs;
+        return OrderInfo.NONE == pendingSinceNs ? OrderRowDecoder.timeNs(order, "created_at") : pendingSinceNs;
     }
 
     private Iterator<Change> lastChanges(
@@ -310,7 +310,7 @@ final class StoredOrderReader
      * Returns the order, or null if it does not match the query. An order has several changes but must appear once, so
      * this also returns null for all changes but one: the last in a query by time, and the first in a query by id.
      */
-    private static OrderState read(
+    private static OrderInfo read(
         final Change change, final Row row, final OrderRowDecoder decoder,
         final HistoryQuery query, final Dropped dropped)
     {
@@ -323,7 +323,7 @@ final class StoredOrderReader
         // An order row from an earlier release has only milliseconds; the change has microseconds.
         final long updateTimeNs =
             Math.max(OrderRowDecoder.timeNs(row, "updated_at"), query.isByTime() ? change.timeNs() : 0);
-        final OrderState order = OrderRowDecoder.isClosed(row) ? decoder.decode(row, updateTimeNs) : null;
+        final OrderInfo order = OrderRowDecoder.isClosed(row) ? decoder.decode(row, updateTimeNs) : null;
 
         return null != order &&
             query.isWanted(order.orderId(), query.isByCreation() ? order.createTimeNs() : updateTimeNs) ? order : null;

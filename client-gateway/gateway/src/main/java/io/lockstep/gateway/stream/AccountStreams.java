@@ -8,7 +8,7 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderChange;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ final class AccountStreams
         return null != topics && Outbox.isWanted(topics);
     }
 
-    void onOrder(final OrderState order, final OrderChange change, final AccountTrade fill)
+    void onOrder(final OrderInfo order, final OrderChange change, final AccountTrade fill)
     {
         if (OrderChange.COMPLETED == change)
         {
@@ -72,7 +72,7 @@ final class AccountStreams
         else if (isWanted(order.accountId()))
         {
             final ExecutionReport report = new ExecutionReport(order, change, fill, model);
-            if (null != fill && OrderState.NONE == order.quantity())
+            if (null != fill && OrderInfo.NONE == order.quantity())
             {
                 lastQuoteFill = report;
             }
@@ -161,7 +161,7 @@ final class AccountStreams
             json.writeStringField("C", list.clientListId());
             json.writeNumberField("T", times.of(updateTimeNs));
             json.writeArrayFieldStart("O");
-            for (final OrderState order : list.orders(times.hasBinanceRule()))
+            for (final OrderInfo order : list.orders(times.hasBinanceRule()))
             {
                 json.writeStartObject();
                 json.writeStringField("s", symbol);

@@ -11,7 +11,7 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderExtras;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -31,7 +31,7 @@ final class ExecutionReport
 {
     private static final int NO_TRADE = -1;
 
-    private final OrderState order;
+    private final OrderInfo order;
     private final OrderChange change;
     private final AccountTrade fill;
     private final long eventSeq;
@@ -49,10 +49,10 @@ final class ExecutionReport
     private final PreventedMatch preventedMatch;
     private final String cancelId;
     private OrderStatus status;
-    private long trailingTimeNs = OrderState.NONE;
+    private long trailingTimeNs = OrderInfo.NONE;
 
     /** Captures the order's current state. For a fill, {@code change} is null; otherwise {@code fill} is null. */
-    ExecutionReport(final OrderState order, final OrderChange change, final AccountTrade fill, final ReadModel model)
+    ExecutionReport(final OrderInfo order, final OrderChange change, final AccountTrade fill, final ReadModel model)
     {
         this.order = order;
         this.change = change;
@@ -84,7 +84,7 @@ final class ExecutionReport
         return OrderChange.ENDED == change && OrderStatus.CANCELED == status;
     }
 
-    OrderState order()
+    OrderInfo order()
     {
         return order;
     }
@@ -119,7 +119,7 @@ final class ExecutionReport
      */
     private long reportedQuantity(final boolean includesPrevented)
     {
-        if (OrderState.NONE != quantity)
+        if (OrderInfo.NONE != quantity)
         {
             return quantity + (includesPrevented ? extras.decrementedQuantity() : 0);
         }
@@ -166,7 +166,7 @@ final class ExecutionReport
         {
             json.writeNumberField("d", order.trailingDelta());
         }
-        if (OrderState.NONE != trailingTimeNs)
+        if (OrderInfo.NONE != trailingTimeNs)
         {
             json.writeNumberField("D", times.of(trailingTimeNs));
         }
@@ -174,7 +174,7 @@ final class ExecutionReport
         json.writeNumberField("g", order.orderListId());
         json.writeStringField("C", isCancel() && !isExpired ? clientOrderId : oldClientOrderId);
         json.writeStringField("x", isExpired ? "EXPIRED" : executionType());
-        json.writeStringField("X", isExpired ? "EXPIRED" : OrderState.statusName(status, closeReason));
+        json.writeStringField("X", isExpired ? "EXPIRED" : OrderInfo.statusName(status, closeReason));
         json.writeStringField("r", isExpired ? ExpiryReasonMapper.rejectReason(order) : ExpiryReasonMapper.NO_REJECT);
         json.writeNumberField("i", order.orderId());
         decimal(json, "l", null == fill ? 0 : fill.trade().quantity(), quantityScale);
@@ -192,7 +192,7 @@ final class ExecutionReport
         decimal(json, "Z", cumQuoteAmount, quoteScale);
         decimal(json, "Y", null == fill ? 0 : fill.trade().quoteAmount(), quoteScale);
         decimal(json, "Q", order.quoteQuantity(), quoteScale);
-        if (OrderState.NONE != workingTimeNs)
+        if (OrderInfo.NONE != workingTimeNs)
         {
             json.writeNumberField("W", times.of(workingTimeNs));
         }
@@ -211,7 +211,7 @@ final class ExecutionReport
 
     private void writeOptions(final JsonGenerator json, final Instrument instrument) throws IOException
     {
-        if (OrderState.NONE != extras.strategyId())
+        if (OrderInfo.NONE != extras.strategyId())
         {
             json.writeNumberField("j", extras.strategyId());
         }
@@ -228,7 +228,7 @@ final class ExecutionReport
             json.writeStringField("gOT", "PRICE_LEVEL");
             json.writeNumberField("gOV", extras.pegOffset());
         }
-        if (isPegged() && OrderState.NONE != price)
+        if (isPegged() && OrderInfo.NONE != price)
         {
             decimal(json, "gp", price, instrument.priceScale());
         }
@@ -266,12 +266,12 @@ final class ExecutionReport
     {
         final boolean isOpen = OrderStatus.NEW == status || OrderStatus.PARTIALLY_FILLED == status;
         final boolean canRest = TimeInForce.GTC == order.timeInForce() || TimeInForce.GTD == order.timeInForce();
-        return isOpen && canRest && OrderType.MARKET != order.orderType() && OrderState.NONE != price;
+        return isOpen && canRest && OrderType.MARKET != order.orderType() && OrderInfo.NONE != price;
     }
 
     private static void decimal(
         final JsonGenerator json, final String name, final long mantissa, final int scale) throws IOException
     {
-        json.writeStringField(name, Decimals.toText(OrderState.NONE == mantissa ? 0 : mantissa, scale));
+        json.writeStringField(name, Decimals.toText(OrderInfo.NONE == mantissa ? 0 : mantissa, scale));
     }
 }

@@ -7,7 +7,7 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderChange;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.Side;
 import org.slf4j.Logger;
@@ -114,13 +114,13 @@ public final class StreamPublisher implements ModelObserver
     }
 
     @Override
-    public void onOrder(final OrderState order, final OrderChange change)
+    public void onOrder(final OrderInfo order, final OrderChange change)
     {
         accounts.onOrder(order, change, null);
     }
 
     @Override
-    public void onFill(final OrderState order, final AccountTrade fill)
+    public void onFill(final OrderInfo order, final AccountTrade fill)
     {
         accounts.onOrder(order, null, fill);
     }

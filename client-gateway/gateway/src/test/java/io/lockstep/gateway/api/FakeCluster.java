@@ -3,10 +3,10 @@ package io.lockstep.gateway.api;
 import io.lockstep.client.RecordedClient;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.Outcome;
-import io.lockstep.gateway.cluster.Requester;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
@@ -45,7 +45,7 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
     public volatile Function<ClusterCommand, Outcome> answer = (command) -> Outcome.of(Outcome.Kind.UNKNOWN, null);
     final AtomicInteger reads = new AtomicInteger();
     public volatile boolean isFull;
-    public final Set<Requester.Lane> fullLanes = ConcurrentHashMap.newKeySet();
+    public final Set<Caller.Lane> fullLanes = ConcurrentHashMap.newKeySet();
     public volatile boolean isBehind;
     public volatile RejectCode earlierReject;
     public volatile boolean isUpToDate;
@@ -55,13 +55,13 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
 
     @Override
     public CompletableFuture<Outcome> submit(
-        final Requester requester,
+        final Caller caller,
         final ClusterCommand command,
         final RequestKey key,
         final long expiresAtUs,
         final Executor handOff)
     {
-        if (isFull || fullLanes.contains(requester.lane()))
+        if (isFull || fullLanes.contains(caller.lane()))
         {
             return CompletableFuture.failedFuture(status().busyError());
         }
@@ -84,7 +84,7 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
     @Override
     public boolean isBusy()
     {
-        return fullLanes.contains(Requester.Lane.TRADE);
+        return fullLanes.contains(Caller.Lane.TRADE);
     }
 
     /** Fails unless the commands make the client send what these requests do. */
@@ -97,12 +97,12 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
 
     @Override
     public <T> CompletableFuture<T> read(
-        final Requester requester,
+        final Caller caller,
         final Function<ReadModel, T> query,
         final Supplier<T> fallback,
         final Executor handOff)
     {
-        if (isFull || fullLanes.contains(requester.lane()))
+        if (isFull || fullLanes.contains(caller.lane()))
         {
             return CompletableFuture.supplyAsync(fallback, Runnable::run);
         }

@@ -18,7 +18,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.websocket.WebSocketLimits;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
@@ -174,7 +174,7 @@ class OpenApiTest
             return Outcome.ofOrder(
                 http.cluster.model.order(OPEN_LIST), List.of(), script.eventSeq(), script.timeMs(), false);
         }
-        final OrderState order = OrderRoutesTest.applied(command, OrderStatus.FILLED, 10_000, List.of()).order();
+        final OrderInfo order = OrderRoutesTest.applied(command, OrderStatus.FILLED, 10_000, List.of()).order();
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, script.eventSeq(), 1_700_000_000_002_000_000L, order,
             List.of(new FillReport(1, PRICE, 10_000, 5, EventScript.USDT)), 100, 5, false, 7, 640,

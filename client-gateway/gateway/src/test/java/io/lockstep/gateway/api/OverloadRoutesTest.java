@@ -1,6 +1,6 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.cluster.Requester.Lane;
+import io.lockstep.gateway.cluster.Caller.Lane;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import io.lockstep.gateway.api.order.OrderRoutesTest;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -242,7 +242,7 @@ class RejectDetailTest
     {
         http.cluster.script.waiting(
             42, HttpFixture.ALICE, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC,
-            OrderState.NONE, 10_000, 4_000_000);
+            OrderInfo.NONE, 10_000, 4_000_000);
         http.cluster.answer = (command) ->
         {
             http.cluster.script.closed(

@@ -14,7 +14,7 @@ import io.lockstep.gateway.model.RejectedCommand;
 import io.lockstep.gateway.model.TradeView;
 import io.lockstep.gateway.model.TrailCoverage;
 import io.lockstep.projection.AuditEvent;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -50,7 +50,7 @@ public final class WholeHistory implements HistoryStore
     }
 
     @Override
-    public List<OrderState> orders(final long accountId, final HistoryQuery query, final Dropped dropped)
+    public List<OrderInfo> orders(final long accountId, final HistoryQuery query, final Dropped dropped)
     {
         return all.account(accountId).orders(query).entries();
     }
@@ -113,7 +113,7 @@ public final class WholeHistory implements HistoryStore
     }
 
     @Override
-    public OrderState order(
+    public OrderInfo order(
         final long accountId, final int instrumentId, final String clientOrderId, final Dropped dropped)
     {
         return all.account(accountId).orders(HistoryQuery.newest(instrumentId, EVERYTHING)).entries().stream()
@@ -122,19 +122,19 @@ public final class WholeHistory implements HistoryStore
     }
 
     @Override
-    public OrderState closedOrder(final long orderId, final long chainId)
+    public OrderInfo closedOrder(final long orderId, final long chainId)
     {
         return all.account(HttpFixture.ALICE).order(orderId);
     }
 
     @Override
-    public OrderState closedOrder(final long orderId, final Dropped dropped)
+    public OrderInfo closedOrder(final long orderId, final Dropped dropped)
     {
         return all.order(orderId);
     }
 
     @Override
-    public List<OrderChangeRecord> changesOf(final OrderState order, final Dropped last)
+    public List<OrderChangeRecord> changesOf(final OrderInfo order, final Dropped last)
     {
         return List.of();
     }
@@ -172,7 +172,7 @@ public final class WholeHistory implements HistoryStore
     public OrderListView orderList(
         final long accountId, final long orderListId, final String clientListId, final Dropped dropped)
     {
-        return OrderState.NONE == orderListId ?
+        return OrderInfo.NONE == orderListId ?
             all.orderLists().find(accountId, clientListId) : all.orderLists().find(accountId, orderListId);
     }
 }

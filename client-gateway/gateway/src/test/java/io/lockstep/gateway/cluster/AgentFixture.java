@@ -5,7 +5,7 @@ import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
@@ -88,17 +88,17 @@ abstract class AgentFixture
     /** In the lane of orders, without an idempotency key. */
     boolean submit(final ClusterCommand command, final long expiresAtUs, final Consumer<Outcome> listener)
     {
-        return submit(new Requester(Requester.Lane.TRADE, command.accountId()), command, expiresAtUs, listener);
+        return submit(new Caller(Caller.Lane.TRADE, command.accountId()), command, expiresAtUs, listener);
     }
 
     /** Returns whether the command was admitted. */
     boolean submit(
-        final Requester requester,
+        final Caller caller,
         final ClusterCommand command,
         final long expiresAtUs,
         final Consumer<Outcome> listener)
     {
-        final CompletableFuture<Outcome> outcome = agent.submit(requester, command, null, expiresAtUs, Runnable::run);
+        final CompletableFuture<Outcome> outcome = agent.submit(caller, command, null, expiresAtUs, Runnable::run);
         outcome.thenAccept(listener);
         return !outcome.isDone();
     }
@@ -135,12 +135,12 @@ abstract class AgentFixture
     /** Returns whether the read was admitted. */
     boolean read(final String name)
     {
-        return read(Requester.ANONYMOUS, (model) -> name + '@' + model.eventSeq(), name + " timed out");
+        return read(Caller.ANONYMOUS, (model) -> name + '@' + model.eventSeq(), name + " timed out");
     }
 
-    boolean read(final Requester requester, final Function<ReadModel, String> query, final String atTimeout)
+    boolean read(final Caller caller, final Function<ReadModel, String> query, final String atTimeout)
     {
-        final CompletableFuture<String> result = agent.read(requester, query, () -> atTimeout, Runnable::run);
+        final CompletableFuture<String> result = agent.read(caller, query, () -> atTimeout, Runnable::run);
         if (result.isDone())
         {
             return false;
@@ -161,7 +161,7 @@ abstract class AgentFixture
         new ExecutionReportEncoder().wrap(buffer, 0).correlationId(correlationId).eventSeq(eventSeq).accountId(1001)
             .orderId(9).tradeId(eventSeq).clusterTimeNs(2_000_000).createTimeNs(1_000_000).price(5_000_000)
             .accountSeq(7)
-            .quantity(10_000).quoteQuantity(OrderState.NONE).lastPrice(5_000_000).lastQuantity(5_000)
+            .quantity(10_000).quoteQuantity(OrderInfo.NONE).lastPrice(5_000_000).lastQuantity(5_000)
             .cumQuantity(10_000).cumQuoteAmount(1).leavesQuantity(0).feeAmount(3).instrumentId(1).feeAssetId(2)
             .side(Side.SELL).orderType(OrderType.LIMIT).timeInForce(TimeInForce.GTC).execType(execType)
             .orderStatus(status).closeReason(CloseReason.NONE).isMaker(Bool.FALSE)

@@ -1,11 +1,11 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ExchangeCommands;
+import io.lockstep.gateway.cluster.Caller.Lane;
 import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.gateway.cluster.Requester.Lane;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ class BusyClusterTest extends AgentFixture
 {
     private static final int MOST = 100;
     private static final PlainCommand HALT =
-        new PlainCommand("HaltTrading", OrderState.NONE, false, ExchangeCommands::haltTrading);
+        new PlainCommand("HaltTrading", OrderInfo.NONE, false, ExchangeCommands::haltTrading);
     private static final MassCancel CANCEL = new MassCancel(1001, 1);
 
     BusyClusterTest()
@@ -164,7 +164,7 @@ class BusyClusterTest extends AgentFixture
 
     private boolean submit(final Lane lane, final long clientId, final ClusterCommand command)
     {
-        return submit(new Requester(lane, clientId), command, FOREVER, outcomes::add);
+        return submit(new Caller(lane, clientId), command, FOREVER, outcomes::add);
     }
 
     private boolean slowRead(final Lane lane)
@@ -174,6 +174,6 @@ class BusyClusterTest extends AgentFixture
             nowNs += TimeUnit.MILLISECONDS.toNanos(1);
             return lane.name();
         };
-        return read(new Requester(lane, 1), query, "timed out");
+        return read(new Caller(lane, 1), query, "timed out");
     }
 }

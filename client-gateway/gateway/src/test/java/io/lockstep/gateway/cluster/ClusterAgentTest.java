@@ -5,7 +5,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.Outcome.Kind;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
@@ -35,7 +35,7 @@ class ClusterAgentTest extends AgentFixture
     private static final PlainCommand CREATE_ACCOUNT =
         new PlainCommand("CreateAccount", 7, true, (client) -> client.createAccount(7, 0));
     private static final PlainCommand STATE_HASH =
-        new PlainCommand("StateHash", OrderState.NONE, false, ExchangeCommands::requestStateHash);
+        new PlainCommand("StateHash", OrderInfo.NONE, false, ExchangeCommands::requestStateHash);
 
     @Test
     void shouldTakeNothingWithoutASession()
@@ -463,7 +463,7 @@ class ClusterAgentTest extends AgentFixture
         {
             throw new NoClassDefFoundError("callback");
         };
-        final CompletableFuture<String> failed = agent.read(Requester.ANONYMOUS, query, () -> "", Runnable::run);
+        final CompletableFuture<String> failed = agent.read(Caller.ANONYMOUS, query, () -> "", Runnable::run);
         read("next");
         agent.doWork();
         assertTrue(failed.isCompletedExceptionally());
@@ -476,7 +476,7 @@ class ClusterAgentTest extends AgentFixture
         ready();
         final List<Runnable> handOffs = new ArrayList<>();
         final long lastId = link.lastId;
-        agent.submit(new Requester(Requester.Lane.TRADE, 1001), ORDER, null, FOREVER, handOffs::add);
+        agent.submit(new Caller(Caller.Lane.TRADE, 1001), ORDER, null, FOREVER, handOffs::add);
         agent.doWork();
         assertEquals(1, agent.status().inFlight());
         assertEquals(lastId, link.lastId);

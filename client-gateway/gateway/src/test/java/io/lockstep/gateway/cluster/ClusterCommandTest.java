@@ -10,7 +10,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
@@ -49,7 +49,7 @@ class ClusterCommandTest
             .selfTradePrevention(SelfTradePrevention.DECREMENT).price(11).quantity(12).clientOrderId("new");
         assertSends(
             (client) -> client.replaceOrder(replacement),
-            new ReplaceOrder(OrderState.NONE, "old", new NewOrder(order, 0, false)));
+            new ReplaceOrder(OrderInfo.NONE, "old", new NewOrder(order, 0, false)));
         assertSends(
             (client) -> client.replaceOrder(replacement.orderId(5).origClientOrderId(null)),
             new ReplaceOrder(5, null, new NewOrder(order, 0, false)));

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.cluster;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.OrderStatus;
@@ -27,7 +27,7 @@ class EarlyAcceptanceTest extends AgentFixture
         {
             @Override
             public void onEarlyAcceptance(
-                final OrderState order, final long eventSeq, final long accountSeq, final ReferenceData data)
+                final OrderInfo order, final long eventSeq, final long accountSeq, final ReferenceData data)
             {
                 accepted.add(order.status() + " " + eventSeq + " " + accountSeq);
             }
@@ -66,7 +66,7 @@ class EarlyAcceptanceTest extends AgentFixture
     void shouldNotOvertakeAQueryOfTheAccount()
     {
         place(5, ExecType.STATUS, OrderStatus.NEW);
-        read(new Requester(Requester.Lane.QUERY, 1001), (model) -> "own", "timed out");
+        read(new Caller(Caller.Lane.QUERY, 1001), (model) -> "own", "timed out");
         place(6, ExecType.NEW, OrderStatus.NEW);
         assertEquals(List.of(), accepted);
         script(1);

@@ -7,7 +7,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.OrderStatus;
@@ -89,7 +89,7 @@ class OutcomeAssemblerTest extends AgentFixture
         assertEquals(1, only().order().stopPrice());
         assertEquals(2, only().order().displayQuantity());
         assertEquals(3, only().order().expireTimeNs());
-        assertEquals(OrderState.NONE, only().order().workingTimeNs());
+        assertEquals(OrderInfo.NONE, only().order().workingTimeNs());
     }
 
     private void cancel()

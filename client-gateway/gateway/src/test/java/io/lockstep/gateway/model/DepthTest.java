@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -68,12 +68,12 @@ class DepthTest
     void shouldNotShowAnOrderThatWaits()
     {
         script.waiting(1, ALICE, Side.SELL, OrderType.STOP_LOSS_LIMIT, TimeInForce.GTC, PRICE, 10, PRICE + 5)
-            .waiting(2, ALICE, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, OrderState.NONE, 10, PRICE);
+            .waiting(2, ALICE, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, OrderInfo.NONE, 10, PRICE);
         assertEquals(List.of(), asks());
-        final OrderState order = model.order(1);
+        final OrderInfo order = model.order(1);
         assertEquals(OrderStatus.PENDING_TRIGGER, order.status());
         assertEquals(PRICE + 5, order.stopPrice());
-        assertEquals(OrderState.NONE, order.workingTimeNs());
+        assertEquals(OrderInfo.NONE, order.workingTimeNs());
         assertTrue(model.account(ALICE).isOpen(1));
 
         script.closed(1, ALICE, Side.SELL, OrderStatus.CANCELED, CloseReason.USER_REQUEST, 0, 0, 1_000);
@@ -87,7 +87,7 @@ class DepthTest
     {
         script.waiting(1, ALICE, Side.SELL, OrderType.STOP_LOSS_LIMIT, TimeInForce.GTC, PRICE, 10, PRICE + 5)
             .waiting(2, ALICE, Side.SELL, OrderType.TAKE_PROFIT_LIMIT, TimeInForce.IOC, PRICE, 10, PRICE - 5)
-            .waiting(3, ALICE, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, OrderState.NONE, 10, PRICE);
+            .waiting(3, ALICE, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, OrderInfo.NONE, 10, PRICE);
         script.triggered(1, ALICE, Side.SELL, OrderType.STOP_LOSS_LIMIT);
         assertEquals(List.of("5000000:10"), asks());
         assertEquals(OrderStatus.NEW, model.order(1).status());
@@ -209,7 +209,7 @@ class DepthTest
         assertEquals(CloseReason.REPLACED, model.order(1).closeReason());
         assertFalse(model.account(ALICE).isOpen(1));
         assertTrue(model.account(ALICE).isOpen(2));
-        final OrderState order = model.account(ALICE).order("replacement-2");
+        final OrderInfo order = model.account(ALICE).order("replacement-2");
         assertEquals(2, order.orderId());
         assertEquals(8, order.quantity());
         assertEquals(1, model.account(ALICE).replacedBy(2).orderId());
@@ -246,7 +246,7 @@ class DepthTest
         script.closed(3, ALICE, Side.SELL, OrderStatus.CANCELED, CloseReason.MASS_CANCEL, 0, 0, 100);
         final AccountView account = model.account(ALICE);
         assertEquals(List.of(2L, 3L), account.closedOrders(Set.of(CloseReason.MASS_CANCEL), begin, script.eventSeq())
-            .stream().map(OrderState::orderId).toList());
+            .stream().map(OrderInfo::orderId).toList());
         assertEquals(List.of(), account.closedOrders(Set.of(CloseReason.USER_REQUEST), begin, script.eventSeq()));
         assertEquals(List.of(), account.closedOrders(Set.of(CloseReason.MASS_CANCEL), begin, begin - 1));
     }

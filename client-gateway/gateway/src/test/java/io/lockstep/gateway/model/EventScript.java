@@ -1,7 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderLimits;
-import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.BalanceLegEncoder;
 import io.lockstep.sbe.common.BalanceReason;
@@ -221,7 +221,7 @@ public final class EventScript
         final String clientOrderId)
     {
         return accepted(
-            orderId, accountId, side, OrderType.LIMIT, timeInForce, price, quantity, OrderState.NONE,
+            orderId, accountId, side, OrderType.LIMIT, timeInForce, price, quantity, OrderInfo.NONE,
             hold(side, price, quantity), clientOrderId);
     }
 
@@ -237,8 +237,8 @@ public final class EventScript
         final long hold,
         final String clientOrderId)
     {
-        return accepted(new long[]{orderId, accountId, price, quantity, quoteQuantity, hold, OrderState.NONE,
-            OrderState.NONE, OrderState.NONE}, side, orderType, timeInForce, clientOrderId);
+        return accepted(new long[]{orderId, accountId, price, quantity, quoteQuantity, hold, OrderInfo.NONE,
+            OrderInfo.NONE, OrderInfo.NONE}, side, orderType, timeInForce, clientOrderId);
     }
 
     /** A limit order that shows a part, and expires. */
@@ -246,8 +246,8 @@ public final class EventScript
         final long orderId, final long accountId, final Side side, final long price, final long quantity,
         final long display)
     {
-        return accepted(new long[]{orderId, accountId, price, quantity, OrderState.NONE, hold(side, price, quantity),
-            OrderState.NONE, display, 1_900_000_000_000_000_000L}, side, OrderType.LIMIT, TimeInForce.GTD,
+        return accepted(new long[]{orderId, accountId, price, quantity, OrderInfo.NONE, hold(side, price, quantity),
+            OrderInfo.NONE, display, 1_900_000_000_000_000_000L}, side, OrderType.LIMIT, TimeInForce.GTD,
             "iceberg-" + orderId);
     }
 
@@ -262,9 +262,9 @@ public final class EventScript
         final long quantity,
         final long stopPrice)
     {
-        return accepted(new long[]{orderId, accountId, price, quantity, OrderState.NONE,
-            hold(side, OrderState.NONE == price ? stopPrice : price, quantity), stopPrice, OrderState.NONE,
-            OrderState.NONE}, side, orderType, timeInForce, "waiting-" + orderId);
+        return accepted(new long[]{orderId, accountId, price, quantity, OrderInfo.NONE,
+            hold(side, OrderInfo.NONE == price ? stopPrice : price, quantity), stopPrice, OrderInfo.NONE,
+            OrderInfo.NONE}, side, orderType, timeInForce, "waiting-" + orderId);
     }
 
     /** A LIMIT_MAKER order to sell at a price, and a STOP_LOSS order that holds nothing of its own. */
@@ -273,9 +273,9 @@ public final class EventScript
     {
         return list(listId, accountId, ContingencyType.OCO)
             .more().accepted(listId, accountId, Side.SELL, OrderType.LIMIT_MAKER, TimeInForce.GTC, price, quantity,
-                OrderState.NONE, hold(Side.SELL, price, quantity), "limit-" + listId)
-            .accepted(new long[]{listId + 1, accountId, OrderState.NONE, quantity, OrderState.NONE, 0, stopPrice,
-                OrderState.NONE, OrderState.NONE}, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, "stop-" + listId);
+                OrderInfo.NONE, hold(Side.SELL, price, quantity), "limit-" + listId)
+            .accepted(new long[]{listId + 1, accountId, OrderInfo.NONE, quantity, OrderInfo.NONE, 0, stopPrice,
+                OrderInfo.NONE, OrderInfo.NONE}, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, "stop-" + listId);
     }
 
     /** A LIMIT order to buy, and a LIMIT_MAKER order to sell that waits for it. */
@@ -283,11 +283,11 @@ public final class EventScript
         final long listId, final long accountId, final long price, final long quantity, final long pendingPrice)
     {
         list(listId, accountId, ContingencyType.OTO).more().accepted(
-            listId, accountId, Side.BUY, OrderType.LIMIT, TimeInForce.GTC, price, quantity, OrderState.NONE,
+            listId, accountId, Side.BUY, OrderType.LIMIT, TimeInForce.GTC, price, quantity, OrderInfo.NONE,
             hold(Side.BUY, price, quantity), "working-" + listId);
         header(new OrderPendingEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
             .orderId(listId + 1).accountId(accountId).accountSeq(accountSeq).price(pendingPrice).quantity(quantity)
-            .stopPrice(OrderState.NONE).displayQuantity(OrderState.NONE).instrumentId(market).trailingDelta(0)
+            .stopPrice(OrderInfo.NONE).displayQuantity(OrderInfo.NONE).instrumentId(market).trailingDelta(0)
             .side(Side.SELL).orderType(OrderType.LIMIT_MAKER).timeInForce(TimeInForce.GTC)
             .selfTradePrevention(SelfTradePrevention.EXPIRE_TAKER).clientOrderId("pending-" + listId).eventHeader());
         leaves.put(listId + 1, quantity);
@@ -299,7 +299,7 @@ public final class EventScript
     public EventScript placed(final long orderId, final long accountId, final long price, final long quantity)
     {
         return accepted(orderId, accountId, Side.SELL, OrderType.LIMIT_MAKER, TimeInForce.GTC, price, quantity,
-            OrderState.NONE, hold(Side.SELL, price, quantity), "pending-" + (orderId - 1));
+            OrderInfo.NONE, hold(Side.SELL, price, quantity), "pending-" + (orderId - 1));
     }
 
     private EventScript list(final long listId, final long accountId, final ContingencyType type)
@@ -352,7 +352,7 @@ public final class EventScript
             .clientOrderId(clientOrderId);
         leg(event.balance(), terms[1], holdAsset, -terms[5], terms[5]);
         header(event.eventHeader());
-        leaves.put(terms[0], OrderState.NONE == terms[3] ? 0 : terms[3]);
+        leaves.put(terms[0], OrderInfo.NONE == terms[3] ? 0 : terms[3]);
         quantities.put(terms[0], terms[3]);
         return emit();
     }
@@ -434,7 +434,7 @@ public final class EventScript
     public EventScript status(final InstrumentStatus before, final InstrumentStatus after)
     {
         header(new InstrumentStatusChangedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
-            .auctionPrice(OrderState.NONE).auctionQuantity(OrderState.NONE).instrumentId(market)
+            .auctionPrice(OrderInfo.NONE).auctionQuantity(OrderInfo.NONE).instrumentId(market)
             .oldStatus(before).instrumentStatus(after).eventHeader());
         return emit();
     }
@@ -480,7 +480,7 @@ public final class EventScript
     {
         final int holdAsset = Side.BUY == side ? USDT : BTC;
         final OrderClosedEncoder event = new OrderClosedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
-            .orderId(orderId).accountId(accountId).accountSeq(accountSeq).price(OrderState.NONE)
+            .orderId(orderId).accountId(accountId).accountSeq(accountSeq).price(OrderInfo.NONE)
             .cumQuantity(cumQuantity).cumQuoteAmount(cumQuoteAmount).leavesQuantity(leaves.get(orderId))
             .releasedAmount(released).holdAssetId(holdAsset).instrumentId(market).side(side).orderStatus(status)
             .closeReason(reason).reserved((short)0).clientOrderId("unused");
@@ -529,7 +529,7 @@ public final class EventScript
         final long fee = 10;
         final long buyerLeaves = leaves.merge(buyerOrderId, 0L, (left, none) -> Math.max(0, left - quantity));
         final long sellerLeaves = leaves.merge(sellerOrderId, 0L, (left, none) -> Math.max(0, left - quantity));
-        final long[] bought = OrderState.NONE == quantities.getOrDefault(buyerOrderId, 0L) ?
+        final long[] bought = OrderInfo.NONE == quantities.getOrDefault(buyerOrderId, 0L) ?
             quoteOrderFills.computeIfAbsent(buyerOrderId, (id) -> new long[2]) : new long[2];
         bought[0] += quantity;
         bought[1] += quote;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayDeque;
@@ -18,7 +18,7 @@ class HistoryEvictorTest
     private static AccountTrade trade(final long tradeId)
     {
         return new AccountTrade(
-            new TradeView(tradeId, 1, 1, 1, tradeId, true), 1, tradeId, OrderState.NO_LIST, 0, 1, true, true, tradeId);
+            new TradeView(tradeId, 1, 1, 1, tradeId, true), 1, tradeId, OrderInfo.NO_LIST, 0, 1, true, true, tradeId);
     }
 
     @Test

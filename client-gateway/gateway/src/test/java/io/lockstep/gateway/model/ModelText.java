@@ -1,7 +1,7 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.Side;
 
 import java.util.Arrays;
@@ -79,14 +79,14 @@ public final class ModelText
             .map(ModelText::order).toList().toString();
     }
 
-    private static String order(final OrderState order)
+    private static String order(final OrderInfo order)
     {
         return order.orderId() + " " + order.accountId() + ' ' + order.instrumentId() + ' ' + order.clientOrderId() +
             " at " + order.price() + " stop " + order.stopPrice() + " shows " + order.displayQuantity() +
             " of " + order.quantity() + ' ' + order.quoteQuantity() + " filled " + order.cumQuantity() + ' ' +
             order.cumQuoteAmount() + ' ' + order.status() + ' ' + order.side() + ' ' + order.orderType() + ' ' +
             order.timeInForce() + ' ' + order.selfTradePrevention() + " until " + order.expireTimeNs() +
-            " since " + order.createTimeNs() + " waits " + (OrderState.NONE == order.workingTimeNs()) +
+            " since " + order.createTimeNs() + " waits " + (OrderInfo.NONE == order.workingTimeNs()) +
             " in list " + order.orderListId() + " trails " + order.trailingDelta() + " strategy " +
             order.extras().strategyId() + ' ' + order.extras().strategyType() + " pegged " +
             order.extras().pegPriceType() + ' ' + order.extras().pegOffset() + " less " + order.preventedQuantity();

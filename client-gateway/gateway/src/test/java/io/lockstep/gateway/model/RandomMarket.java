@@ -1,6 +1,6 @@
 package io.lockstep.gateway.model;
 
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -46,7 +46,7 @@ public final class RandomMarket
 
         private long nextShown()
         {
-            return OrderState.NONE == display ? leaves : Math.min(display, leaves);
+            return OrderInfo.NONE == display ? leaves : Math.min(display, leaves);
         }
     }
 
@@ -86,14 +86,14 @@ public final class RandomMarket
         order.side = random.nextBoolean() ? Side.BUY : Side.SELL;
         order.price = BASE_PRICE + random.nextInt(5);
         order.leaves = 2 + random.nextInt(30);
-        order.display = isIceberg ? 1 + random.nextInt((int)order.leaves - 1) : OrderState.NONE;
+        order.display = isIceberg ? 1 + random.nextInt((int)order.leaves - 1) : OrderInfo.NONE;
         return order;
     }
 
     private void place(final Resting order)
     {
         script.more();
-        if (OrderState.NONE == order.display)
+        if (OrderInfo.NONE == order.display)
         {
             script.limit(order.orderId, order.accountId, order.side, TimeInForce.GTC, order.price, order.leaves,
                 "o" + order.orderId);

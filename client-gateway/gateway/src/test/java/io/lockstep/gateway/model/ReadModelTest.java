@@ -2,7 +2,7 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.client.event.UnknownEventException;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -174,14 +174,14 @@ class ReadModelTest
         script.limit(1, ALICE, Side.SELL, TimeInForce.GTC, PRICE, 4_000, "a1")
             .limit(2, ALICE, Side.SELL, TimeInForce.GTC, PRICE, 6_000, "a2");
         script.more().accepted(
-            3, BOB, Side.BUY, OrderType.MARKET, TimeInForce.IOC, OrderState.NONE, OrderState.NONE, PRICE * 9_000,
+            3, BOB, Side.BUY, OrderType.MARKET, TimeInForce.IOC, OrderInfo.NONE, OrderInfo.NONE, PRICE * 9_000,
             PRICE * 9_000, "m1");
         script.more().trade(1, 3, BOB, 1, ALICE, PRICE, 4_000, Side.BUY);
         script.more().trade(2, 3, BOB, 2, ALICE, PRICE, 4_999, Side.BUY);
         script.closed(3, BOB, Side.BUY, OrderStatus.FILLED, CloseReason.BUDGET_SPENT, 8_999, PRICE * 8_999, PRICE);
 
-        final OrderState order = model.account(BOB).order("m1");
-        assertEquals(OrderState.NONE, order.quantity());
+        final OrderInfo order = model.account(BOB).order("m1");
+        assertEquals(OrderInfo.NONE, order.quantity());
         assertEquals(OrderStatus.FILLED, order.status());
         assertEquals(8_999, order.cumQuantity());
         assertEquals(PRICE * 8_999, order.cumQuoteAmount());

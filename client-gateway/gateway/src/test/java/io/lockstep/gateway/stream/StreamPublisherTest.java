@@ -6,7 +6,7 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ModelWriterTest;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
@@ -182,13 +182,13 @@ class StreamPublisherTest
         assertTrue(byOrder.size() > 100, "seed " + seed);
         byOrder.forEach((orderId, reports) ->
         {
-            final OrderState order = model.order(orderId);
+            final OrderInfo order = model.order(orderId);
             final String where = "seed " + seed + ' ' + reports;
             final List<String> statuses = reports.stream().map((report) -> report.get("X").asText()).toList();
             final int last = statuses.size() - 1;
-            assertEquals(OrderState.statusName(order.status(), order.closeReason()), statuses.get(last), where);
+            assertEquals(OrderInfo.statusName(order.status(), order.closeReason()), statuses.get(last), where);
             assertTrue(statuses.subList(0, last).stream().noneMatch(FINAL::contains), where);
-            if (OrderState.NONE == order.quantity())
+            if (OrderInfo.NONE == order.quantity())
             {
                 assertEquals(1, reports.stream().map((report) -> report.get("q")).distinct().count(), where);
             }
@@ -223,7 +223,7 @@ class StreamPublisherTest
         asks(1, 0);
         final Client alice = gateway.subscribe(ALICE);
         script.more().accepted(
-            2, ALICE, Side.BUY, OrderType.MARKET, TimeInForce.IOC, OrderState.NONE, OrderState.NONE, 30 * PRICE,
+            2, ALICE, Side.BUY, OrderType.MARKET, TimeInForce.IOC, OrderInfo.NONE, OrderInfo.NONE, 30 * PRICE,
             30 * PRICE, "m");
         script.more().buyerLeaves(leavesQuantity).trade(1, 2, ALICE, 1, BOB, PRICE, 10, Side.BUY);
         assertTrue(gateway.model.account(ALICE).isOpen(2));

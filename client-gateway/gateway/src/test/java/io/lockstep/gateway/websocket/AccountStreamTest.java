@@ -2,7 +2,7 @@ package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -151,8 +151,8 @@ class AccountStreamTest
         {
             script.limit(1, BOB, Side.SELL, TimeInForce.GTC, 5_000_000, 1_000, "s1")
                 .limit(2, BOB, Side.SELL, TimeInForce.GTC, 5_000_000, 1_000, "s2")
-                .more().accepted(3, ALICE, Side.BUY, OrderType.MARKET, TimeInForce.IOC, OrderState.NONE,
-                    OrderState.NONE,
+                .more().accepted(3, ALICE, Side.BUY, OrderType.MARKET, TimeInForce.IOC, OrderInfo.NONE,
+                    OrderInfo.NONE,
                 10_000_000_000L, 10_000_000_000L, "m")
                 .more().trade(1, 3, ALICE, 1, BOB, 5_000_000, 1_000, Side.BUY)
                 .trade(2, 3, ALICE, 2, BOB, 5_000_000, 1_000, Side.BUY);
@@ -195,7 +195,7 @@ class AccountStreamTest
         try (SocketClient client = new SocketClient(http.port(), "/ws/" + listenKey()))
         {
             script.more().waiting(
-                1, ALICE, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, OrderState.NONE, 1_000, OrderState.NONE)
+                1, ALICE, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, OrderInfo.NONE, 1_000, OrderInfo.NONE)
                 .following(1, ALICE, 250, 5_000_000);
             final long beganAt = script.timeMs() - 1;
             script.triggered(1, ALICE, Side.SELL, OrderType.STOP_LOSS);

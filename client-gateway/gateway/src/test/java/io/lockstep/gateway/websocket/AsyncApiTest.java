@@ -8,7 +8,7 @@ import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -156,7 +156,7 @@ class AsyncApiTest
             }
             check("outboundAccountPosition", client.next());
             http.cluster.script.more().waiting(
-                1_010, ALICE, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, OrderState.NONE, 1_000, OrderState.NONE)
+                1_010, ALICE, Side.SELL, OrderType.STOP_LOSS, TimeInForce.GTC, OrderInfo.NONE, 1_000, OrderInfo.NONE)
                 .following(1_010, ALICE, 250, 5_000_000);
             http.passTime(1);
             assertTrue(check("executionReport", client.next()).contains("\"D\":"));

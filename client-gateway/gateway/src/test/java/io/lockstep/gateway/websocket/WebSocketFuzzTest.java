@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
-import io.lockstep.gateway.cluster.Requester;
+import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ListenKeyRegistry;
@@ -63,7 +63,7 @@ class WebSocketFuzzTest
     {
         http = new HttpFixture(directory);
         // Every answer is then given on the fuzzer's thread.
-        http.cluster.fullLanes.addAll(List.of(Requester.Lane.values()));
+        http.cluster.fullLanes.addAll(List.of(Caller.Lane.values()));
     }
 
     @AfterEach

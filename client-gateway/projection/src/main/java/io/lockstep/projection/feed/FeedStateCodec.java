@@ -2,9 +2,9 @@ package io.lockstep.projection.feed;
 
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderProgress;
 import io.lockstep.projection.OrderProjection;
-import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderTerms;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
@@ -134,12 +134,12 @@ final class FeedStateCodec
     {
         final OrderTerms terms = new OrderTerms(
             in.readLong(), in.readLong(), in.readInt(), "", in.readLong(), in.readLong(), in.readLong(),
-            OrderState.NONE, in.readLong(), OrderState.NONE, Side.get(in.readShort()), OrderType.get(in.readShort()),
+            OrderInfo.NONE, in.readLong(), OrderInfo.NONE, Side.get(in.readShort()), OrderType.get(in.readShort()),
             TimeInForce.get(in.readShort()), SelfTradePrevention.NONE, 0, OrderView.NO_ORDER);
 
         return new OrderView(terms, new OrderProgress(
             in.readLong(), in.readLong(), in.readLong(), 0, 0, 0, 0, OrderStatus.get(in.readShort()), CloseReason.NONE,
-            true, OrderState.NO_LIST, 0, OrderState.NONE));
+            true, OrderInfo.NO_LIST, 0, OrderInfo.NONE));
     }
 
     static void write(final DataOutput out, final PublicBooks books) throws IOException

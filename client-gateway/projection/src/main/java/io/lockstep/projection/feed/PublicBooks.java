@@ -1,6 +1,6 @@
 package io.lockstep.projection.feed;
 
-import io.lockstep.projection.HashIndex;
+import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderView;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -20,7 +20,7 @@ final class PublicBooks
         .thenComparingInt((shown) -> shown.order.side().value())
         .thenComparingLong((shown) -> shown.price);
 
-    private final HashIndex<ShownOrder> byOrderId = new HashIndex<>((shown) -> shown.order.orderId());
+    private final KeyedSet<ShownOrder> byOrderId = new KeyedSet<>((shown) -> shown.order.orderId());
     private final Int2ObjectHashMap<ShownOrder> sentinels = new Int2ObjectHashMap<>();
     private long lastPublicOrderId;
 

@@ -54,7 +54,7 @@ public final class ListenKeyResource
     {
         call.params().requireAllRead();
         final ApiKey key = call.key();
-        return importer.ensure(call.requester(), key)
+        return importer.ensure(call.caller(), key)
             .thenCompose((ignore) ->
                 keys.canOpen(key.digest()) ? openInCluster(call) : completedFuture(listenKeys.open(key)))
             .thenAccept((name) ->

@@ -18,7 +18,7 @@ import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
@@ -91,7 +91,7 @@ public final class AdminChangeResource
         final InstrumentStatus status = AdminParams.mandatoryStatus(call.params());
         call.params().requireAllRead();
         final PlainCommand command = new PlainCommand(
-            "SetInstrumentStatus", OrderState.NONE, true,
+            "SetInstrumentStatus", OrderInfo.NONE, true,
             (client) -> client.setInstrumentStatus(instrument.instrumentId(), status));
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) -> AdminParams.applied(outcome)
@@ -106,7 +106,7 @@ public final class AdminChangeResource
     {
         call.params().requireAllRead();
         final PlainCommand command =
-            new PlainCommand("HaltTrading", OrderState.NONE, true, ExchangeCommands::haltTrading);
+            new PlainCommand("HaltTrading", OrderInfo.NONE, true, ExchangeCommands::haltTrading);
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) -> AdminParams.applied(outcome).endObject())
             .thenAccept(call::reply);
@@ -116,7 +116,7 @@ public final class AdminChangeResource
     {
         call.params().requireAllRead();
         final PlainCommand command =
-            new PlainCommand("ResumeTrading", OrderState.NONE, true, ExchangeCommands::resumeTrading);
+            new PlainCommand("ResumeTrading", OrderInfo.NONE, true, ExchangeCommands::resumeTrading);
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) ->
                 AdminParams.applied(outcome).field("resumedMarkets", outcome.affectedOrders()).endObject())
@@ -128,7 +128,7 @@ public final class AdminChangeResource
         final Instrument instrument = symbols.mandatoryInstrument(call);
         final InstrumentUpdateRequest update = InstrumentParams.readUpdate(call.params(), instrument);
         final PlainCommand command =
-            new PlainCommand("UpdateInstrument", OrderState.NONE, true, (client) -> client.updateInstrument(update));
+            new PlainCommand("UpdateInstrument", OrderInfo.NONE, true, (client) -> client.updateInstrument(update));
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) -> AdminParams.applied(outcome)
                 .field("symbol", instrument.symbol())
@@ -153,7 +153,7 @@ public final class AdminChangeResource
             .makerFeePpm(makerFeePpm)
             .takerFeePpm(takerFeePpm);
         final PlainCommand command =
-            new PlainCommand("SetFees", OrderState.NONE, true, (client) -> client.setFees(fees));
+            new PlainCommand("SetFees", OrderInfo.NONE, true, (client) -> client.setFees(fees));
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) -> AdminParams.applied(outcome)
                 .field("feeGroupId", feeGroupId)
@@ -231,7 +231,7 @@ public final class AdminChangeResource
             limits.put(name, (int)call.params().mandatoryLong(name, 0, Integer.MAX_VALUE));
         }
         call.params().requireAllRead();
-        final PlainCommand command = new PlainCommand("SetOrderLimits", OrderState.NONE, true, (client) ->
+        final PlainCommand command = new PlainCommand("SetOrderLimits", OrderInfo.NONE, true, (client) ->
             client.setOrderLimits(
                 null == instrument ? EVERYWHERE : instrument.instrumentId(), limits.getOrDefault(MAX_ORDERS, 0),
                 limits.get(MAX_ALGO), limits.get(MAX_ICEBERG), limits.get(MAX_LISTS),
@@ -262,7 +262,7 @@ public final class AdminChangeResource
         final long requestTimeNs = params.requestTimeNs("requestTime");
         params.requireAllRead();
         final MoveMoney command = new MoveMoney(
-            "AdjustBalance", accountId, OrderState.NONE, asset.assetId(), Math.abs(amount), transferId, (client) ->
+            "AdjustBalance", accountId, OrderInfo.NONE, asset.assetId(), Math.abs(amount), transferId, (client) ->
             client.adjustBalance(accountId, asset.assetId(), amount, transferId, note, requestTimeNs));
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) ->
@@ -273,7 +273,7 @@ public final class AdminChangeResource
                     .field("asset", asset.code())
                     .field("amount", amount, asset.scale())
                     .field("note", note);
-                if (OrderState.NONE != outcome.available())
+                if (OrderInfo.NONE != outcome.available())
                 {
                     json.field("available", outcome.available(), asset.scale())
                         .field("held", outcome.held(), asset.scale());

@@ -17,7 +17,7 @@ import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -68,7 +68,7 @@ public final class AdminCreateResource
         final boolean isExclusive = params.optionalBoolean(EXCLUSIVE);
         params.requireAllRead();
         final PlainCommand command = new PlainCommand(
-            "CreateAsset", OrderState.NONE, true, (client) -> client.createAsset(assetId, scale, code));
+            "CreateAsset", OrderInfo.NONE, true, (client) -> client.createAsset(assetId, scale, code));
         final Predicate<ReadModel> exists = (model) -> null != model.referenceData().asset(assetId);
         return create(call, command, isExclusive, "assetId: " + assetId, exists)
             .thenApply((outcome) -> AdminParams.applied(outcome)
@@ -90,7 +90,7 @@ public final class AdminCreateResource
         final int instrumentId = instrument.instrumentId();
         final String symbol = instrument.symbol().toString();
         final PlainCommand command = new PlainCommand(
-            "CreateInstrument", OrderState.NONE, true, (client) -> client.createInstrument(instrument));
+            "CreateInstrument", OrderInfo.NONE, true, (client) -> client.createInstrument(instrument));
         final Predicate<ReadModel> exists = (model) -> null != model.referenceData().instrument(instrumentId);
         // Read-your-writes: the model has every instrument that this gateway has acknowledged.
         return cluster.withModel(call, (model) -> requireOwnName(instrument, model.referenceData().instrument(symbol)))

@@ -8,7 +8,7 @@ import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.Permission;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FeatureLevel;
 
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +48,7 @@ public final class AdminResource
             throw ApiErrors.invalid("chainId", "must not be 0");
         }
         final PlainCommand command = new PlainCommand(
-            "Genesis", OrderState.NONE, true, (client) -> client.genesis(chainId));
+            "Genesis", OrderInfo.NONE, true, (client) -> client.genesis(chainId));
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) ->
                 AdminParams.applied(outcome).field("chainId", Long.toUnsignedString(chainId)).endObject())
@@ -61,7 +61,7 @@ public final class AdminResource
             (int)call.params().optionalLong("featureLevel", 0, FeatureLevel.LATEST, FeatureLevel.LATEST);
         call.params().requireAllRead();
         final PlainCommand command = new PlainCommand(
-            "SetFeatureLevel", OrderState.NONE, false, (client) -> client.setFeatureLevel(featureLevel));
+            "SetFeatureLevel", OrderInfo.NONE, false, (client) -> client.setFeatureLevel(featureLevel));
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) ->
                 AdminParams.applied(outcome).field("featureLevel", featureLevel).endObject())
@@ -72,7 +72,7 @@ public final class AdminResource
     {
         call.params().requireAllRead();
         final PlainCommand command =
-            new PlainCommand("StateHash", OrderState.NONE, false, ExchangeCommands::requestStateHash);
+            new PlainCommand("StateHash", OrderInfo.NONE, false, ExchangeCommands::requestStateHash);
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) -> AdminParams.applied(outcome)
                 .field("stateHash", Long.toUnsignedString(outcome.stateHash()))

@@ -15,7 +15,7 @@ import io.lockstep.gateway.model.ApprovalRegistry;
 import io.lockstep.gateway.model.ApprovalView;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ApprovalKind;
 import io.lockstep.sbe.common.RejectCode;
@@ -71,7 +71,7 @@ public final class ApprovalResource
         final long adjustmentsAbove = threshold(call.params(), ADJUSTMENTS, asset);
         final long withdrawalsAbove = threshold(call.params(), WITHDRAWALS, asset);
         call.params().requireAllRead();
-        final PlainCommand command = new PlainCommand("SetApprovalRule", OrderState.NONE, true, (client) ->
+        final PlainCommand command = new PlainCommand("SetApprovalRule", OrderInfo.NONE, true, (client) ->
             client.setApprovalRule(asset.assetId(), adjustmentsAbove, withdrawalsAbove));
         final ApprovalRegistry.Rule wanted =
             new ApprovalRegistry.Rule(asset.assetId(), adjustmentsAbove, withdrawalsAbove);
@@ -163,7 +163,7 @@ public final class ApprovalResource
             throw ApiErrors.invalid("decision", "must be APPROVE or DECLINE");
         }
         call.params().requireAllRead();
-        final PlainCommand command = new PlainCommand("DecideApproval", OrderState.NONE, true, (client) ->
+        final PlainCommand command = new PlainCommand("DecideApproval", OrderInfo.NONE, true, (client) ->
             client.decideApproval(approvalId, "APPROVE".equals(decision)));
         return cluster.execute(call, call.attributed(command)).thenAccept((outcome) -> call.reply(
             AdminParams.applied(outcome).field("approvalId", approvalId).field("decision", decision).endObject()));

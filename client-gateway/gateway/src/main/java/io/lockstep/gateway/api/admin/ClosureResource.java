@@ -9,7 +9,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.security.Permission;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ClosureReason;
 
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +62,7 @@ public final class ClosureResource
     private static PlainCommand close()
     {
         return new PlainCommand(
-            "CloseExchange", OrderState.NONE, true, (client) -> client.closeExchange(ClosureReason.OPERATOR, 0));
+            "CloseExchange", OrderInfo.NONE, true, (client) -> client.closeExchange(ClosureReason.OPERATOR, 0));
     }
 
     /** Only the launcher can tell whether the corrections of a restore are complete. */
@@ -72,6 +72,6 @@ public final class ClosureResource
         {
             throw ApiErrors.invalid("closed", "the closure is " + reason + ", which only `lockstep open` can end");
         }
-        return new PlainCommand("OpenExchange", OrderState.NONE, true, ExchangeCommands::openExchange);
+        return new PlainCommand("OpenExchange", OrderInfo.NONE, true, ExchangeCommands::openExchange);
     }
 }

@@ -17,7 +17,7 @@ import io.lockstep.gateway.model.SealedKey;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeySealer;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -50,7 +50,7 @@ final class ClusterKeyChanger implements KeyChanger
     CompletableFuture<Boolean> isInCharge(final HttpCall call)
     {
         return keys.isReplicated() ? completedFuture(true) :
-            importer.ensure(call.requester(), call.key()).thenApply((ignore) -> keys.isReplicated());
+            importer.ensure(call.caller(), call.key()).thenApply((ignore) -> keys.isReplicated());
     }
 
     @Override
@@ -77,7 +77,7 @@ final class ClusterKeyChanger implements KeyChanger
     private CompletableFuture<Boolean> importFirst(
         final HttpCall call, final ApiKey ofFile, final UnaryOperator<ApiKey> change)
     {
-        return null == ofFile ? completedFuture(false) : importer.ensure(call.requester(), ofFile).thenCompose(
+        return null == ofFile ? completedFuture(false) : importer.ensure(call.caller(), ofFile).thenCompose(
             (isImported) ->
             {
                 if (isImported)
@@ -86,7 +86,7 @@ final class ClusterKeyChanger implements KeyChanger
                 }
                 final ApiKey changed = change.apply(ofFile);
                 seal(changed);
-                return importer.ensure(call.requester(), changed);
+                return importer.ensure(call.caller(), changed);
             });
     }
 
@@ -104,7 +104,7 @@ final class ClusterKeyChanger implements KeyChanger
         final ApiKey old = null == sealed ? null : keys.sealer().open(sealed);
         final ApiKey key = null == old ? null : change.apply(old);
         final ClusterCommand command = null == key ?
-            unknownKey(call, new PlainCommand(name, OrderState.NONE, false, null)) :
+            unknownKey(call, new PlainCommand(name, OrderInfo.NONE, false, null)) :
             call.attributed(KeyCommands.put(name, action, key, seal(key), sealed.version()));
         return cluster.submit(call, command).thenCompose((outcome) ->
             RejectCode.API_KEY_CHANGED != outcome.reject() || MAX_ATTEMPTS == number ? completedFuture(outcome) :
@@ -158,7 +158,7 @@ final class ClusterKeyChanger implements KeyChanger
 
     private static ClusterCommand unknownKey(final HttpCall call, final ClusterCommand unsent)
     {
-        return new ClusterCommand.RejectRequest(OrderState.NONE, call.requestKey(unsent), RejectCode.UNKNOWN_API_KEY);
+        return new ClusterCommand.RejectRequest(OrderInfo.NONE, call.requestKey(unsent), RejectCode.UNKNOWN_API_KEY);
     }
 
     /** A read waits for the command's events, and those put the change in force. */

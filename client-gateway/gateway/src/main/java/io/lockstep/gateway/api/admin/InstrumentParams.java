@@ -7,7 +7,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -47,11 +47,11 @@ final class InstrumentParams
         final long maxQuantity = params.mandatoryDecimal("maxQuantity", quantityScale);
         final long minNotional = params.mandatoryDecimal("minNotional", quote.scale());
         final long maxNotional = params.mandatoryDecimal("maxNotional", quote.scale());
-        final long referencePrice = params.optionalDecimal("referencePrice", priceScale, OrderState.NONE);
+        final long referencePrice = params.optionalDecimal("referencePrice", priceScale, OrderInfo.NONE);
         requireRange("Price", minPrice, maxPrice, "tickSize", tickSize, priceScale);
         requireRange("Quantity", minQuantity, maxQuantity, "lotSize", lotSize, quantityScale);
         requireSteps("maxNotional", maxNotional, Math.max(1, minNotional), Long.MAX_VALUE, null, 1, quote.scale());
-        if (OrderState.NONE != referencePrice)
+        if (OrderInfo.NONE != referencePrice)
         {
             requireSteps("referencePrice", referencePrice, minPrice, maxPrice, "tickSize", tickSize, priceScale);
         }

@@ -8,7 +8,7 @@ import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.Permission;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -47,7 +47,7 @@ public final class InterventionResource
     }
 
     /** The cancel's own id makes the core name the order in the audit trail, and tells its owner who cancelled. */
-    private static ClusterCommand.CancelOrder cancelOf(final OrderState order, final long orderId)
+    private static ClusterCommand.CancelOrder cancelOf(final OrderInfo order, final long orderId)
     {
         if (null == order)
         {
@@ -69,7 +69,7 @@ public final class InterventionResource
         }
         params.requireAllRead();
         final ClusterCommand.MoveMoney command = new ClusterCommand.MoveMoney(
-            "CompleteWithdrawal", accountId, OrderState.NONE, 0, 0, transferId,
+            "CompleteWithdrawal", accountId, OrderInfo.NONE, 0, 0, transferId,
             (client) -> client.completeWithdrawal(accountId, transferId, SETTLE.equals(decision)));
 
         return cluster.execute(call, call.attributed(command))

@@ -9,7 +9,7 @@ import io.lockstep.gateway.model.RejectedCommand;
 import io.lockstep.gateway.model.WaitingWithdrawal;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
@@ -19,12 +19,12 @@ import java.util.Map;
 /** Writes the fields of the back office's JSON objects. Immutable, so it may run on any thread. */
 record BackOfficeJson(HttpCall call, ReferenceData names)
 {
-    void order(final JsonWriter json, final OrderState order)
+    void order(final JsonWriter json, final OrderInfo order)
     {
         order(json, order, CloseReason.NONE == order.closeReason() ? null : order.closeReason().name());
     }
 
-    void order(final JsonWriter json, final OrderState order, final String closeReason)
+    void order(final JsonWriter json, final OrderInfo order, final String closeReason)
     {
         final Instrument market = names.instrument(order.instrumentId());
         json.field("orderId", order.orderId())
@@ -47,7 +47,7 @@ record BackOfficeJson(HttpCall call, ReferenceData names)
             .field("updateTime", call.time(order.updateTimeNs()));
     }
 
-    static boolean isOpen(final OrderState order)
+    static boolean isOpen(final OrderInfo order)
     {
         final OrderStatus status = order.status();
 
@@ -147,9 +147,9 @@ record BackOfficeJson(HttpCall call, ReferenceData names)
         json.name(name).json(0 == value ? "null" : Long.toString(value));
     }
 
-    /** Returns null for {@link OrderState#NONE}. */
+    /** Returns null for {@link OrderInfo#NONE}. */
     static String decimal(final long mantissa, final int scale)
     {
-        return OrderState.NONE == mantissa ? null : Decimals.toText(mantissa, scale);
+        return OrderInfo.NONE == mantissa ? null : Decimals.toText(mantissa, scale);
     }
 }

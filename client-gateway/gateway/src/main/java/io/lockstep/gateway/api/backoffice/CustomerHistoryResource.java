@@ -17,7 +17,7 @@ import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.MoneyMovement;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 
 import java.util.ArrayList;
@@ -53,15 +53,15 @@ public final class CustomerHistoryResource
         final Instrument instrument = symbols.optionalInstrument(call);
         final boolean isOpenOnly = call.params().optionalBoolean("open");
         final TimeRange range = TimeRange.of(call.params());
-        final HistoryCursor<OrderState> cursor = new HistoryCursor<>(
-            PageRequest.read(call, HistoryCursor.LENGTH), OrderState::orderId, OrderState::createTimeNs);
+        final HistoryCursor<OrderInfo> cursor = new HistoryCursor<>(
+            PageRequest.read(call, HistoryCursor.LENGTH), OrderInfo::orderId, OrderInfo::createTimeNs);
         final HistoryQuery query = cursor.query(instrument, range).byCreation();
 
         return cluster.withModel(call, (model) ->
         {
             final AccountView account = CustomerResource.accountIn(model, accountId);
-            final HistoryPage<OrderState> page = isOpenOnly ? account.openOrderPage(query) : account.orders(query);
-            final List<OrderState> found = new ArrayList<>(page.entries());
+            final HistoryPage<OrderInfo> page = isOpenOnly ? account.openOrderPage(query) : account.orders(query);
+            final List<OrderInfo> found = new ArrayList<>(page.entries());
             found.replaceAll(OrderView::snapshotOf);
             final BackOfficeJson json = new BackOfficeJson(call, model.referenceData());
             history.lookUp(call, model, (lookup) ->

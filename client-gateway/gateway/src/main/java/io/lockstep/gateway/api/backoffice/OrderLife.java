@@ -7,7 +7,7 @@ import io.lockstep.gateway.model.OrderChangeRecord;
 import io.lockstep.gateway.model.RejectedCommand;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class OrderLife
 {
     private final List<Step> steps = new ArrayList<>();
     private final BackOfficeJson json;
-    private final OrderState order;
+    private final OrderInfo order;
     private final Instrument market;
     private AuditEntry closedBy;
 
@@ -30,7 +30,7 @@ final class OrderLife
     }
 
     /** The order is null if it was only ever rejected. */
-    OrderLife(final BackOfficeJson json, final OrderState order)
+    OrderLife(final BackOfficeJson json, final OrderInfo order)
     {
         this.json = json;
         this.order = order;
@@ -44,14 +44,14 @@ final class OrderLife
     void accept(final List<OrderChangeRecord> changes, final List<OrderAmendment> amendments)
     {
         final boolean hasMoved = changes.stream().anyMatch((change) -> OrderChangeRecord.Kind.MOVED == change.kind());
-        final boolean hasQuantity = OrderState.NONE != order.quantity() && amendments.size() >=
+        final boolean hasQuantity = OrderInfo.NONE != order.quantity() && amendments.size() >=
             changes.stream().filter((change) -> CloseReason.USER_REQUEST.name().equals(change.reason())).count();
         final long amended = amendments.stream().mapToLong((one) -> one.oldQuantity() - one.quantity()).sum();
         final String quote = BackOfficeJson.decimal(order.quoteQuantity(), market.quote().scale());
         final String stopPrice = BackOfficeJson.decimal(order.stopPrice(), market.priceScale());
         steps.add(new Step(
-            order.createTimeNs(), 0, "ACCEPTED", hasMoved ? OrderState.NONE : order.price(),
-            hasQuantity ? order.originalQuantity() + amended : OrderState.NONE,
+            order.createTimeNs(), 0, "ACCEPTED", hasMoved ? OrderInfo.NONE : order.price(),
+            hasQuantity ? order.originalQuantity() + amended : OrderInfo.NONE,
             order.side() + " " + order.orderType() + " " + order.timeInForce() + " in " + market.symbol() +
             (null == quote ? "" : " for " + quote + ' ' + market.quote().code()) +
             (null == stopPrice ? "" : ", stop price " + stopPrice)));
@@ -88,7 +88,7 @@ final class OrderLife
     {
         final Instrument named = json.names().instrument(reject.instrumentId());
         steps.add(new Step(
-            reject.timeNs(), reject.eventSeq(), "REJECTED", OrderState.NONE, OrderState.NONE,
+            reject.timeNs(), reject.eventSeq(), "REJECTED", OrderInfo.NONE, OrderInfo.NONE,
             reject.command() + (null == named ? "" : " in " + named.symbol()) + ": " + reject.code()));
     }
 
@@ -107,7 +107,7 @@ final class OrderLife
             detail.append(": ").append(order.closeReason());
         }
         steps.add(new Step(
-            order.updateTimeNs(), eventSeq, "CLOSED", OrderState.NONE, OrderState.NONE, detail.toString()));
+            order.updateTimeNs(), eventSeq, "CLOSED", OrderInfo.NONE, OrderInfo.NONE, detail.toString()));
     }
 
     JsonWriter toJson(final String incomplete)

@@ -21,7 +21,7 @@ import io.lockstep.gateway.model.RecentEvents;
 import io.lockstep.gateway.model.RejectedCommand;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.AuditEvent;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
@@ -55,7 +55,7 @@ public final class OrderLifeResource
 
     /** A copy of the model's knowledge of an order. */
     private record Recent(
-        OrderState order,
+        OrderInfo order,
         HistoryPage<AccountTrade> fills,
         List<OrderAmendment> amendments,
         RecentEvents.Window<RejectedCommand> rejects,
@@ -94,7 +94,7 @@ public final class OrderLifeResource
 
         return cluster.withModel(call, (model) ->
         {
-            final OrderState order = null == wanted.clientOrderId() ? model.order(wanted.orderId()) :
+            final OrderInfo order = null == wanted.clientOrderId() ? model.order(wanted.orderId()) :
                 CustomerResource.accountIn(model, wanted.accountId()).order(wanted.clientOrderId());
             if (null != order)
             {
@@ -105,7 +105,7 @@ public final class OrderLifeResource
                 new HistoryStore.Dropped(model.chainId(), model.lastMissingOrderEventSeq(), model.clusterTimeNs());
             history.lookUp(call, model, (lookup) ->
             {
-                final OrderState stored = 0 == missing.eventSeq() ? null : lookup.ask(
+                final OrderInfo stored = 0 == missing.eventSeq() ? null : lookup.ask(
                     "older orders", (store) -> null == wanted.clientOrderId() ?
                     store.closedOrder(wanted.orderId(), missing) :
                     store.order(wanted.accountId(), HistoryQuery.EVERYWHERE, wanted.clientOrderId(), missing), null);
@@ -125,10 +125,10 @@ public final class OrderLifeResource
         final HttpCall call,
         final ReadModel model,
         final Wanted wanted,
-        final OrderState found,
+        final OrderInfo found,
         final StoreLookup search)
     {
-        final OrderState order = null == found || 0 != wanted.accountId() && wanted.accountId() != found.accountId() ?
+        final OrderInfo order = null == found || 0 != wanted.accountId() && wanted.accountId() != found.accountId() ?
             null : OrderView.snapshotOf(found);
         final Recent recent = new Recent(
             order,
@@ -165,7 +165,7 @@ public final class OrderLifeResource
             (isById ? wanted.orderId() : wanted.clientOrderId()) + (null == incomplete ? "" : "; " + incomplete));
     }
 
-    private static HistoryQuery fillsOf(final OrderState order)
+    private static HistoryQuery fillsOf(final OrderInfo order)
     {
         return new HistoryQuery(
             order.instrumentId(), order.orderId(), 0, 0, Long.MAX_VALUE, false, true, MAX_FILLS + 1);
@@ -186,7 +186,7 @@ public final class OrderLifeResource
 
     private static void addFills(final OrderLife life, final StoreLookup lookup, final Recent recent)
     {
-        final OrderState order = recent.order();
+        final OrderInfo order = recent.order();
         final Map<Long, AccountTrade> fills = new TreeMap<>();
         recent.fills().entries().forEach((fill) -> fills.put(fill.eventSeq(), fill));
         if (fills.values().stream().mapToLong((fill) -> fill.trade().quantity()).sum() < order.cumQuantity())
@@ -206,7 +206,7 @@ public final class OrderLifeResource
     private static List<OrderChangeRecord> changes(
         final StoreLookup lookup, final Recent recent, final HistoryStore.Dropped lastChange)
     {
-        final OrderState order = recent.order();
+        final OrderInfo order = recent.order();
         final List<OrderChangeRecord> stored = null == lastChange ? null :
             lookup.ask("changes of price", (store) -> store.changesOf(order, lastChange), null);
         if (null != stored)
@@ -214,13 +214,13 @@ public final class OrderLifeResource
             return stored;
         }
         final List<OrderChangeRecord> changes = new ArrayList<>();
-        if (order.isConditional() && OrderState.NONE != order.workingTimeNs())
+        if (order.isConditional() && OrderInfo.NONE != order.workingTimeNs())
         {
             changes.add(new OrderChangeRecord(
-                0, order.workingTimeNs(), OrderChangeRecord.Kind.TRIGGERED, OrderState.NONE, OrderState.NONE, null));
+                0, order.workingTimeNs(), OrderChangeRecord.Kind.TRIGGERED, OrderInfo.NONE, OrderInfo.NONE, null));
         }
         recent.amendments().forEach((amendment) -> changes.add(new OrderChangeRecord(
-            amendment.eventSeq(), amendment.timeNs(), OrderChangeRecord.Kind.REDUCED, OrderState.NONE,
+            amendment.eventSeq(), amendment.timeNs(), OrderChangeRecord.Kind.REDUCED, OrderInfo.NONE,
             amendment.quantity(), CloseReason.USER_REQUEST.name())));
 
         return changes;
@@ -256,7 +256,7 @@ public final class OrderLifeResource
     private static void addRejects(
         final OrderLife life, final StoreLookup lookup, final Recent recent, final Wanted wanted)
     {
-        final OrderState order = recent.order();
+        final OrderInfo order = recent.order();
         final boolean isById = null == wanted.clientOrderId();
         if (null == order && isById)
         {

@@ -27,7 +27,7 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.OrderType;
@@ -87,7 +87,7 @@ public final class LegacyResource
         // The legacy API requires a price on every order. A market order's price is validated and then ignored.
         final long price = isLimit ?
             OrderParams.price(params, "price", instrument) :
-            params.optionalDecimal("price", instrument.priceScale(), OrderState.NONE);
+            params.optionalDecimal("price", instrument.priceScale(), OrderInfo.NONE);
         final long quantity = OrderParams.quantity(params, "quantity", instrument);
         final String cid = params.optionalRequestId("cid");
         params.requireAllRead();
@@ -97,7 +97,7 @@ public final class LegacyResource
             .side(side)
             .orderType(isLimit ? OrderType.LIMIT : OrderType.MARKET)
             .timeInForce(isLimit ? TimeInForce.GTC : TimeInForce.IOC)
-            .price(isLimit ? price : OrderState.NONE)
+            .price(isLimit ? price : OrderInfo.NONE)
             .quantity(quantity)
             .clientOrderId(null == cid ? clientOrderIds.next() : cid);
         return cluster.execute(call, new NewOrder(order, 0, false))
@@ -108,9 +108,9 @@ public final class LegacyResource
     private CompletableFuture<Void> cancel(final HttpCall call)
     {
         final Params params = call.params();
-        final long orderId = params.optionalLong("order_id", 1, (1L << 53) - 1, OrderState.NONE);
+        final long orderId = params.optionalLong("order_id", 1, (1L << 53) - 1, OrderInfo.NONE);
         final String cid = params.optionalRequestId("cid");
-        if (OrderState.NONE == orderId && null == cid)
+        if (OrderInfo.NONE == orderId && null == cid)
         {
             throw ApiErrors.mandatory("order_id");
         }
@@ -133,7 +133,7 @@ public final class LegacyResource
     /** A legacy cancel names no symbol, so the order is looked up in the model. */
     private static CancelTarget cancelTarget(final HttpCall call, final ReadModel model, final OrderIdentifier name)
     {
-        final OrderState order = name.find(call.accountIn(model));
+        final OrderInfo order = name.find(call.accountIn(model));
         if (null != order)
         {
             return new CancelTarget(
@@ -145,7 +145,7 @@ public final class LegacyResource
             new CancelOrder(call.accountId(), 1, name.orderId(), name.clientOrderId()),
             RejectCodeMapper.errorOf(
                 RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.CANCEL,
-                (OrderState.NONE == name.orderId() ? "cid: " + name.clientOrderId() : "order_id: " + name.orderId()) +
+                (OrderInfo.NONE == name.orderId() ? "cid: " + name.clientOrderId() : "order_id: " + name.orderId()) +
                 " is no order of this account, or one that ended long ago"));
     }
 
@@ -195,10 +195,10 @@ public final class LegacyResource
     {
         return list(call, (query) ->
         {
-            final List<OrderState> open = query.account().openOrders((order) ->
+            final List<OrderInfo> open = query.account().openOrders((order) ->
                 null == query.instrument() || query.instrument().instrumentId() == order.instrumentId());
             final ReferenceData data = query.model().referenceData();
-            final List<OrderState> newest = open.stream().skip(Math.max(0, open.size() - query.limit()))
+            final List<OrderInfo> newest = open.stream().skip(Math.max(0, open.size() - query.limit()))
                 .map(OrderView::snapshotOf).toList();
             call.render(newest.size(), () -> reply(call, data, newest));
         });
@@ -222,7 +222,7 @@ public final class LegacyResource
             reader.accept(new ListQuery(model, call.accountIn(model), instrument, limit)));
     }
 
-    private static void reply(final HttpCall call, final ReferenceData data, final List<OrderState> orders)
+    private static void reply(final HttpCall call, final ReferenceData data, final List<OrderInfo> orders)
     {
         final JsonWriter json = new JsonWriter().beginArray();
         orders.forEach((order) ->

@@ -15,7 +15,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -91,7 +91,7 @@ public final class TransferResource
     {
         final Movement movement = movement(call);
         call.params().requireAllRead();
-        final MoveMoney command = movement.command(name, OrderState.NONE, (client) -> mover.move(
+        final MoveMoney command = movement.command(name, OrderInfo.NONE, (client) -> mover.move(
             client, movement.accountId(), movement.asset().assetId(), movement.amount(), movement.requestId(),
             movement.requestTimeNs()));
         return cluster.execute(call, call.attributed(command))
@@ -130,7 +130,7 @@ public final class TransferResource
         final long accountId = params.mandatoryLong("user_id", 1, MAX_ID);
         params.requireAllRead();
         final MoveMoney command = new MoveMoney(
-            "CompleteWithdrawal", accountId, OrderState.NONE, 0, 0, requestId,
+            "CompleteWithdrawal", accountId, OrderInfo.NONE, 0, 0, requestId,
             (client) -> client.completeWithdrawal(accountId, requestId, isSettled));
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) -> done(requestId, accountId)
@@ -162,7 +162,7 @@ public final class TransferResource
         {
             json.field("withdrawal_status", outcome.withdrawalStatus().name());
         }
-        if (OrderState.NONE != outcome.available())
+        if (OrderInfo.NONE != outcome.available())
         {
             json.field("avail", outcome.available(), asset.scale())
                 .field("frozen", outcome.held(), asset.scale());

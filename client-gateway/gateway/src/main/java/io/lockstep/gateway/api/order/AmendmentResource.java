@@ -16,7 +16,7 @@ import io.lockstep.gateway.model.OrderAmendment;
 import io.lockstep.gateway.model.OrderAmendments;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
@@ -69,10 +69,10 @@ public final class AmendmentResource
     /** Fails for an evicted order, because an empty list would claim that it was never amended. */
     private static void requireKept(final AccountView account, final Instrument instrument, final long orderId)
     {
-        final OrderState order = account.order(orderId);
+        final OrderInfo order = account.order(orderId);
         if (null == order)
         {
-            final HistoryPage<OrderState> from = account.orders(new HistoryQuery(
+            final HistoryPage<OrderInfo> from = account.orders(new HistoryQuery(
                 instrument.instrumentId(), HistoryQuery.ANY_ORDER, orderId, 0, Long.MAX_VALUE, false, true, 1));
             if (!from.isWhole())
             {

@@ -23,7 +23,7 @@ import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderExtras;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.PegPriceType;
@@ -164,7 +164,7 @@ public final class CancelReplaceResource
         {
             throw unsupported("timeInForce: a replacement is GTC, IOC or FOK");
         }
-        if (OrderState.NONE != order.displayQuantity())
+        if (OrderInfo.NONE != order.displayQuantity())
         {
             throw unsupported("icebergQty: a replacement shows all of its quantity");
         }
@@ -234,7 +234,7 @@ public final class CancelReplaceResource
     /** The cluster's replace command has no side field: the new order inherits the old order's side. */
     private static boolean changesSide(final Replacement wanted, final AccountView account)
     {
-        final OrderState old = wanted.old().find(account);
+        final OrderInfo old = wanted.old().find(account);
         return null != old && old.side() != wanted.order().terms().side();
     }
 
@@ -312,7 +312,7 @@ public final class CancelReplaceResource
     }
 
     private JsonWriter replaced(
-        final HttpCall call, final Replacement wanted, final OrderState old, final FillLookup.Placement placed)
+        final HttpCall call, final Replacement wanted, final OrderInfo old, final FillLookup.Placement placed)
     {
         final Outcome outcome = placed.outcome();
         final JsonWriter json = OrderJsonWriter.duplicate(new JsonWriter().beginObject(), outcome)
@@ -322,7 +322,7 @@ public final class CancelReplaceResource
         if (null == old)
         {
             json.beginObject().field("symbol", wanted.instrument().compactSymbol());
-            if (OrderState.NONE != wanted.old().orderId())
+            if (OrderInfo.NONE != wanted.old().orderId())
             {
                 json.field("orderId", wanted.old().orderId());
             }

@@ -3,7 +3,7 @@ package io.lockstep.gateway.api.order;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderStatus;
 
 /** The status that an open order must have to be cancelled. */
@@ -41,7 +41,7 @@ public enum CancelRestriction
     }
 
     /** Rejects an open order with another status. A closed order passes, and the exchange rejects its cancel. */
-    void requireMet(final OrderState order)
+    void requireMet(final OrderInfo order)
     {
         if (NONE != this && isOpen(order.status()) && !status.equals(OrderJsonWriter.status(order)))
         {
@@ -49,7 +49,7 @@ public enum CancelRestriction
         }
     }
 
-    private ApiException violated(final OrderState order)
+    private ApiException violated(final OrderInfo order)
     {
         return ApiErrors.badRequest(
             -2011, "Order was not canceled due to cancel restrictions.",

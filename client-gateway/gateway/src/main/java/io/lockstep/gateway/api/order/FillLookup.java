@@ -9,7 +9,7 @@ import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryPage;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.PreventedMatch;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderType;
@@ -36,7 +36,7 @@ final class FillLookup
      * @param fills null if they are not wanted or not all available.
      * @param preventedMatches those in which it was the taker; empty if they are not all available.
      */
-    record Placement(Outcome outcome, OrderState order, List<FillReport> fills, List<PreventedMatch> preventedMatches)
+    record Placement(Outcome outcome, OrderInfo order, List<FillReport> fills, List<PreventedMatch> preventedMatches)
     {
         int rows()
         {
@@ -67,8 +67,8 @@ final class FillLookup
             (model) ->
             {
                 final AccountView account = call.accountIn(model);
-                final OrderState order = outcome.order();
-                final OrderState known = account.order(order.orderId());
+                final OrderInfo order = outcome.order();
+                final OrderInfo known = account.order(order.orderId());
                 final boolean isExpiredInMatch = null != known && CloseReason.SELF_TRADE == order.closeReason();
 
                 return new Placement(
@@ -80,14 +80,14 @@ final class FillLookup
     }
 
     /** EXPIRE_MAKER leaves no trace in the taker's own reports. */
-    private static boolean mayHaveMatchedOwn(final OrderState order)
+    private static boolean mayHaveMatchedOwn(final OrderInfo order)
     {
         return CloseReason.SELF_TRADE == order.closeReason() || 0 != order.preventedQuantity() ||
             SelfTradePrevention.EXPIRE_MAKER == order.selfTradePrevention() &&
-            OrderType.LIMIT_MAKER != order.orderType() && OrderState.NONE != order.workingTimeNs();
+            OrderType.LIMIT_MAKER != order.orderType() && OrderInfo.NONE != order.workingTimeNs();
     }
 
-    static List<PreventedMatch> preventedMatchesOf(final AccountView account, final OrderState order)
+    static List<PreventedMatch> preventedMatchesOf(final AccountView account, final OrderInfo order)
     {
         final HistoryPage<PreventedMatch> matches = account.preventedMatches(order.instrumentId(), order.orderId(), 0);
 
@@ -96,7 +96,7 @@ final class FillLookup
     }
 
     /** An order's fills from the model; null if the model does not have them all. */
-    static List<FillReport> fillsOf(final AccountView account, final OrderState order)
+    static List<FillReport> fillsOf(final AccountView account, final OrderInfo order)
     {
         if (0 == order.cumQuantity())
         {

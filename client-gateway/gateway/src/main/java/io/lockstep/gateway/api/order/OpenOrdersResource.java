@@ -10,7 +10,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 
@@ -53,7 +53,7 @@ public final class OpenOrdersResource
         return cluster.withModel(call, (model) ->
         {
             final ReferenceData data = model.referenceData();
-            final List<OrderState> open = call.accountIn(model).openOrders((order) ->
+            final List<OrderInfo> open = call.accountIn(model).openOrders((order) ->
                 order.orderId() >= fromOrderId &&
                 (null == instrument || order.instrumentId() == instrument.instrumentId()));
             final int rows = (int)Math.min(open.size(), limit);
@@ -62,7 +62,7 @@ public final class OpenOrdersResource
                 throw tooMany(rows, "orders", "send symbol, or page with limit and fromOrderId");
             }
             call.reserve(rows);
-            final List<OrderState> copies = open.subList(0, rows).stream().map(OrderView::snapshotOf).toList();
+            final List<OrderInfo> copies = open.subList(0, rows).stream().map(OrderView::snapshotOf).toList();
             if (!call.tryReply(new CallResult.Orders(copies)))
             {
                 call.replyList(copies, (json, order) ->

@@ -20,7 +20,7 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 
@@ -79,7 +79,7 @@ public final class OrderChangeResource
             return amend(call, instrument, name, quantity, newClientOrderId, name.clientOrderId());
         }
         // The response includes the old client order id, and Binance's newQty includes the prevented quantity.
-        final CompletableFuture<OrderState> known =
+        final CompletableFuture<OrderInfo> known =
             cluster.read(call, (model) -> OrderView.snapshotOf(name.find(call.accountIn(model))));
 
         return known.thenCompose((old) ->
@@ -118,7 +118,7 @@ public final class OrderChangeResource
         final long quantity,
         final String oldClientOrderId)
     {
-        return outcome.isDuplicate() || OrderState.NO_LIST != outcome.order().orderListId() ?
+        return outcome.isDuplicate() || OrderInfo.NO_LIST != outcome.order().orderListId() ?
             cluster.readOrElse(
                 call,
                 (model) -> amended(call, model, outcome, instrument, quantity, oldClientOrderId),
@@ -209,14 +209,14 @@ public final class OrderChangeResource
     }
 
     /** The orders that a mass cancel has closed, and their order lists by id. */
-    private record CancelledOrders(Outcome outcome, List<OrderState> orders, LongFunction<OrderListView> lists)
+    private record CancelledOrders(Outcome outcome, List<OrderInfo> orders, LongFunction<OrderListView> lists)
     {
     }
 
     private CompletableFuture<CancelledOrders> cancelledOrders(
         final HttpCall call, final MassCancelCollector collector, final Outcome outcome)
     {
-        final List<OrderState> orders = collector.orders(firstEventSeq(outcome), outcome.eventSeq());
+        final List<OrderInfo> orders = collector.orders(firstEventSeq(outcome), outcome.eventSeq());
         return orders.size() == outcome.affectedOrders() || collector.isFull() ?
             completedFuture(new CancelledOrders(outcome, orders, collector::list)) :
             cluster.readOrElse(call, (model) -> cancelledBefore(call, model, outcome), ClusterFacade::outcomeUnknown);
@@ -231,7 +231,7 @@ public final class OrderChangeResource
     /** An earlier copy of the request cancelled the orders, so they must be read from the history. */
     private static CancelledOrders cancelledBefore(final HttpCall call, final ReadModel model, final Outcome outcome)
     {
-        final List<OrderState> orders =
+        final List<OrderInfo> orders =
             call.accountIn(model).closedOrders(MASS_CANCELLED, firstEventSeq(outcome), outcome.eventSeq());
         if (orders.size() != outcome.affectedOrders())
         {
@@ -246,15 +246,15 @@ public final class OrderChangeResource
     /** An order list appears once, with all its orders, at the position of its first order. */
     private static JsonWriter cancelled(
         final HttpCall call,
-        final List<OrderState> orders,
+        final List<OrderInfo> orders,
         final LongFunction<OrderListView> lists,
         final Outcome outcome,
         final Instrument instrument)
     {
-        final Map<Long, List<OrderState>> byList =
-            orders.stream().collect(Collectors.groupingBy(OrderState::orderListId));
+        final Map<Long, List<OrderInfo>> byList =
+            orders.stream().collect(Collectors.groupingBy(OrderInfo::orderListId));
         final JsonWriter json = new JsonWriter().beginArray();
-        for (final OrderState order : orders)
+        for (final OrderInfo order : orders)
         {
             final OrderListView list = lists.apply(order.orderListId());
             if (null == list)

@@ -10,7 +10,7 @@ import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 
 import java.util.Comparator;
 import java.util.List;
@@ -68,19 +68,19 @@ public final class OrderHistoryResource
      * Binance's clients start the next page after the latest creation time, so the orders created in the range come
      * first. Older orders that changed in the range take only the rows that are left.
      */
-    private CompletableFuture<List<OrderState>> createdOrChanged(final HttpCall call, final HistoryQuery query)
+    private CompletableFuture<List<OrderInfo>> createdOrChanged(final HttpCall call, final HistoryQuery query)
     {
         return page(call, query.byCreation()).thenCompose((created) ->
             created.size() == query.limit() || !query.isOldestFirst() ? completedFuture(created) :
             page(call, query).thenApply((changed) -> Stream.concat(
                 created.stream(), changed.stream().filter((order) -> order.createTimeNs() < query.startNs()))
-                .limit(query.limit()).sorted(Comparator.comparingLong(OrderState::orderId)).toList()));
+                .limit(query.limit()).sorted(Comparator.comparingLong(OrderInfo::orderId)).toList()));
     }
 
     /** The future never completes if the store fails, because the pager then answers the call itself. */
-    private CompletableFuture<List<OrderState>> page(final HttpCall call, final HistoryQuery query)
+    private CompletableFuture<List<OrderInfo>> page(final HttpCall call, final HistoryQuery query)
     {
-        final CompletableFuture<List<OrderState>> page = new CompletableFuture<>();
+        final CompletableFuture<List<OrderInfo>> page = new CompletableFuture<>();
 
         return cluster.withModel(call, (model) ->
             history.orders(call, model, call.accountIn(model), query, page::complete, "orderId", "startTime"))

@@ -13,7 +13,7 @@ import io.lockstep.gateway.model.TradeView;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderExtras;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
@@ -44,7 +44,7 @@ public final class OrderJsonWriter
         final ReferenceData data)
     {
         final Outcome outcome = placement.outcome();
-        final OrderState order = placement.order();
+        final OrderInfo order = placement.order();
         final List<FillReport> fills = placement.fills();
         json.beginObject();
         identity(json, order, instrument, order.clientOrderId());
@@ -65,7 +65,7 @@ public final class OrderJsonWriter
                     .field("price", fill.price(), instrument.priceScale())
                     .field("qty", fill.quantity(), instrument.quantityScale());
                 final Asset feeAsset = feeAsset(data, fill.feeAssetId(), order.side(), instrument);
-                json.field("commission", OrderState.NONE == fill.fee() ? 0 : fill.fee(), feeAsset.scale())
+                json.field("commission", OrderInfo.NONE == fill.fee() ? 0 : fill.fee(), feeAsset.scale())
                     .field("commissionAsset", feeAsset.code())
                     .field("tradeId", fill.tradeId())
                     .endObject();
@@ -93,11 +93,11 @@ public final class OrderJsonWriter
             .field("makerSymbol", instrument.compactSymbol())
             .field("makerOrderId", match.makerOrderId())
             .field("price", match.price(), instrument.priceScale());
-        if (OrderState.NONE != match.takerQuantity())
+        if (OrderInfo.NONE != match.takerQuantity())
         {
             json.field("takerPreventedQuantity", match.takerQuantity(), instrument.quantityScale());
         }
-        if (OrderState.NONE != match.makerQuantity())
+        if (OrderInfo.NONE != match.makerQuantity())
         {
             json.field("makerPreventedQuantity", match.makerQuantity(), instrument.quantityScale());
         }
@@ -108,7 +108,7 @@ public final class OrderJsonWriter
     static void cancelled(
         final HttpCall call,
         final JsonWriter json,
-        final OrderState order,
+        final OrderInfo order,
         final Outcome outcome,
         final Instrument instrument,
         final String cancelId)
@@ -135,7 +135,7 @@ public final class OrderJsonWriter
         final String oldClientOrderId,
         final OrderListView list)
     {
-        final OrderState order = outcome.order();
+        final OrderInfo order = outcome.order();
         final JsonWriter json = duplicate(new JsonWriter().beginObject(), outcome)
             .field("transactTime", call.time(outcome.clusterTimeNs()))
             .field("executionId", outcome.eventSeq())
@@ -168,22 +168,22 @@ public final class OrderJsonWriter
     }
 
     static void queried(
-        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+        final HttpCall call, final JsonWriter json, final OrderInfo order, final Instrument instrument)
     {
         json.beginObject();
         identity(json, order, instrument, order.clientOrderId());
         state(call, json, order, instrument);
-        if (OrderState.NONE == order.stopPrice() && !isStopPriceUnknown(order))
+        if (OrderInfo.NONE == order.stopPrice() && !isStopPriceUnknown(order))
         {
             json.field("stopPrice", 0, instrument.priceScale());
         }
-        if (OrderState.NONE == order.displayQuantity())
+        if (OrderInfo.NONE == order.displayQuantity())
         {
             json.field("icebergQty", 0, instrument.quantityScale());
         }
         json.field("time", call.time(order.createTimeNs()))
             .field("updateTime", call.time(order.updateTimeNs()))
-            .field("isWorking", OrderState.NONE != order.workingTimeNs())
+            .field("isWorking", OrderInfo.NONE != order.workingTimeNs())
             .field("workingTime", workingTime(call, order))
             .endObject();
     }
@@ -215,15 +215,15 @@ public final class OrderJsonWriter
     }
 
     public static void legacyOrder(
-        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+        final HttpCall call, final JsonWriter json, final OrderInfo order, final Instrument instrument)
     {
         json.beginObject()
             .field("order_id", order.orderId())
             .field("cid", order.clientOrderId())
             .field("symbol", instrument.symbol())
             .field("side", Side.BUY == order.side() ? "Buy" : "Sell")
-            .field("order_type", OrderState.NONE == order.price() ? "Market" : "Limit")
-            .field("price", OrderState.NONE == order.price() ? null :
+            .field("order_type", OrderInfo.NONE == order.price() ? "Market" : "Limit")
+            .field("price", OrderInfo.NONE == order.price() ? null :
                 Decimals.toText(order.price(), instrument.priceScale()))
             .field("quantity", quantityOf(order), instrument.quantityScale())
             .field("filled_quantity", order.cumQuantity(), instrument.quantityScale())
@@ -260,7 +260,7 @@ public final class OrderJsonWriter
     }
 
     /** The legacy API's name of the order's status. */
-    public static String legacyStatus(final OrderState order)
+    public static String legacyStatus(final OrderInfo order)
     {
         return switch (order.status())
         {
@@ -273,7 +273,7 @@ public final class OrderJsonWriter
     }
 
     private static void identity(
-        final JsonWriter json, final OrderState order, final Instrument instrument, final String clientOrderId)
+        final JsonWriter json, final OrderInfo order, final Instrument instrument, final String clientOrderId)
     {
         json.field("symbol", instrument.compactSymbol())
             .field("orderId", order.orderId())
@@ -282,7 +282,7 @@ public final class OrderJsonWriter
     }
 
     private static void state(
-        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+        final HttpCall call, final JsonWriter json, final OrderInfo order, final Instrument instrument)
     {
         json.field("price", limitPrice(order), instrument.priceScale())
             .field("origQty", originalQuantity(call, order), instrument.quantityScale())
@@ -299,9 +299,9 @@ public final class OrderJsonWriter
 
     /** The fields that only some orders have. */
     private static void conditionalTerms(
-        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+        final HttpCall call, final JsonWriter json, final OrderInfo order, final Instrument instrument)
     {
-        if (OrderState.NONE != order.stopPrice())
+        if (OrderInfo.NONE != order.stopPrice())
         {
             json.field("stopPrice", order.stopPrice(), instrument.priceScale());
         }
@@ -309,7 +309,7 @@ public final class OrderJsonWriter
         {
             json.field("trailingDelta", order.trailingDelta());
         }
-        if (OrderState.NONE != order.trailingTimeNs())
+        if (OrderInfo.NONE != order.trailingTimeNs())
         {
             json.field("trailingTime", call.time(order.trailingTimeNs()));
         }
@@ -317,14 +317,14 @@ public final class OrderJsonWriter
         {
             // Without a stop price, an order outside a list trails from its creation.
             final boolean hasTrailed =
-                OrderState.NONE == order.stopPrice() && OrderState.NO_LIST == order.orderListId();
+                OrderInfo.NONE == order.stopPrice() && OrderInfo.NO_LIST == order.orderListId();
             json.field("trailingTime", hasTrailed ? call.time(order.createTimeNs()) : -1);
         }
-        if (OrderState.NONE != order.displayQuantity())
+        if (OrderInfo.NONE != order.displayQuantity())
         {
             json.field("icebergQty", order.displayQuantity(), instrument.quantityScale());
         }
-        if (OrderState.NONE != order.expireTimeNs())
+        if (OrderInfo.NONE != order.expireTimeNs())
         {
             json.field("goodTillDate", call.time(order.expireTimeNs()));
         }
@@ -333,15 +333,15 @@ public final class OrderJsonWriter
     }
 
     /** Binance reports a pegged order's price in a field of its own. */
-    private static long limitPrice(final OrderState order)
+    private static long limitPrice(final OrderInfo order)
     {
         return PegPriceType.NONE == order.extras().pegPriceType() ? orZero(order.price()) : 0;
     }
 
-    private static void options(final JsonWriter json, final OrderState order, final Instrument instrument)
+    private static void options(final JsonWriter json, final OrderInfo order, final Instrument instrument)
     {
         final OrderExtras extras = order.extras();
-        if (OrderState.NONE != extras.strategyId())
+        if (OrderInfo.NONE != extras.strategyId())
         {
             json.field("strategyId", extras.strategyId());
         }
@@ -356,7 +356,7 @@ public final class OrderJsonWriter
             {
                 json.field("pegOffsetType", "PRICE_LEVEL").field("pegOffsetValue", extras.pegOffset());
             }
-            if (OrderState.NONE != order.price())
+            if (OrderInfo.NONE != order.price())
             {
                 json.field("peggedPrice", order.price(), instrument.priceScale());
             }
@@ -364,9 +364,9 @@ public final class OrderJsonWriter
     }
 
     private static void expiry(
-        final HttpCall call, final JsonWriter json, final OrderState order, final Instrument instrument)
+        final HttpCall call, final JsonWriter json, final OrderInfo order, final Instrument instrument)
     {
-        if (OrderState.NONE != order.extras().preventedMatchId())
+        if (OrderInfo.NONE != order.extras().preventedMatchId())
         {
             json.field("preventedMatchId", order.extras().preventedMatchId());
         }
@@ -380,7 +380,7 @@ public final class OrderJsonWriter
         }
     }
 
-    private static void selfTradePrevention(final JsonWriter json, final OrderState order)
+    private static void selfTradePrevention(final JsonWriter json, final OrderInfo order)
     {
         final SelfTradePrevention mode = order.selfTradePrevention();
         if (null != mode && SelfTradePrevention.NULL_VAL != mode)
@@ -390,36 +390,36 @@ public final class OrderJsonWriter
     }
 
     /** The cluster still reports orders that the model has evicted, but without their stop price. */
-    private static boolean isStopPriceUnknown(final OrderState order)
+    private static boolean isStopPriceUnknown(final OrderInfo order)
     {
         return null == order.selfTradePrevention() && order.isConditional();
     }
 
     private static long orZero(final long value)
     {
-        return OrderState.NONE == value ? 0 : value;
+        return OrderInfo.NONE == value ? 0 : value;
     }
 
-    private static long workingTime(final HttpCall call, final OrderState order)
+    private static long workingTime(final HttpCall call, final OrderInfo order)
     {
-        return OrderState.NONE == order.workingTimeNs() ? -1 : call.time(order.workingTimeNs());
+        return OrderInfo.NONE == order.workingTimeNs() ? -1 : call.time(order.workingTimeNs());
     }
 
     /** At Binance, self-trade prevention never changes an order's quantity. */
-    private static long originalQuantity(final HttpCall call, final OrderState order)
+    private static long originalQuantity(final HttpCall call, final OrderInfo order)
     {
-        return call.hasBinanceRule() && OrderState.NONE != order.quantity() ? order.originalQuantity() :
+        return call.hasBinanceRule() && OrderInfo.NONE != order.quantity() ? order.originalQuantity() :
             quantityOf(order);
     }
 
-    private static long quantityOf(final OrderState order)
+    private static long quantityOf(final OrderInfo order)
     {
-        return OrderState.NONE == order.quantity() ? order.cumQuantity() : order.quantity();
+        return OrderInfo.NONE == order.quantity() ? order.cumQuantity() : order.quantity();
     }
 
-    static String status(final OrderState order)
+    static String status(final OrderInfo order)
     {
-        return OrderState.statusName(order.status(), order.closeReason());
+        return OrderInfo.statusName(order.status(), order.closeReason());
     }
 
     /** A report without a fee names no fee asset. It defaults to the received asset, from which fees are taken. */

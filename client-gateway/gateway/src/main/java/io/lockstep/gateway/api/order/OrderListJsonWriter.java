@@ -5,7 +5,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ContingencyType;
 
 import java.util.List;
@@ -52,7 +52,7 @@ final class OrderListJsonWriter
             .field("symbol", instrument.compactSymbol());
     }
 
-    private static void orders(final JsonWriter json, final List<OrderState> orders, final Instrument instrument)
+    private static void orders(final JsonWriter json, final List<OrderInfo> orders, final Instrument instrument)
     {
         json.beginArray("orders");
         orders.forEach((order) -> order(json, order.orderId(), order.clientOrderId(), instrument));
@@ -64,14 +64,14 @@ final class OrderListJsonWriter
         final HttpCall call,
         final JsonWriter json,
         final OrderListView list,
-        final List<OrderState> orders,
+        final List<OrderInfo> orders,
         final Outcome outcome,
         final Instrument instrument,
         final String cancelId)
     {
         begin(call, json, list, instrument, outcome.clusterTimeNs());
         OrderJsonWriter.duplicate(json, outcome).beginArray("orderReports");
-        for (final OrderState listed : list.orders(call.hasBinanceRule()))
+        for (final OrderInfo listed : list.orders(call.hasBinanceRule()))
         {
             orders.stream().filter((order) -> order.orderId() == listed.orderId())
                 .forEach((order) -> OrderJsonWriter.cancelled(call, json, order, outcome, instrument, cancelId));

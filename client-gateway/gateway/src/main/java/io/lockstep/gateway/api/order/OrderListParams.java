@@ -9,7 +9,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
@@ -277,7 +277,7 @@ public final class OrderListParams
         final Params params, final Terms terms, final OrderType type, final Names names, final int number)
     {
         final Instrument instrument = terms.instrument();
-        final boolean isConditional = OrderState.isConditional(type);
+        final boolean isConditional = OrderInfo.isConditional(type);
         final boolean hasLimit = OrderParams.hasLimit(type);
         final boolean hasTime = hasLimit && OrderType.LIMIT_MAKER != type;
         if (!hasLimit)
@@ -318,11 +318,11 @@ public final class OrderListParams
             .orderType(type)
             .timeInForce(timeInForce)
             .selfTradePrevention(terms.selfTradePrevention())
-            .price(hasLimit ? names.options().price(params, names.price(), instrument) : OrderState.NONE)
+            .price(hasLimit ? names.options().price(params, names.price(), instrument) : OrderInfo.NONE)
             .quantity(terms.quantity())
-            .stopPrice(hasStop ? OrderParams.price(params, names.stopPrice(), instrument) : OrderState.NONE)
+            .stopPrice(hasStop ? OrderParams.price(params, names.stopPrice(), instrument) : OrderInfo.NONE)
             .displayQuantity(null != names.displayQuantity() && params.has(names.displayQuantity()) ?
-                OrderParams.display(params, names.displayQuantity(), instrument, terms.quantity()) : OrderState.NONE)
+                OrderParams.display(params, names.displayQuantity(), instrument, terms.quantity()) : OrderInfo.NONE)
             .clientOrderId(null == clientOrderId ? idOf(terms.clientListId(), number) : clientOrderId);
         names.options().addTo(order, params);
 

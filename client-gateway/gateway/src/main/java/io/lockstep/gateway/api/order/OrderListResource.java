@@ -22,7 +22,7 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.RejectCode;
@@ -96,9 +96,9 @@ public final class OrderListResource
     }
 
     /** A list has the id of its first order. */
-    private static long listIdOf(final OrderState first)
+    private static long listIdOf(final OrderInfo first)
     {
-        return OrderState.NO_LIST == first.orderListId() ? first.orderId() : first.orderListId();
+        return OrderInfo.NO_LIST == first.orderListId() ? first.orderId() : first.orderListId();
     }
 
     private JsonWriter placed(
@@ -112,7 +112,7 @@ public final class OrderListResource
         final JsonWriter json = new JsonWriter();
         OrderListJsonWriter.begin(call, json, list, instrument, outcome.clusterTimeNs());
         OrderJsonWriter.duplicate(json, outcome).beginArray("orderReports");
-        for (final OrderState order : list.orders(call.hasBinanceRule()))
+        for (final OrderInfo order : list.orders(call.hasBinanceRule()))
         {
             final FillLookup.Placement placement = new FillLookup.Placement(
                 outcome, order, OrderJsonWriter.Detail.FULL == detail ? FillLookup.fillsOf(account, order) : null,
@@ -208,7 +208,7 @@ public final class OrderListResource
         final Instrument instrument,
         final String cancelId)
     {
-        final OrderState first = call.accountIn(model).order(outcome.order().orderId());
+        final OrderInfo first = call.accountIn(model).order(outcome.order().orderId());
         final OrderListView list = null == first ? null :
             model.orderLists().find(call.accountId(), first.orderListId());
         if (null == list)
@@ -237,7 +237,7 @@ public final class OrderListResource
                 write(call, json, list, data);
                 call.reply(json);
             };
-            final OrderListView known = OrderState.NONE == name.orderId() ?
+            final OrderListView known = OrderInfo.NONE == name.orderId() ?
                 model.orderLists().find(call.accountId(), name.clientOrderId()) :
                 model.orderLists().find(call.accountId(), name.orderId());
             if (null == known)

@@ -8,7 +8,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.TimeInForce;
@@ -39,7 +39,7 @@ record OrderOptionParams(String prefix)
     /** The limit price, which a pegged order may omit. */
     long price(final Params params, final String priceName, final Instrument instrument)
     {
-        return params.has(name("PegPriceType")) && !params.has(priceName) ? OrderState.NONE :
+        return params.has(name("PegPriceType")) && !params.has(priceName) ? OrderInfo.NONE :
             OrderParams.price(params, priceName, instrument);
     }
 

@@ -9,7 +9,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
@@ -58,8 +58,8 @@ public final class OrderParams
     static OrderIdentifier orderName(final Params params, final String idName, final String clientIdName)
     {
         final OrderIdentifier name = new OrderIdentifier(
-            params.optionalLong(idName, 1, MAX_ID, OrderState.NONE), params.optionalRequestId(clientIdName));
-        if (OrderState.NONE == name.orderId() && null == name.clientOrderId())
+            params.optionalLong(idName, 1, MAX_ID, OrderInfo.NONE), params.optionalRequestId(clientIdName));
+        if (OrderInfo.NONE == name.orderId() && null == name.clientOrderId())
         {
             throw unnamed(idName, clientIdName);
         }
@@ -158,8 +158,8 @@ public final class OrderParams
         final boolean isGtc = call.hasBinanceRule() && (isByQuoteOnly || !params.has("quoteOrderQty"));
         order.timeInForce(isGtc ? TimeInForce.GTC : TimeInForce.IOC)
             .selfTradePrevention(selfTradePrevention(params))
-            .quantity(isByQuoteOnly ? OrderState.NONE : quantity(params, "quantity", instrument))
-            .quoteQuantity(params.optionalDecimal("quoteOrderQty", instrument.quote().scale(), OrderState.NONE));
+            .quantity(isByQuoteOnly ? OrderInfo.NONE : quantity(params, "quantity", instrument))
+            .quoteQuantity(params.optionalDecimal("quoteOrderQty", instrument.quote().scale(), OrderInfo.NONE));
         return 0;
     }
 
@@ -195,9 +195,9 @@ public final class OrderParams
             forbid(params, "quantity", "send quantity or quoteOrderQty");
         }
         order.selfTradePrevention(selfTradePrevention(params))
-            .quantity(isByQuote ? OrderState.NONE : quantity(params, "quantity", instrument))
+            .quantity(isByQuote ? OrderInfo.NONE : quantity(params, "quantity", instrument))
             .quoteQuantity(
-                isByQuote ? params.mandatoryDecimal("quoteOrderQty", instrument.quote().scale()) : OrderState.NONE)
+                isByQuote ? params.mandatoryDecimal("quoteOrderQty", instrument.quote().scale()) : OrderInfo.NONE)
             .stopPrice(stopPrice(params, instrument, trailingDelta));
         return trailingDelta;
     }
@@ -226,7 +226,7 @@ public final class OrderParams
         requireEither(params, "stopPrice", "trailingDelta");
 
         return 0 == trailingDelta || params.has("stopPrice") ? price(params, "stopPrice", instrument) :
-            OrderState.NONE;
+            OrderInfo.NONE;
     }
 
     /** A mandatory price. More decimals than the market has count as a tick size violation. */
@@ -300,7 +300,7 @@ public final class OrderParams
             return params.mandatoryTimeNs("goodTillDate");
         }
         forbid(params, "goodTillDate", "only with timeInForce GTD");
-        return OrderState.NONE;
+        return OrderInfo.NONE;
     }
 
     private static long display(
@@ -308,7 +308,7 @@ public final class OrderParams
     {
         if (!params.has("icebergQty"))
         {
-            return OrderState.NONE;
+            return OrderInfo.NONE;
         }
         if (TimeInForce.GTC != timeInForce && TimeInForce.GTD != timeInForce)
         {

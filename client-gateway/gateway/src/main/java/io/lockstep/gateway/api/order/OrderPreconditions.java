@@ -13,7 +13,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.Optional;
@@ -119,7 +119,7 @@ public final class OrderPreconditions
             return completedFuture(false);
         }
         final QueryOrder query =
-            new QueryOrder(call.accountId(), order.terms().instrumentId(), OrderState.NONE, order.requestId());
+            new QueryOrder(call.accountId(), order.terms().instrumentId(), OrderInfo.NONE, order.requestId());
 
         return cluster.submit(call, query).thenApply((outcome) ->
         {
@@ -135,7 +135,7 @@ public final class OrderPreconditions
     }
 
     /** Whether the order's owner had cancelled it when this request was signed, which frees its client order id. */
-    boolean isSignedAfterCancel(final HttpCall call, final OrderState order)
+    boolean isSignedAfterCancel(final HttpCall call, final OrderInfo order)
     {
         return switch (order.closeReason())
         {
@@ -196,7 +196,7 @@ public final class OrderPreconditions
     }
 
     public static Optional<ApiException> violation(
-        final OrderState order, final OrderIdentifier name, final CancelRestriction restriction)
+        final OrderInfo order, final OrderIdentifier name, final CancelRestriction restriction)
     {
         try
         {

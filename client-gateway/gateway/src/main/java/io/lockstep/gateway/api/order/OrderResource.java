@@ -23,7 +23,7 @@ import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -132,7 +132,7 @@ public final class OrderResource
 
     private boolean isSignedAfterCancel(final HttpCall call, final ReadModel model, final NewOrder order)
     {
-        final OrderState old = call.accountIn(model).order(order.requestId());
+        final OrderInfo old = call.accountIn(model).order(order.requestId());
         return null != old && preconditions.isSignedAfterCancel(call, old);
     }
 
@@ -209,10 +209,10 @@ public final class OrderResource
 
     /** Cancelling an order of a list cancels the whole list, so the response then describes the list. */
     private CompletableFuture<JsonWriter> cancelled(
-        final HttpCall call, final Cancellation wanted, final Outcome outcome, final OrderState order)
+        final HttpCall call, final Cancellation wanted, final Outcome outcome, final OrderInfo order)
     {
         final JsonWriter json = new JsonWriter();
-        if (OrderState.NO_LIST == order.orderListId())
+        if (OrderInfo.NO_LIST == order.orderListId())
         {
             OrderJsonWriter.cancelled(call, json, order, outcome, wanted.instrument(), wanted.cancelId());
             return completedFuture(json);
@@ -234,7 +234,7 @@ public final class OrderResource
     }
 
     /** The report of an order cancelled right after its placement may lack terms, which the model supplies. */
-    private CompletableFuture<OrderState> withTerms(final HttpCall call, final OrderState order)
+    private CompletableFuture<OrderInfo> withTerms(final HttpCall call, final OrderInfo order)
     {
         if (null != order.selfTradePrevention())
         {
@@ -244,7 +244,7 @@ public final class OrderResource
             call,
             (model) ->
             {
-                final OrderState known = call.accountIn(model).order(order.orderId());
+                final OrderInfo known = call.accountIn(model).order(order.orderId());
                 return null == known ? order : OrderView.snapshotOf(known);
             },
             () -> order);
@@ -267,14 +267,14 @@ public final class OrderResource
      * @param order a copy, or null if the model lacks the order.
      * @param chainId identifies the exchange in a later query of the CQL store.
      */
-    private record Lookup(OrderState order, long chainId)
+    private record Lookup(OrderInfo order, long chainId)
     {
     }
 
     private static Lookup lookUp(
         final HttpCall call, final ReadModel model, final OrderIdentifier name, final Instrument instrument)
     {
-        final OrderState order = name.find(call.accountIn(model));
+        final OrderInfo order = name.find(call.accountIn(model));
         final boolean isFound = null != order && order.instrumentId() == instrument.instrumentId();
         return new Lookup(isFound ? OrderView.snapshotOf(order) : null, model.chainId());
     }
@@ -305,7 +305,7 @@ public final class OrderResource
     private CompletableFuture<Void> queryStore(
         final HttpCall call, final OrderIdentifier name, final Instrument instrument)
     {
-        if (OrderState.NONE == name.orderId())
+        if (OrderInfo.NONE == name.orderId())
         {
             return cluster.withModel(call, (model) -> history.order(
                 call, model, instrument, name.clientOrderId(),
@@ -326,7 +326,7 @@ public final class OrderResource
     }
 
     private static void replyQueried(
-        final HttpCall call, final OrderIdentifier name, final OrderState order, final Instrument instrument)
+        final HttpCall call, final OrderIdentifier name, final OrderInfo order, final Instrument instrument)
     {
         name.requireNames(order, RejectCodeMapper.Request.QUERY);
         if (!call.tryReply(new CallResult.Orders(List.of(order))))

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.fix.order;
 
 import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Outcome;
-import io.lockstep.gateway.cluster.Requester;
 import io.netty.util.concurrent.EventExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,7 +115,7 @@ final class DisconnectGuard
     private CompletableFuture<Outcome.Kind> submit(final ClusterCommand command)
     {
         return port
-            .submit(new Requester(Requester.Lane.CANCEL, accountId), command, null, Long.MAX_VALUE, Runnable::run)
+            .submit(new Caller(Caller.Lane.CANCEL, accountId), command, null, Long.MAX_VALUE, Runnable::run)
             .handle((outcome, error) -> null == outcome ? Outcome.Kind.NOT_SENT : outcome.kind());
     }
 }

@@ -10,7 +10,7 @@ import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.order.OrderTranslator.Route;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
@@ -49,7 +49,7 @@ final class OrderChangePlanner
     static Route routeOf(
         final FixFields request,
         final OrderIdentifier name,
-        final OrderState old,
+        final OrderInfo old,
         final ReferenceData data,
         final boolean isGuarded)
     {
@@ -93,12 +93,12 @@ final class OrderChangePlanner
         return OrderTranslator.replace(request, old, Decimals.toText(quantity - old.cumQuantity(), scale), filled);
     }
 
-    private static boolean keepsTerms(final FixFields request, final OrderState old, final Instrument instrument)
+    private static boolean keepsTerms(final FixFields request, final OrderInfo old, final Instrument instrument)
     {
         final OrderType type = OrderTranslator.typeOf(request, FixProfile.PLAIN);
         final String timeInForce = OrderTranslator.timeInForceOf(request, type, FixProfile.PLAIN);
         final long expireTimeNs =
-            request.has(EXPIRE_TIME) ? TimeUnit.MICROSECONDS.toNanos(request.timeUs(EXPIRE_TIME)) : OrderState.NONE;
+            request.has(EXPIRE_TIME) ? TimeUnit.MICROSECONDS.toNanos(request.timeUs(EXPIRE_TIME)) : OrderInfo.NONE;
         return type == old.orderType() && (null == timeInForce || timeInForce.equals(old.timeInForce().name())) &&
             expireTimeNs == old.expireTimeNs() && !request.has(CASH_ORDER_QTY) &&
             (!request.has(SELF_TRADE_PREVENTION_MODE) ||
@@ -110,7 +110,7 @@ final class OrderChangePlanner
 
     private static boolean isEqual(final FixFields request, final int tag, final long mantissa, final int scale)
     {
-        return OrderState.NONE == mantissa ? !request.has(tag) :
+        return OrderInfo.NONE == mantissa ? !request.has(tag) :
             request.has(tag) && mantissa == Decimals.parse(request.required(tag), scale);
     }
 

@@ -3,7 +3,7 @@ package io.lockstep.gateway.fix.order;
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.OrderIdentifier;
-import io.lockstep.gateway.cluster.Requester;
+import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
@@ -16,7 +16,7 @@ import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -142,7 +142,7 @@ final class OrderMessageHandler
         {
             if (isPlain && RejectCode.DUPLICATE_CLIENT_ORDER_ID == error.reject())
             {
-                lookUp(new OrderIdentifier(OrderState.NONE, message.required(CL_ORD_ID)), error, (first) -> answer(
+                lookUp(new OrderIdentifier(OrderInfo.NONE, message.required(CL_ORD_ID)), error, (first) -> answer(
                     null == first ? rejects.order(message, error) :
                     rejects.duplicate(message, error, first, shared.port.referenceData())));
             }
@@ -212,7 +212,7 @@ final class OrderMessageHandler
     private OrderIdentifier oldOrder()
     {
         final String text = OrderTranslator.orderIdOf(message);
-        final long orderId = null == text ? OrderState.NONE : Math.max(0, Decimals.parse(text, 0));
+        final long orderId = null == text ? OrderInfo.NONE : Math.max(0, Decimals.parse(text, 0));
         return new OrderIdentifier(orderId, message.required(ORIG_CL_ORD_ID));
     }
 
@@ -314,13 +314,13 @@ final class OrderMessageHandler
             .add(ORD_STATUS_REQ_ID, message.optional(ORD_STATUS_REQ_ID))));
     }
 
-    private FixWriter statusOf(final OrderState order)
+    private FixWriter statusOf(final OrderInfo order)
     {
         return new ReportWriter(session.profile()).state(order, shared.port.referenceData(), 'I', "0");
     }
 
     /** The consumer gets null if there is no such order. */
-    private void query(final Route route, final Consumer<OrderState> consumer)
+    private void query(final Route route, final Consumer<OrderInfo> consumer)
     {
         call(route, (result) ->
         {
@@ -349,7 +349,7 @@ final class OrderMessageHandler
                 rejectMessage(failed.error());
                 return;
             }
-            final List<OrderState> orders = ((CallResult.Orders)result).orders();
+            final List<OrderInfo> orders = ((CallResult.Orders)result).orders();
             queue.addAll(IntStream.range(0, Math.max(1, orders.size()))
                 .<Supplier<FixWriter>>mapToObj((index) -> () ->
                     (orders.isEmpty() ? rejects.noStatus(message) : statusOf(orders.get(index)))
@@ -417,11 +417,11 @@ final class OrderMessageHandler
     }
 
     /** Reads an order, or null, for a reply that must state its status. Without the model it rejects the message. */
-    private void lookUp(final OrderIdentifier name, final ApiException fallback, final Consumer<OrderState> consumer)
+    private void lookUp(final OrderIdentifier name, final ApiException fallback, final Consumer<OrderInfo> consumer)
     {
         final long accountId = session.key().accountId();
         shared.port.read(
-            new Requester(Requester.Lane.CANCEL, accountId),
+            new Caller(Caller.Lane.CANCEL, accountId),
             (model) ->
             {
                 final AccountView account = model.account(accountId);

@@ -5,7 +5,7 @@ import io.lockstep.gateway.api.order.CancelReplaceResource;
 import io.lockstep.gateway.fix.FixFields;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixRejectException;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderType;
 
 import java.util.Map;
@@ -124,7 +124,7 @@ final class OrderTranslator
      * @param filledQuantity of the whole chain, as deducted from {@code quantity}.
      */
     static Route replace(
-        final FixFields request, final OrderState old, final String quantity, final long filledQuantity)
+        final FixFields request, final OrderInfo old, final String quantity, final long filledQuantity)
     {
         final Params params = orderParams(request, FixProfile.PLAIN, quantity);
         params.add("cancelOrderId", Long.toString(old.orderId()));

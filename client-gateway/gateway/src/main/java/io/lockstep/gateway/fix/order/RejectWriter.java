@@ -5,7 +5,7 @@ import io.lockstep.gateway.fix.FixMessage;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.FixWriter;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.RejectCode;
 
@@ -84,7 +84,7 @@ final class RejectWriter
 
     /** FIX 4.4 rejects a duplicate with the state of the order that has the id. */
     FixWriter duplicate(
-        final FixMessage request, final ApiException error, final OrderState first, final ReferenceData data)
+        final FixMessage request, final ApiException error, final OrderInfo first, final ReferenceData data)
     {
         return addError(reports.state(first, data, '8', idOf(request)).add(ORD_REJ_REASON, 6), error);
     }
@@ -124,7 +124,7 @@ final class RejectWriter
     }
 
     /** For the plain profile. The order is null if there is none. */
-    FixWriter change(final FixMessage request, final ApiException error, final OrderState order)
+    FixWriter change(final FixMessage request, final ApiException error, final OrderInfo order)
     {
         final char status = null == order ? '8' : reports.statusOf(order);
         final FixWriter message = session.message("9")

@@ -4,7 +4,7 @@ import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.PreventedMatch;
 import io.lockstep.projection.OrderChange;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 
 /** An event of an account, which each of its sessions encodes for its own profile. Immutable. */
@@ -41,7 +41,7 @@ sealed interface Report
      * @param trailingOrder a copy with the order's trailing distance and time.
      */
     record OfOrder(
-        OrderState order,
+        OrderInfo order,
         OrderChange change,
         AccountTrade fill,
         PreventedMatch preventedMatch,
@@ -49,10 +49,10 @@ sealed interface Report
         long eventSeq,
         long timeNs,
         ReferenceData data,
-        OrderState trailingOrder) implements Report
+        OrderInfo trailingOrder) implements Report
     {
         OfOrder(
-            final OrderState order,
+            final OrderInfo order,
             final OrderChange change,
             final AccountTrade fill,
             final PreventedMatch preventedMatch,
@@ -83,7 +83,7 @@ sealed interface Report
             return eventSeq + "-" + order.orderId();
         }
 
-        OfOrder trailingAs(final OrderState later)
+        OfOrder trailingAs(final OrderInfo later)
         {
             return new OfOrder(
                 order, change, fill, preventedMatch, replacedClientOrderId, eventSeq, timeNs, data, later);

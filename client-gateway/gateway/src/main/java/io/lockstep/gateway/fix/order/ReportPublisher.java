@@ -5,7 +5,7 @@ import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderChange;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
@@ -65,7 +65,7 @@ public final class ReportPublisher implements ModelObserver
      */
     @Override
     public void onEarlyAcceptance(
-        final OrderState order, final long eventSeq, final long accountSeq, final ReferenceData data)
+        final OrderInfo order, final long eventSeq, final long accountSeq, final ReferenceData data)
     {
         if (isWanted(order.accountId()) && accountSeqs.get(order.accountId()) + 1 == accountSeq)
         {
@@ -83,7 +83,7 @@ public final class ReportPublisher implements ModelObserver
     }
 
     @Override
-    public void onOrder(final OrderState order, final OrderChange change)
+    public void onOrder(final OrderInfo order, final OrderChange change)
     {
         if (earlyEventSeqs.remove(model.eventSeq()) || !isWanted(order.accountId()))
         {
@@ -104,13 +104,13 @@ public final class ReportPublisher implements ModelObserver
             replacedClientOrderId = order.clientOrderId();
             replacedEventSeq = model.eventSeq();
         }
-        if (OrderChange.AMENDED == change && OrderState.NO_LIST != order.orderListId())
+        if (OrderChange.AMENDED == change && OrderInfo.NO_LIST != order.orderListId())
         {
             addList(model.orderLists().find(order.accountId(), order.orderListId()), true);
         }
     }
 
-    private void completeLastFill(final OrderState order)
+    private void completeLastFill(final OrderInfo order)
     {
         final List<Report> own = reports.getOrDefault(order.accountId(), List.of());
         for (int i = own.size() - 1; i >= 0; i--)
@@ -125,7 +125,7 @@ public final class ReportPublisher implements ModelObserver
     }
 
     @Override
-    public void onFill(final OrderState order, final AccountTrade fill)
+    public void onFill(final OrderInfo order, final AccountTrade fill)
     {
         if (isWanted(order.accountId()))
         {
@@ -174,7 +174,7 @@ public final class ReportPublisher implements ModelObserver
         if (report instanceof Report.OfOrder stop && OrderChange.ACCEPTED == stop.change() &&
             stop.order().isConditional())
         {
-            final OrderState later = model.order(stop.order().orderId());
+            final OrderInfo later = model.order(stop.order().orderId());
             return null == later ? stop : stop.trailingAs(OrderView.snapshotOf(later));
         }
         return report;

@@ -12,7 +12,7 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderExtras;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ContingencyType;
@@ -129,7 +129,7 @@ final class ReportWriter
 
     private FixWriter execution(final Report.OfOrder report)
     {
-        final OrderState order = report.order();
+        final OrderInfo order = report.order();
         final Instrument instrument = report.data().instrument(order.instrumentId());
         final char status = OrderChange.COMPLETED == report.change() ? '2' : statusOf(order);
         final char execType = execTypeOf(report, status);
@@ -158,7 +158,7 @@ final class ReportWriter
 
     private static String previousIdOf(final Report.OfOrder report)
     {
-        final OrderState order = report.order();
+        final OrderInfo order = report.order();
         return null != report.replacedClientOrderId() ? report.replacedClientOrderId() :
             order.oldClientOrderId().isEmpty() ? order.clientOrderId() : order.oldClientOrderId();
     }
@@ -181,7 +181,7 @@ final class ReportWriter
     }
 
     /** In FIX 4.4 only time expires an order, and the rest of an IOC order is cancelled. */
-    char statusOf(final OrderState order)
+    char statusOf(final OrderInfo order)
     {
         return switch (order.status())
         {
@@ -195,9 +195,9 @@ final class ReportWriter
     }
 
     /** The plain profile's OrderQty and CumQty include the fills of the orders that this one has replaced. */
-    private long earlierQuantityOf(final OrderState order)
+    private long earlierQuantityOf(final OrderInfo order)
     {
-        return isPlain && OrderState.NONE != order.quantity() ? order.extras().earlierFilledQuantity() : 0;
+        return isPlain && OrderInfo.NONE != order.quantity() ? order.extras().earlierFilledQuantity() : 0;
     }
 
     static boolean isClosed(final char status)
@@ -206,7 +206,7 @@ final class ReportWriter
     }
 
     /** A report of an order's present state, for the plain profile. */
-    FixWriter state(final OrderState order, final ReferenceData data, final char execType, final String execId)
+    FixWriter state(final OrderInfo order, final ReferenceData data, final char execType, final String execId)
     {
         final FixWriter message = new FixWriter(profile, "8")
             .add(EXEC_ID, execId)
@@ -217,11 +217,11 @@ final class ReportWriter
     }
 
     private FixWriter addOrder(
-        final FixWriter message, final OrderState order, final Instrument instrument, final char status)
+        final FixWriter message, final OrderInfo order, final Instrument instrument, final char status)
     {
         final int quantityScale = instrument.quantityScale();
         final boolean isPegged = PegPriceType.NONE != order.extras().pegPriceType();
-        final boolean hasLeaves = !isClosed(status) && OrderState.NONE != order.quantity();
+        final boolean hasLeaves = !isClosed(status) && OrderInfo.NONE != order.quantity();
         final long earlier = earlierQuantityOf(order);
         message.add(ORDER_ID, order.orderId())
             .add(ORD_STATUS, status)
@@ -237,8 +237,8 @@ final class ReportWriter
             .add(MAX_FLOOR, decimal(order.displayQuantity(), quantityScale))
             .add(CUM_QTY, decimal(earlier + order.cumQuantity(), quantityScale))
             .add(LEAVES_QTY, decimal(hasLeaves ? order.quantity() - order.cumQuantity() : 0, quantityScale))
-            .add(WORKING_INDICATOR, OrderState.NONE != order.workingTimeNs());
-        if (OrderState.NO_LIST != order.orderListId())
+            .add(WORKING_INDICATOR, OrderInfo.NONE != order.workingTimeNs());
+        if (OrderInfo.NO_LIST != order.orderListId())
         {
             message.add(LIST_ID, order.orderListId());
         }
@@ -249,7 +249,7 @@ final class ReportWriter
         return message;
     }
 
-    private static String averagePrice(final OrderState order, final Instrument instrument)
+    private static String averagePrice(final OrderInfo order, final Instrument instrument)
     {
         return 0 == order.cumQuantity() ? "0" : BigDecimal.valueOf(order.cumQuoteAmount(), instrument.quote().scale())
             .divide(
@@ -305,7 +305,7 @@ final class ReportWriter
     private static void addBinanceState(
         final FixWriter message, final Report.OfOrder report, final Instrument instrument)
     {
-        final OrderState order = report.order();
+        final OrderInfo order = report.order();
         final boolean isExpired = OrderChange.ENDED == report.change() && ExpiryReasonMapper.isExpired(order, true);
         message.add(LAST_QTY, null == report.fill() ? decimal(0, instrument.quantityScale()) : null)
             .add(CUM_QUOTE_QTY, decimal(order.cumQuoteAmount(), instrument.quote().scale()))
@@ -333,7 +333,7 @@ final class ReportWriter
         }
     }
 
-    static String selfTradeModeOf(final OrderState order)
+    static String selfTradeModeOf(final OrderInfo order)
     {
         return switch (order.selfTradePrevention())
         {
@@ -348,7 +348,7 @@ final class ReportWriter
 
     private static void addExtras(final FixWriter message, final OrderExtras extras)
     {
-        if (OrderState.NONE != extras.strategyId())
+        if (OrderInfo.NONE != extras.strategyId())
         {
             message.add(STRATEGY_ID, extras.strategyId());
         }
@@ -367,7 +367,7 @@ final class ReportWriter
         }
     }
 
-    private static void addTrigger(final FixWriter message, final OrderState order)
+    private static void addTrigger(final FixWriter message, final OrderInfo order)
     {
         message.add(TRIGGER_TYPE, '4').add(TRIGGER_ACTION, '1').add(TRIGGER_PRICE_TYPE, '2')
             .add(TRIGGER_PRICE_DIRECTION, OrderTypes.isRising(order.orderType(), order.side()) ? 'U' : 'D');
@@ -399,7 +399,7 @@ final class ReportWriter
 
     private static void addTime(final FixWriter message, final int tag, final long timeNs)
     {
-        if (OrderState.NONE != timeNs)
+        if (OrderInfo.NONE != timeNs)
         {
             message.addTime(tag, micros(timeNs));
         }
@@ -413,6 +413,6 @@ final class ReportWriter
     /** Null for an absent number, which leaves its field out. */
     private static String decimal(final long mantissa, final int scale)
     {
-        return OrderState.NONE == mantissa ? null : Decimals.toText(mantissa, scale);
+        return OrderInfo.NONE == mantissa ? null : Decimals.toText(mantissa, scale);
     }
 }

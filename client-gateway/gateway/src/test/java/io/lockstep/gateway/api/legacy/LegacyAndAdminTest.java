@@ -8,7 +8,7 @@ import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -186,7 +186,7 @@ class LegacyAndAdminTest
     void shouldAdminister()
     {
         http.cluster.answer = (command) -> new Outcome(
-            Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 0, null, List.of(), OrderState.NONE, OrderState.NONE,
+            Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 0, null, List.of(), OrderInfo.NONE, OrderInfo.NONE,
             false, -2, 640, 0, false, null);
         final String admin = "/api/v1/admin/";
         assertOk(http.json(admin + "assets", "{\"assetId\":3,\"code\":\"ETH\",\"scale\":8}", http.admin));

@@ -3,8 +3,8 @@ package io.lockstep.gateway.api.market;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderLimits;
-import io.lockstep.projection.OrderState;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import org.junit.jupiter.api.AfterEach;
@@ -52,7 +52,7 @@ class TradingRulesTest
     @Test
     void shouldGiveFiltersEightDecimalsOrMore()
     {
-        http.cluster.script.instrument(3, "WHOLE", 10, 0, OrderState.NONE);
+        http.cluster.script.instrument(3, "WHOLE", 10, 0, OrderInfo.NONE);
         final String info = get("exchangeInfo?symbol=WHOLE");
         assertHas("\"tickSize\":\"0.0000000001\"", info);
         assertHas("\"minQty\":\"1.00000000\",\"maxQty\":\"1000000000.00000000\",\"stepSize\":\"1.00000000\"", info);

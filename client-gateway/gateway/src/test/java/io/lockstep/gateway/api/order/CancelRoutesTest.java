@@ -10,7 +10,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.RejectCode;
@@ -64,8 +64,8 @@ class CancelRoutesTest
         {
             final HttpResponse<String> response = http.signed(
                 "DELETE", ORDER, "symbol=BTCUSDT&origClientOrderId=c1&cancelRestrictions=" + restriction, http.alice);
-            final ClusterCommand query = new QueryOrder(ALICE, 1, OrderState.NONE, "c1");
-            final ClusterCommand cancel = new CancelOrder(ALICE, 1, OrderState.NONE, "c1");
+            final ClusterCommand query = new QueryOrder(ALICE, 1, OrderInfo.NONE, "c1");
+            final ClusterCommand cancel = new CancelOrder(ALICE, 1, OrderInfo.NONE, "c1");
             assertEquals(isCancelled ? List.of(query, cancel) : List.of(query), http.cluster.commands);
             if (isCancelled)
             {

@@ -7,7 +7,7 @@ import io.lockstep.gateway.api.RequestWeights;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.Outcome;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.AfterEach;
@@ -197,7 +197,7 @@ public class OrderBatchTest
         assertEquals(
             List.of(
                 new CancelOrder(HttpFixture.ALICE, 1, 7, null), new CancelOrder(HttpFixture.ALICE, 1, 42, null),
-                new CancelOrder(HttpFixture.ALICE, 1, OrderState.NONE, "c1")),
+                new CancelOrder(HttpFixture.ALICE, 1, OrderInfo.NONE, "c1")),
             http.cluster.commands);
     }
 

@@ -8,7 +8,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.projection.OrderExtras;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -63,10 +63,10 @@ class OrderChangeRoutesTest
     {
         return Outcome.ofOrder(
             new OrderReport(
-                orderId, HttpFixture.ALICE, 1, "c2", 5_100_000, 20_000, OrderState.NONE, OrderState.NONE,
-                OrderState.NONE, OrderState.NONE, 0, 0, OrderStatus.NEW, CloseReason.NONE, Side.SELL, OrderType.LIMIT,
+                orderId, HttpFixture.ALICE, 1, "c2", 5_100_000, 20_000, OrderInfo.NONE, OrderInfo.NONE,
+                OrderInfo.NONE, OrderInfo.NONE, 0, 0, OrderStatus.NEW, CloseReason.NONE, Side.SELL, OrderType.LIMIT,
                 TimeInForce.GTC, SelfTradePrevention.EXPIRE_TAKER, 1_700_000_000_001_000_000L,
-                1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderState.NO_LIST, 0, OrderExtras.NONE),
+                1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderInfo.NO_LIST, 0, OrderExtras.NONE),
             List.of(), 10, 1_700_000_000_002_000_000L, false);
     }
 
@@ -218,11 +218,11 @@ class OrderChangeRoutesTest
         http.signed(
             "PUT", AMEND, "symbol=BTCUSDT&origClientOrderId=c1&newClientOrderId=c1&newQty=0.02", http.alice);
         assertEquals(
-            new AmendOrder(HttpFixture.ALICE, 1, OrderState.NONE, "c1", 20_000, null), http.cluster.commands.get(1));
+            new AmendOrder(HttpFixture.ALICE, 1, OrderInfo.NONE, "c1", 20_000, null), http.cluster.commands.get(1));
         final String renamed = http.signed(
             "PUT", AMEND, "symbol=BTCUSDT&origClientOrderId=c1&newClientOrderId=c2&newQty=0.02", http.alice).body();
         assertEquals(
-            new AmendOrder(HttpFixture.ALICE, 1, OrderState.NONE, "c1", 20_000, "c2"), http.cluster.commands.get(2));
+            new AmendOrder(HttpFixture.ALICE, 1, OrderInfo.NONE, "c1", 20_000, "c2"), http.cluster.commands.get(2));
         assertTrue(renamed.contains("\"origClientOrderId\":\"c1\",\"clientOrderId\":\"c2\""), renamed);
     }
 
@@ -255,7 +255,7 @@ class OrderChangeRoutesTest
     {
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, eventSeq, 1_700_000_000_002_000_000L, null, List.of(),
-            OrderState.NONE, OrderState.NONE, false, 0, 0, affectedOrders, false, null);
+            OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, affectedOrders, false, null);
     }
 
     @Test

@@ -12,7 +12,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.RestartedModel;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderStatus;
@@ -123,21 +123,21 @@ class OrderListRoutesTest
     void shouldSendTheProfitFirstWhicheverSideItIsOn() throws IOException
     {
         final OrderListRequest sale = list(ContingencyType.OCO);
-        fill(sale.first(), Side.SELL, OrderType.LIMIT_MAKER, 6_000_000, OrderState.NONE, "l1:1");
+        fill(sale.first(), Side.SELL, OrderType.LIMIT_MAKER, 6_000_000, OrderInfo.NONE, "l1:1");
         fill(sale.second(), Side.SELL, OrderType.STOP_LOSS_LIMIT, 3_900_000, 4_000_000, "l1:2");
         assertSends(sale, OCO, SALE);
         assertSends(sale, "/api/v3/order/oco", "symbol=BTCUSDT&side=SELL&quantity=0.01&listClientOrderId=l1" +
             "&price=60000&stopPrice=40000&stopLimitPrice=39000&stopLimitTimeInForce=GTC");
         final OrderListRequest buy = list(ContingencyType.OCO);
-        fill(buy.first(), Side.BUY, OrderType.TAKE_PROFIT, OrderState.NONE, 4_000_000, "b");
-        fill(buy.second(), Side.BUY, OrderType.STOP_LOSS, OrderState.NONE, 6_000_000, "a");
+        fill(buy.first(), Side.BUY, OrderType.TAKE_PROFIT, OrderInfo.NONE, 4_000_000, "b");
+        fill(buy.second(), Side.BUY, OrderType.STOP_LOSS, OrderInfo.NONE, 6_000_000, "a");
         assertSends(buy, OCO, "symbol=BTCUSDT&side=BUY&quantity=0.01&aboveType=STOP_LOSS&aboveStopPrice=60000" +
             "&aboveClientOrderId=a&belowType=TAKE_PROFIT&belowStopPrice=40000&belowClientOrderId=b" +
             "&listClientOrderId=l1");
         final OrderListRequest iceberg = list(ContingencyType.OCO).selfTradePrevention(SelfTradePrevention.NONE);
-        fill(iceberg.first(), Side.SELL, OrderType.LIMIT_MAKER, 6_000_000, OrderState.NONE, "l1:1")
+        fill(iceberg.first(), Side.SELL, OrderType.LIMIT_MAKER, 6_000_000, OrderInfo.NONE, "l1:1")
             .displayQuantity(2_000);
-        fill(iceberg.second(), Side.SELL, OrderType.STOP_LOSS, OrderState.NONE, 4_000_000, "l1:2");
+        fill(iceberg.second(), Side.SELL, OrderType.STOP_LOSS, OrderInfo.NONE, 4_000_000, "l1:2");
         assertSends(
             iceberg, OCO, SHORT_SALE + "&aboveIcebergQty=0.002&selfTradePreventionMode=NONE&listClientOrderId=l1");
     }
@@ -148,13 +148,13 @@ class OrderListRoutesTest
         final String working = "symbol=BTCUSDT&listClientOrderId=l1&workingType=LIMIT&workingSide=BUY" +
             "&workingPrice=50000&workingQuantity=0.01&workingTimeInForce=GTC&pendingSide=SELL&pendingQuantity=0.01";
         final OrderListRequest oto = list(ContingencyType.OTO);
-        fill(oto.first(), Side.BUY, OrderType.LIMIT, 5_000_000, OrderState.NONE, "l1:1");
-        fill(oto.second(), Side.SELL, OrderType.MARKET, OrderState.NONE, OrderState.NONE, "l1:2");
+        fill(oto.first(), Side.BUY, OrderType.LIMIT, 5_000_000, OrderInfo.NONE, "l1:1");
+        fill(oto.second(), Side.SELL, OrderType.MARKET, OrderInfo.NONE, OrderInfo.NONE, "l1:2");
         assertSends(oto, "/api/v3/orderList/oto", working + "&pendingType=MARKET");
         final OrderListRequest otoco = list(ContingencyType.OTOCO).trailingDeltas(0, 0, 150);
-        fill(otoco.first(), Side.BUY, OrderType.LIMIT, 5_000_000, OrderState.NONE, "l1:1");
-        fill(otoco.second(), Side.SELL, OrderType.LIMIT_MAKER, 6_000_000, OrderState.NONE, "l1:2");
-        fill(otoco.third(), Side.SELL, OrderType.STOP_LOSS, OrderState.NONE, OrderState.NONE, "l1:3");
+        fill(otoco.first(), Side.BUY, OrderType.LIMIT, 5_000_000, OrderInfo.NONE, "l1:1");
+        fill(otoco.second(), Side.SELL, OrderType.LIMIT_MAKER, 6_000_000, OrderInfo.NONE, "l1:2");
+        fill(otoco.third(), Side.SELL, OrderType.STOP_LOSS, OrderInfo.NONE, OrderInfo.NONE, "l1:3");
         assertSends(otoco, "/api/v3/orderList/otoco", working + "&pendingAboveType=LIMIT_MAKER" +
             "&pendingAbovePrice=60000&pendingBelowType=STOP_LOSS&pendingBelowTrailingDelta=150");
     }
@@ -346,7 +346,7 @@ class OrderListRoutesTest
                 .closed(12, ALICE, Side.SELL, OrderStatus.CANCELED, CloseReason.MASS_CANCEL, 0, 0, 1_000_000);
             return new Outcome(
                 Outcome.Kind.APPLIED, RejectCode.NONE, null, script.eventSeq(), 1_700_000_000_002_000_000L, null,
-                List.of(), OrderState.NONE, OrderState.NONE, false, 0, 0, 3, false, null);
+                List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, 3, false, null);
         };
         final JsonNode cancelled = ok(http.signed("DELETE", "/api/v3/openOrders", "symbol=BTCUSDT", http.alice));
         assertEquals(2, cancelled.size(), cancelled::toString);

@@ -14,7 +14,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderExtras;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -259,7 +259,7 @@ public class OrderRoutesTest
         assertEquals(
             List.of(
                 new CancelOrder(HttpFixture.ALICE, 1, 42, null, "x1"),
-                new CancelOrder(HttpFixture.ALICE, 1, OrderState.NONE, "c1")),
+                new CancelOrder(HttpFixture.ALICE, 1, OrderInfo.NONE, "c1")),
             http.cluster.commands);
         assertError(400, -1102, http.signed("DELETE", "/api/v3/order", "symbol=BTCUSDT", http.alice));
         http.cluster.answer = (command) -> rejected(RejectCode.ORDER_ALREADY_CLOSED);
@@ -357,11 +357,11 @@ public class OrderRoutesTest
         final OrderReport order = new OrderReport(
             42, HttpFixture.ALICE, 1,
             command instanceof NewOrder ? command.requestId() : "c1",
-            5_000_000, 10_000, OrderState.NONE, OrderState.NONE, OrderState.NONE, OrderState.NONE, cumQuantity,
+            5_000_000, 10_000, OrderInfo.NONE, OrderInfo.NONE, OrderInfo.NONE, OrderInfo.NONE, cumQuantity,
             cumQuantity * 5_000_000, status, CloseReason.NONE,
             Side.SELL, OrderType.LIMIT, TimeInForce.GTC,
             command instanceof NewOrder ? SelfTradePrevention.EXPIRE_TAKER : null,
-            1_700_000_000_001_000_000L, 1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderState.NO_LIST, 0,
+            1_700_000_000_001_000_000L, 1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderInfo.NO_LIST, 0,
             OrderExtras.NONE);
         return Outcome.ofOrder(order, fills, 10, 1_700_000_000_002_000_000L, false);
     }
@@ -369,7 +369,7 @@ public class OrderRoutesTest
     public static Outcome rejected(final RejectCode reject)
     {
         return new Outcome(
-            Outcome.Kind.REJECTED, reject, null, 10, 0, null, List.of(), OrderState.NONE, OrderState.NONE, false, 0, 0,
+            Outcome.Kind.REJECTED, reject, null, 10, 0, null, List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0,
             0, false, null);
     }
 }

@@ -4,7 +4,7 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.Outcome;
-import io.lockstep.projection.OrderState;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The parameters that each order type accepts, and the commands that they produce. */
 class OrderTypesTest
 {
-    private static final long NONE = OrderState.NONE;
+    private static final long NONE = OrderInfo.NONE;
     private static final long PRICE = 5_000_000;
     private static final long STOP = 5_100_000;
     private static final long QUANTITY = 10_000;

@@ -4,8 +4,8 @@ import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderProgress;
-import io.lockstep.projection.OrderState;
 import io.lockstep.projection.OrderTerms;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
@@ -22,7 +22,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.lockstep.projection.OrderState.NONE;
+import static io.lockstep.projection.OrderInfo.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** An acceptance is reported ahead of its event only if each report still comes once and in order. */
@@ -58,11 +58,11 @@ class ReportPublisherTest
 
     private void reply(final long orderId, final long eventsAhead, final long accountSeq)
     {
-        final OrderState order = new OrderView(new OrderTerms(
+        final OrderInfo order = new OrderView(new OrderTerms(
             orderId, ALICE, EventScript.BTC_USDT, "c" + orderId, 100, 10, NONE, NONE, NONE, NONE, Side.BUY,
             OrderType.LIMIT, TimeInForce.GTC, SelfTradePrevention.EXPIRE_TAKER, 0, OrderView.NO_ORDER),
             new OrderProgress(
-            10, 10, 0, 0, 0, 0, 0, OrderStatus.NEW, CloseReason.NONE, true, OrderState.NO_LIST, 0, NONE));
+            10, 10, 0, 0, 0, 0, 0, OrderStatus.NEW, CloseReason.NONE, true, OrderInfo.NO_LIST, 0, NONE));
         publisher.onEarlyAcceptance(order, model.eventSeq() + eventsAhead, accountSeq, model.referenceData());
     }
 

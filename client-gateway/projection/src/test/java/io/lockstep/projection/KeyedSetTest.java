@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class HashIndexTest
+class KeyedSetTest
 {
     private record Item(long key)
     {
@@ -20,7 +20,7 @@ class HashIndexTest
     {
         final long seed = Long.getLong("lockstep.seed", 1);
         final SplittableRandom random = new SplittableRandom(seed);
-        final HashIndex<Item> index = new HashIndex<>(Item::key);
+        final KeyedSet<Item> index = new KeyedSet<>(Item::key);
         final Map<Long, Item> expected = new HashMap<>();
         for (int i = 0; i < 500_000; i++)
         {

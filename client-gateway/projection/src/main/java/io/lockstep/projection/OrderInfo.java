@@ -12,7 +12,7 @@ import io.lockstep.sbe.common.TimeInForce;
  * The state of an order, from a cluster reply or the event stream. Prices and quantities are mantissas at the
  * instrument's scales, quote amounts are minor units of the quote asset, and times are nanoseconds since the epoch.
  */
-public interface OrderState
+public interface OrderInfo
 {
     /** Sentinel for an absent price, quantity, amount or time. */
     long NONE = Long.MIN_VALUE;

@@ -11,7 +11,7 @@ import java.util.function.ToLongFunction;
  *
  * @param <T> the element type; an element's key must not change while it is in the index.
  */
-public final class HashIndex<T>
+public final class KeyedSet<T>
 {
     private static final int SHARD_BITS = 10;
     private static final int INITIAL_SLOTS = 4;
@@ -81,7 +81,7 @@ public final class HashIndex<T>
         }
     }
 
-    public HashIndex(final ToLongFunction<T> keyOf)
+    public KeyedSet(final ToLongFunction<T> keyOf)
     {
         this.keyOf = keyOf;
         Arrays.fill(shards, EMPTY);

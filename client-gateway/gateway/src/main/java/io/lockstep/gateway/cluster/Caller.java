@@ -6,10 +6,10 @@ package io.lockstep.gateway.cluster;
  * @param lane the lane whose capacity it uses.
  * @param clientId the account, or a hash of the IP address if there is no account.
  */
-public record Requester(Lane lane, long clientId)
+public record Caller(Lane lane, long clientId)
 {
     /** A request without a key or a known address. */
-    public static final Requester ANONYMOUS = new Requester(Lane.QUERY, 0);
+    public static final Caller ANONYMOUS = new Caller(Lane.QUERY, 0);
 
     /**
      * A class of requests for admission control. Each lane has its own capacity, so a flood in one lane causes no
