@@ -1,6 +1,6 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.model.history.MoneyMovement;
 
 import java.util.function.Predicate;
 

@@ -8,7 +8,7 @@ import io.lockstep.gateway.limits.AddressRateLimiter;
 import io.lockstep.gateway.limits.FillRateLimiter;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.limits.RateUsage;
-import io.lockstep.gateway.model.OrderRateTracker;
+import io.lockstep.gateway.model.order.OrderRateTracker;
 import org.agrona.concurrent.EpochClock;
 
 import java.net.InetAddress;

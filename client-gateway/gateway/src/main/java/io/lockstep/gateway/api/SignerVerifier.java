@@ -4,7 +4,7 @@ import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.KeyCommands;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.sbe.common.RejectCode;

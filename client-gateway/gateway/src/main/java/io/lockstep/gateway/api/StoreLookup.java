@@ -1,8 +1,8 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.error.ApiException;
-import io.lockstep.gateway.model.HistoryPage;
 import io.lockstep.gateway.model.HistoryStore;
+import io.lockstep.gateway.model.history.HistoryPage;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

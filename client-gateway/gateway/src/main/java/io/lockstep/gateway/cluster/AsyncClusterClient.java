@@ -1,8 +1,8 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.RequestKey;
-import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.projection.ReferenceData;
 
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import io.lockstep.client.OrderListRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.ReplaceRequest;
 import io.lockstep.client.RequestKey;
-import io.lockstep.gateway.model.MassCancelCollector;
+import io.lockstep.gateway.model.order.MassCancelCollector;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.RejectCode;
 

@@ -2,8 +2,8 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ApiKeyRequest;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.gateway.model.KeyDigest;
-import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.model.keys.KeyDigest;
+import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ApiKeyAction;

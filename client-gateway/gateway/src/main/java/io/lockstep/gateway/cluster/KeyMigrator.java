@@ -1,7 +1,7 @@
 package io.lockstep.gateway.cluster;
 
-import io.lockstep.gateway.model.KeyDigest;
-import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.model.keys.KeyDigest;
+import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeySealer;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import static io.lockstep.gateway.model.SealedKey.IMPORTED_VERSION;
+import static io.lockstep.gateway.model.keys.SealedKey.IMPORTED_VERSION;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**

@@ -2,8 +2,8 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.model.ModelReader;
-import io.lockstep.gateway.model.ModelSerializer;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.file.ModelSerializer;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.cluster;
 
-import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.TradeView;
+import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;

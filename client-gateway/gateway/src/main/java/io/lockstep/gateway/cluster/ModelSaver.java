@@ -1,8 +1,8 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
-import io.lockstep.gateway.model.ModelSerializer;
 import io.lockstep.gateway.model.ModelWriter;
+import io.lockstep.gateway.model.file.ModelSerializer;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,5 +1,13 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.file.OrderCodec;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.BoundedHistory;
+import io.lockstep.gateway.model.history.HistoryEvictor;
+import io.lockstep.gateway.model.history.HistoryGap;
+import io.lockstep.gateway.model.history.OrderHistoryEntry;
+import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.projection.LinkedOrders;
 import io.lockstep.projection.OrderView;
 

@@ -1,5 +1,13 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.BoundedHistory;
+import io.lockstep.gateway.model.history.HistoryPage;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.OrderHistoryEntry;
+import io.lockstep.gateway.model.history.PageCollector;
+import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.AccountStatus;

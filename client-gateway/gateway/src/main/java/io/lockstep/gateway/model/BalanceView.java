@@ -1,5 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+
 /**
  * An account's balance of one asset, in minor units.
  *

@@ -1,5 +1,15 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.candle.CandleEvictor;
+import io.lockstep.gateway.model.candle.Candles;
+import io.lockstep.gateway.model.candle.MantissaSum;
+import io.lockstep.gateway.model.candle.TradeSummary;
+import io.lockstep.gateway.model.candle.TradeWindow;
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.history.AggregateTrades;
+import io.lockstep.gateway.model.history.HistoryPage;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.sbe.common.Side;
 
 import java.math.BigInteger;

@@ -1,5 +1,9 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.history.EvictableRecord;
+import io.lockstep.gateway.model.history.HistoryQuery;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,9 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.gateway.model.history.AggregateTrades;
+import io.lockstep.gateway.model.history.TradeView;
+import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.projection.EventDispatcher;
 import io.lockstep.projection.EventListener;
 import io.lockstep.projection.OrderView;

@@ -1,5 +1,12 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.history.BoundedHistory;
+import io.lockstep.gateway.model.history.HistoryEvictor;
+import io.lockstep.gateway.model.history.HistoryGap;
+import io.lockstep.gateway.model.history.HistoryPage;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.MoneyMovement;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 

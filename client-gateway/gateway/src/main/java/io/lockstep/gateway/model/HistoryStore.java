@@ -1,15 +1,23 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.candle.CandleStore;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.AggregateTrade;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.MoneyMovement;
+import io.lockstep.gateway.model.history.RejectedCommand;
+import io.lockstep.gateway.model.history.TrailCoverage;
+import io.lockstep.gateway.model.order.OrderChangeRecord;
+import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.OrderInfo;
 
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Queries the history that the read model has evicted. Every call may block. Thread-safe. */
-public interface HistoryStore
+public interface HistoryStore extends CandleStore
 {
     /**
      * The newest entry that the model has evicted; the store must be complete up to it.
@@ -30,20 +38,8 @@ public interface HistoryStore
     /** Returns a page of an account's orders that closed up to {@code dropped}, oldest first. */
     List<OrderInfo> orders(long accountId, HistoryQuery query, Dropped dropped);
 
-    /** Returns a page of a market's public trades up to {@code lastTradeId}, oldest first. */
-    List<TradeView> marketTrades(HistoryQuery query, long chainId, long lastTradeId);
-
     /** Returns a page of a market's aggregate trades up to {@code lastTradeId}, oldest first. */
     List<AggregateTrade> aggregateTrades(HistoryQuery query, long chainId, long lastTradeId);
-
-    /**
-     * Passes on the candles with trades that open in the query's time range, oldest first. They are {@code lengthMs}
-     * long or shorter.
-     *
-     * @param lengthMs a second, a minute, 15 minutes, an hour or a day.
-     * @param lastTradeId the store must have the trades up to this one.
-     */
-    void candles(HistoryQuery query, long lengthMs, long chainId, long lastTradeId, Consumer<Candle> reader);
 
     /**
      * Returns an account's latest deposits or withdrawals that started up to {@code dropped}, newest first. The query's

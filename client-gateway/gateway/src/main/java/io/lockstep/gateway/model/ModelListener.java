@@ -1,5 +1,8 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.TradeView;
+import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.Side;

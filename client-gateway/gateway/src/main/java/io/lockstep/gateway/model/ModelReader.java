@@ -1,5 +1,9 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.file.OrderCodec;
+import io.lockstep.gateway.model.history.HistoryGap;
+
 /** Rebuilds a read model from the parts that {@link ModelWriter} wrote. Not thread-safe. */
 public final class ModelReader
 {

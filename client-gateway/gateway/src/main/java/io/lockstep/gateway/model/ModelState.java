@@ -1,5 +1,13 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.candle.CandleEvictor;
+import io.lockstep.gateway.model.candle.Candles;
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.file.ReferenceDataCodec;
+import io.lockstep.gateway.model.history.HistoryGap;
+import io.lockstep.gateway.model.keys.SealedKeys;
+import io.lockstep.gateway.model.order.MassCancelCollector;
+import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.ReferenceData;
 import org.agrona.collections.Int2ObjectHashMap;

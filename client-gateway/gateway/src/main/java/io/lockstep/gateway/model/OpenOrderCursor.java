@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.projection.LinkedOrders;
 import io.lockstep.projection.OrderView;
 

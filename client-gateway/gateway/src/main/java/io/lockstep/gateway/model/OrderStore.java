@@ -1,5 +1,18 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.file.OrderCodec;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.HistoryEvictor;
+import io.lockstep.gateway.model.history.HistoryGap;
+import io.lockstep.gateway.model.history.OrderHistoryEntry;
+import io.lockstep.gateway.model.history.TradeView;
+import io.lockstep.gateway.model.order.ClientOrderIdIndex;
+import io.lockstep.gateway.model.order.MassCancelCollector;
+import io.lockstep.gateway.model.order.OrderAmendment;
+import io.lockstep.gateway.model.order.OrderAmendments;
+import io.lockstep.gateway.model.order.OrderListView;
+import io.lockstep.gateway.model.order.OrderLists;
 import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.history.HistoryEvictor;
+import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderProjection;

@@ -1,5 +1,12 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.keys.SealedKey;
+import io.lockstep.gateway.model.keys.SealedKeys;
+import io.lockstep.gateway.model.order.MassCancelCollector;
+import io.lockstep.gateway.model.order.OrderAmendments;
+import io.lockstep.gateway.model.order.OrderLists;
+import io.lockstep.gateway.model.order.OrderRateTracker;
+import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
@@ -132,7 +139,7 @@ public final class ReadModel
     /** Sets the listener that gets an API key's old state, or null, and its new one, on the model's thread. */
     public void listenToKeys(final BiConsumer<SealedKey, SealedKey> listener)
     {
-        state.apiKeys.listener = listener;
+        state.apiKeys.listen(listener);
     }
 
     /** A live view; read it before the next event is applied. */
@@ -246,7 +253,7 @@ public final class ReadModel
     {
         other.state.keepBooks(state);
         other.state.listener = state.listener;
-        other.state.apiKeys.listener = state.apiKeys.listener;
+        other.state.apiKeys.listen(state.apiKeys.listener());
         other.state.pastSeed = state.pastSeed;
         other.state.enablePast();
         other.state.cancelCollectors.putAll(state.cancelCollectors);

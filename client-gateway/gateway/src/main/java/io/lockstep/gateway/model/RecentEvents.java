@@ -1,6 +1,7 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.gateway.model.history.RejectedCommand;
 import io.lockstep.projection.AuditEvent;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import org.agrona.DirectBuffer;

@@ -1,5 +1,9 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.history.HistoryGap;
+import io.lockstep.gateway.model.history.TradeView;
+import io.lockstep.gateway.model.order.OrderListView;
+import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderExtras;

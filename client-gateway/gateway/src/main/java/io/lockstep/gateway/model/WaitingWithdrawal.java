@@ -1,5 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+
 /**
  * A two-phase withdrawal whose funds are held.
  *

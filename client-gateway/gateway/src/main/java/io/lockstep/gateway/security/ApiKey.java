@@ -1,7 +1,7 @@
 package io.lockstep.gateway.security;
 
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 
 import java.net.InetAddress;

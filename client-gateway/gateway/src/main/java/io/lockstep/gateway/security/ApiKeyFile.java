@@ -1,6 +1,6 @@
 package io.lockstep.gateway.security;
 
-import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.SettingsException;

@@ -1,8 +1,8 @@
 package io.lockstep.gateway.security;
 
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.model.KeyDigest;
-import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.model.keys.KeyDigest;
+import io.lockstep.gateway.model.keys.SealedKey;
 import org.agrona.collections.MutableReference;
 
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.security;
 
-import io.lockstep.gateway.model.SealedKey;
-import io.lockstep.gateway.model.SealedKeys;
+import io.lockstep.gateway.model.keys.SealedKey;
+import io.lockstep.gateway.model.keys.SealedKeys;
 
 import java.util.function.BiConsumer;
 

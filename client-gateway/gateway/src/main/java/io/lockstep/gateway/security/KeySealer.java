@@ -1,7 +1,7 @@
 package io.lockstep.gateway.security;
 
-import io.lockstep.gateway.model.KeyDigest;
-import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.model.keys.KeyDigest;
+import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
 
 import java.nio.ByteBuffer;

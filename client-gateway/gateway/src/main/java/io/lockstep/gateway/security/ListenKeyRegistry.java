@@ -1,6 +1,6 @@
 package io.lockstep.gateway.security;
 
-import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.model.keys.SealedKey;
 import org.agrona.concurrent.EpochClock;
 
 import java.security.SecureRandom;

@@ -1,8 +1,8 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.gateway.model.Candle;
-import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.candle.Candle;
+import io.lockstep.gateway.model.history.HistoryQuery;
 
 import java.time.Instant;
 import java.time.YearMonth;

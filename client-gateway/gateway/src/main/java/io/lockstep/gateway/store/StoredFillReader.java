@@ -1,10 +1,10 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.OrderInfo;
 
 import java.util.ArrayList;

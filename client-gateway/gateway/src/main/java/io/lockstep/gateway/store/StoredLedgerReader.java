@@ -2,9 +2,9 @@ package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.client.event.LegType;
-import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
-import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.MoneyMovement;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
-import io.lockstep.gateway.model.MoneyMovement;
-import io.lockstep.gateway.model.MoneyMovement.State;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.MoneyMovement;
+import io.lockstep.gateway.model.history.MoneyMovement.State;
 
 import java.util.ArrayList;
 import java.util.HashMap;

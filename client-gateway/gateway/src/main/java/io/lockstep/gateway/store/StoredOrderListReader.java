@@ -1,9 +1,9 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
-import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ContingencyType;
 

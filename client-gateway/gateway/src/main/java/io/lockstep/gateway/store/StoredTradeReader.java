@@ -1,10 +1,10 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.gateway.model.AggregateTrade;
-import io.lockstep.gateway.model.AggregateTrades;
-import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.AggregateTrade;
+import io.lockstep.gateway.model.history.AggregateTrades;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.TradeView;
 
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -2,8 +2,8 @@ package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.client.event.EventView;
-import io.lockstep.gateway.model.RejectedCommand;
-import io.lockstep.gateway.model.TrailCoverage;
+import io.lockstep.gateway.model.history.RejectedCommand;
+import io.lockstep.gateway.model.history.TrailCoverage;
 import io.lockstep.projection.AuditEvent;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,11 +1,11 @@
 package io.lockstep.gateway.stream;
 
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.model.AccountTrade;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.BalanceView;
-import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;

@@ -3,8 +3,8 @@ package io.lockstep.gateway.stream;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.Candle;
-import io.lockstep.gateway.model.CandleInterval;
+import io.lockstep.gateway.model.candle.Candle;
+import io.lockstep.gateway.model.candle.CandleInterval;
 import io.lockstep.gateway.stream.Outbox.Times;
 import io.lockstep.projection.Instrument;
 

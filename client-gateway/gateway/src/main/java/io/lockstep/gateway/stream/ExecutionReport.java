@@ -2,10 +2,10 @@ package io.lockstep.gateway.stream;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.ExpiryReasonMapper;
-import io.lockstep.gateway.model.PreventedMatch;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.order.ExpiryReasonMapper;
+import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.gateway.stream.Outbox.Times;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;

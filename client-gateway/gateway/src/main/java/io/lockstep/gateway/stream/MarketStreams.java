@@ -2,9 +2,9 @@ package io.lockstep.gateway.stream;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.model.AggregateTrade;
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.AggregateTrade;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.stream;
 
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.TradeView;
 import io.netty.util.concurrent.EventExecutor;
 
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.stream;
 
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.sbe.common.Side;
 
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.stream;
 
-import io.lockstep.gateway.model.CandleInterval;
+import io.lockstep.gateway.model.candle.CandleInterval;
 import io.lockstep.projection.Instrument;
 
 import java.util.Arrays;

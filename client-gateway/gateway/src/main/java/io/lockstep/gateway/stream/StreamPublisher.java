@@ -1,10 +1,10 @@
 package io.lockstep.gateway.stream;
 
 import io.lockstep.gateway.cluster.ModelObserver;
-import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.TradeView;
+import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;

@@ -3,9 +3,9 @@ package io.lockstep.gateway.stream;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.CandleInterval;
-import io.lockstep.gateway.model.TradeSummary;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.candle.CandleInterval;
+import io.lockstep.gateway.model.candle.TradeSummary;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.gateway.stream.Outbox.Times;
 import io.lockstep.projection.Instrument;
 

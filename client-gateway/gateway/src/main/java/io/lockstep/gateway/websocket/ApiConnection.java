@@ -9,7 +9,7 @@ import io.lockstep.gateway.http.RequestBurstLimiter;
 import io.lockstep.gateway.http.ResponseBuffers;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.limits.RateUsage;
-import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.stream.StreamHub;

@@ -4,7 +4,7 @@ import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.ConnectionUpgrade;
-import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.Topic;

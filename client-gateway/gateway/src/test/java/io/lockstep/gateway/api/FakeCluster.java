@@ -8,8 +8,8 @@ import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.gateway.model.OrderRateTracker;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.RejectCode;
 

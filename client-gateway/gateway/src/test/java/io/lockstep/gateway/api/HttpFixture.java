@@ -6,7 +6,7 @@ import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.HistoryStore;
-import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.model.history.MoneyMovement;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeyOptions;

@@ -1,18 +1,18 @@
 package io.lockstep.gateway.api;
 
-import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.AggregateTrade;
-import io.lockstep.gateway.model.Candle;
-import io.lockstep.gateway.model.HistoryQuery;
 import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
-import io.lockstep.gateway.model.MoneyMovement;
-import io.lockstep.gateway.model.OrderChangeRecord;
-import io.lockstep.gateway.model.OrderListView;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.RejectedCommand;
-import io.lockstep.gateway.model.TradeView;
-import io.lockstep.gateway.model.TrailCoverage;
+import io.lockstep.gateway.model.candle.Candle;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.AggregateTrade;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.MoneyMovement;
+import io.lockstep.gateway.model.history.RejectedCommand;
+import io.lockstep.gateway.model.history.TradeView;
+import io.lockstep.gateway.model.history.TrailCoverage;
+import io.lockstep.gateway.model.order.OrderChangeRecord;
+import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.OrderInfo;
 

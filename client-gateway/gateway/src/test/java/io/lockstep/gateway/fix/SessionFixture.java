@@ -7,7 +7,7 @@ import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.ConnectionUpgrade;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.limits.RateLimits;
-import io.lockstep.gateway.model.OrderRateTracker;
+import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.metrics.MetricList;

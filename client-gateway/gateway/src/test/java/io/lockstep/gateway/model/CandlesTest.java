@@ -1,5 +1,12 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.candle.Candle;
+import io.lockstep.gateway.model.candle.CandleEvictor;
+import io.lockstep.gateway.model.candle.CandleInterval;
+import io.lockstep.gateway.model.candle.CandlePage;
+import io.lockstep.gateway.model.candle.Candles;
+import io.lockstep.gateway.model.candle.TradeSummary;
+import io.lockstep.gateway.model.history.TradeView;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

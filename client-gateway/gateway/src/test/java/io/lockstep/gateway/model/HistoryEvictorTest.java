@@ -1,5 +1,9 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.BoundedHistory;
+import io.lockstep.gateway.model.history.HistoryEvictor;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.OrderInfo;
 import org.junit.jupiter.api.Test;
 

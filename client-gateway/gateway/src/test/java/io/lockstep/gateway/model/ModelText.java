@@ -1,5 +1,7 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.file.ReferenceDataCodec;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.Side;

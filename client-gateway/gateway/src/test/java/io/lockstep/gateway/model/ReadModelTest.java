@@ -1,6 +1,9 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.client.event.UnknownEventException;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;

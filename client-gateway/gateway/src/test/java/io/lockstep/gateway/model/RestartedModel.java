@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.history.HistoryGap;
 import io.lockstep.sbe.common.AccountStatus;
 
 /** Makes a model drop the history that a node snapshot lacks, such as closed orders. */

@@ -1,5 +1,13 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.file.OrderCodec;
+import io.lockstep.gateway.model.history.HistoryGap;
+import io.lockstep.gateway.model.history.HistoryPage;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.MoneyMovement;
+import io.lockstep.gateway.model.order.OrderListView;
+import io.lockstep.gateway.model.order.OrderLists;
 import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.BalanceReason;

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.event.ApiKeyChangedEncoder;

@@ -1,5 +1,10 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.candle.Candle;
+import io.lockstep.gateway.model.candle.CandleEvictor;
+import io.lockstep.gateway.model.candle.CandleInterval;
+import io.lockstep.gateway.model.candle.Candles;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.InstrumentStatus;

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.security;
 
-import io.lockstep.gateway.model.SealedKey;
-import io.lockstep.gateway.model.SealedKeys;
+import io.lockstep.gateway.model.keys.SealedKey;
+import io.lockstep.gateway.model.keys.SealedKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

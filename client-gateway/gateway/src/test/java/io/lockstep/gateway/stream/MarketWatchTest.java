@@ -4,7 +4,7 @@ import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ModelWriterTest;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.service.RandomExchange;

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.api.HttpFixture;
-import io.lockstep.gateway.model.CandleInterval;
+import io.lockstep.gateway.model.candle.CandleInterval;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import org.junit.jupiter.api.AfterEach;

@@ -9,7 +9,7 @@ import io.lockstep.gateway.cluster.KeyImporter;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.SealedKey;
+import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ListenKeyRegistry;

@@ -2,7 +2,7 @@ package io.lockstep.gateway.api.admin;
 
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyFile;
 

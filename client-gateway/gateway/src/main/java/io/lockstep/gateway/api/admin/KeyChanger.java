@@ -1,7 +1,7 @@
 package io.lockstep.gateway.api.admin;
 
 import io.lockstep.gateway.api.HttpCall;
-import io.lockstep.gateway.model.KeyDigest;
+import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.security.ApiKey;
 
 import java.util.concurrent.CompletableFuture;

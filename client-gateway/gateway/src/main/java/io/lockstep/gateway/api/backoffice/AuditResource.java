@@ -9,7 +9,7 @@ import io.lockstep.gateway.api.TimeRange;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.model.RecentEvents;
-import io.lockstep.gateway.model.RejectedCommand;
+import io.lockstep.gateway.model.history.RejectedCommand;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.CommandNames;

@@ -2,7 +2,7 @@ package io.lockstep.gateway.api.backoffice;
 
 import io.lockstep.gateway.api.TimeRange;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.history.HistoryQuery;
 import io.lockstep.projection.Instrument;
 
 import java.util.List;

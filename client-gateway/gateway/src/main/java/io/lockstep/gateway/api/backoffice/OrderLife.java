@@ -1,10 +1,10 @@
 package io.lockstep.gateway.api.backoffice;
 
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.OrderAmendment;
-import io.lockstep.gateway.model.OrderChangeRecord;
-import io.lockstep.gateway.model.RejectedCommand;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.RejectedCommand;
+import io.lockstep.gateway.model.order.OrderAmendment;
+import io.lockstep.gateway.model.order.OrderChangeRecord;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;

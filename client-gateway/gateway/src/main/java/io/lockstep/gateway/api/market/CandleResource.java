@@ -11,10 +11,10 @@ import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.Candle;
-import io.lockstep.gateway.model.CandleInterval;
-import io.lockstep.gateway.model.CandlePage;
-import io.lockstep.gateway.model.Candles;
+import io.lockstep.gateway.model.candle.Candle;
+import io.lockstep.gateway.model.candle.CandleInterval;
+import io.lockstep.gateway.model.candle.CandlePage;
+import io.lockstep.gateway.model.candle.Candles;
 import io.lockstep.projection.Instrument;
 
 import java.util.List;

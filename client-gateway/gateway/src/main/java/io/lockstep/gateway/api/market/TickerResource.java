@@ -10,10 +10,10 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.CandleInterval;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.TradeSummary;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.candle.CandleInterval;
+import io.lockstep.gateway.model.candle.TradeSummary;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 

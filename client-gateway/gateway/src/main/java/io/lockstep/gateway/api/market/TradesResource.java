@@ -8,9 +8,9 @@ import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.AggregateTrade;
-import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.AggregateTrade;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.Instrument;
 
 import java.util.concurrent.CompletableFuture;

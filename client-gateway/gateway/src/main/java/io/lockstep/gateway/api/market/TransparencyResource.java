@@ -11,8 +11,8 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.BookView;
-import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 

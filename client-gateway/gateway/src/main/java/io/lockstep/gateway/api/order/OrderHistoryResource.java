@@ -7,7 +7,7 @@ import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
-import io.lockstep.gateway.model.HistoryQuery;
+import io.lockstep.gateway.model.history.HistoryQuery;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;

@@ -3,7 +3,7 @@ package io.lockstep.gateway.api.order;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.OrderListView;
+import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.ContingencyType;

@@ -8,9 +8,9 @@ import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.HistoryPage;
-import io.lockstep.gateway.model.HistoryQuery;
-import io.lockstep.gateway.model.PreventedMatch;
+import io.lockstep.gateway.model.history.HistoryPage;
+import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 

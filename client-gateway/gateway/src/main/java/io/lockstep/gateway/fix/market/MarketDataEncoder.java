@@ -3,7 +3,7 @@ package io.lockstep.gateway.fix.market;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixWriter;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.model.TradeView;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.gateway.stream.BookLevels;
 import io.lockstep.gateway.stream.LevelChange;
 import io.lockstep.projection.Instrument;

@@ -1,8 +1,8 @@
 package io.lockstep.gateway.fix.order;
 
-import io.lockstep.gateway.model.AccountTrade;
-import io.lockstep.gateway.model.OrderListView;
-import io.lockstep.gateway.model.PreventedMatch;
+import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.order.OrderListView;
+import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;

@@ -2,7 +2,7 @@ package io.lockstep.gateway.api.account;
 
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.gateway.model.MoneyMovement;
+import io.lockstep.gateway.model.history.MoneyMovement;
 import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.security.TestKeys;
 import io.lockstep.sbe.common.BalanceReason;

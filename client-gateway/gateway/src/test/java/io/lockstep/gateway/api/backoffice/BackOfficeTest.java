@@ -8,7 +8,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.RestartedModel;
-import io.lockstep.gateway.model.TrailCoverage;
+import io.lockstep.gateway.model.history.TrailCoverage;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.DepositDecoder;

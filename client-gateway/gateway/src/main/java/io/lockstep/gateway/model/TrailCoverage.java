@@ -1,6 +1,0 @@
-package io.lockstep.gateway.model;
-
-/** The inclusive range of events whose audit events and rejects the store has. */
-public record TrailCoverage(long firstSeq, long lastSeq)
-{
-}

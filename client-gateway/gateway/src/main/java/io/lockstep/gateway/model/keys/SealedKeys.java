@@ -1,0 +1,125 @@
+package io.lockstep.gateway.model.keys;
+
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import io.lockstep.sbe.event.ListenKeyChangedDecoder;
+import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+/**
+ * The exchange's API keys, the revoked ones included. The model's thread changes them, and any thread may read them.
+ * <p>
+ * An event overwrites what it changes. So a key that was saved later than the rest of the model is right again once the
+ * replay has passed that point.
+ */
+public final class SealedKeys
+{
+    private static final SealedKey BLANK = SealedKey.revoked(new KeyDigest(0, 0));
+
+    private final Map<KeyDigest, SealedKey> byDigest = new ConcurrentHashMap<>();
+    /** Oldest first. A save walks this list while keys are added. */
+    private final List<KeyDigest> digests = new ArrayList<>();
+    private BiConsumer<SealedKey, SealedKey> listener;
+
+    /** The listener gets a key's old state, which may be null, and its new one. */
+    public void listen(final BiConsumer<SealedKey, SealedKey> newListener)
+    {
+        listener = newListener;
+    }
+
+    public BiConsumer<SealedKey, SealedKey> listener()
+    {
+        return listener;
+    }
+
+    /** Returns null for a key that the exchange has never known. */
+    public SealedKey find(final KeyDigest digest)
+    {
+        return byDigest.get(digest);
+    }
+
+    public int size()
+    {
+        return byDigest.size();
+    }
+
+    /** A live view, in no order. */
+    public Collection<SealedKey> all()
+    {
+        return Collections.unmodifiableCollection(byDigest.values());
+    }
+
+    public void apply(final ApiKeyChangedDecoder event)
+    {
+        final byte[] sealed = new byte[event.sealedBytes()];
+        event.getSealedKey(sealed, 0, sealed.length);
+        put(new SealedKey(
+            digestOf(event.digestHigh(), event.digestLow()), event.accountId(), event.keyVersion(),
+            event.permissions(), sealed, event.issuedBy().intern(), event.issuedTimeNs(), 0, 0));
+    }
+
+    public void apply(final ApiKeyRevokedDecoder event)
+    {
+        put(SealedKey.revoked(digestOf(event.digestHigh(), event.digestLow())));
+    }
+
+    public void apply(final ListenKeyChangedDecoder event)
+    {
+        final SealedKey key = find(new KeyDigest(event.digestHigh(), event.digestLow()));
+        put(key.withListenKey(event.openedTimeNs(), event.expireTimeNs()));
+    }
+
+    public void restore(final ApiKeyRecordDecoder record)
+    {
+        final KeyDigest digest = new KeyDigest(record.digestHigh(), record.digestLow());
+        final byte[] sealed = new byte[record.sealedKeyLength()];
+        record.getSealedKey(sealed, 0, sealed.length);
+        put(0 == sealed.length ? SealedKey.revoked(digest) : new SealedKey(
+            digest, record.accountId(), record.keyVersion(), record.permissions(), sealed, record.issuedBy().intern(),
+            record.issuedTimeNs(), 0, 0).withListenKey(record.listenOpenedTimeNs(), record.listenExpireTimeNs()));
+    }
+
+    /** Saves the key with this index, or loads one. */
+    public void image(final ModelSerializer image, final int index)
+    {
+        final SealedKey key = image.isReading() ? BLANK : find(digests.get(index));
+        final SealedKey copy = new SealedKey(
+            new KeyDigest(image.value(key.digest().high()), image.value(key.digest().low())),
+            image.value(key.accountId()), image.value(key.version()), image.value(key.permissions()),
+            image.bytes(key.sealed()), image.text(key.issuedBy()).intern(), image.value(key.issuedTimeNs()),
+            image.value(key.listenOpenedTimeNs()), image.value(key.listenExpireTimeNs()));
+        if (image.isReading())
+        {
+            put(copy);
+        }
+    }
+
+    /** Reuses a known key's object, which the map and the list keep anyway. */
+    private KeyDigest digestOf(final long high, final long low)
+    {
+        final KeyDigest digest = new KeyDigest(high, low);
+        final SealedKey known = find(digest);
+        return null == known ? digest : known.digest();
+    }
+
+    private void put(final SealedKey key)
+    {
+        final SealedKey old = byDigest.put(key.digest(), key);
+        if (null == old)
+        {
+            digests.add(key.digest());
+        }
+        if (null != listener)
+        {
+            listener.accept(old, key);
+        }
+    }
+}
