@@ -9,6 +9,8 @@ import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.event.StateHashTakenDecoder;
+import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.service.events.RecordedTail;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -94,6 +96,33 @@ class EventPublisherTest
             assertEquals(header(group.get(0)).logPosition(), header(group.get(i)).logPosition());
         }
         assertEquals(1, header(events(service).get(9)).lastOfCommand());
+    }
+
+    @Test
+    void shouldChainAnExtendedEventSoThatItsFieldAndItsLastBytesAreItsHash()
+    {
+        final ServiceFixture service = new ServiceFixture().startEmpty().setUp();
+        final long previousHash = service.events.chainHash();
+        final int appendedOffset = HEADER + StateHashTakenEncoder.BLOCK_LENGTH;
+        service.events.beginCommand(1);
+        service.events.openExtended(StateHashTakenEncoder.TEMPLATE_ID, 1, StateHashTakenEncoder.BLOCK_LENGTH + 9,
+            StateHashTakenEncoder.chainHashEncodingOffset());
+        service.events.buffer().putByte(appendedOffset + 8, (byte)7);
+        service.events.endCommand();
+        service.trade("a");
+
+        final List<byte[]> events = events(service);
+        final UnsafeBuffer event = new UnsafeBuffer(events.get(8));
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        final long hash = new StateHashTakenDecoder().wrapAndApplyHeader(event, 0, header).chainHash();
+        assertEquals(List.of(1, event.capacity()), List.of(header.version(), HEADER + header.blockLength()));
+        assertEquals(0, event.getLong(appendedOffset));
+        assertEquals(7, event.getByte(appendedOffset + 8));
+        assertEquals(hash, hash(events.get(8)));
+        assertEquals(hash, EventChain.next(previousHash, event, 0, event.capacity()));
+        final UnsafeBuffer next = new UnsafeBuffer(events.get(9));
+        assertEquals(0, header.wrap(next, 0).version());
+        assertEquals(hash(events.get(9)), EventChain.next(hash, next, 0, next.capacity()));
     }
 
     @Test

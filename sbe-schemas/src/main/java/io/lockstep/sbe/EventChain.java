@@ -1,7 +1,10 @@
 package io.lockstep.sbe;
 
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
+
+import java.math.BigInteger;
 
 /**
  * The hash chain that links each event to all earlier ones: XXH64 (seed 0) over the event's bytes, with the previous
@@ -21,6 +24,11 @@ public final class EventChain
     private static final long PRIME_4 = 0x85EBCA77C2B2AE63L;
     private static final long PRIME_5 = 0x27D4EB2F165667C5L;
     private static final int STRIPE_LENGTH = 32;
+    private static final long PRIME_1_INVERSE = inverse(PRIME_1);
+    private static final long PRIME_2_INVERSE = inverse(PRIME_2);
+    private static final long PRIME_3_INVERSE = inverse(PRIME_3);
+    /** An extended event ends with the balancing word and the hash. */
+    private static final int TRAILER_LENGTH = 2 * Long.BYTES;
 
     private EventChain()
     {
@@ -47,6 +55,55 @@ public final class EventChain
     public static long next(final long previousHash, final long address, final int length)
     {
         return next(previousHash, null, address, length);
+    }
+
+    /**
+     * Returns the length of an event with appended fields: zero padding and the trailer follow them. XXH64 mixes the
+     * last three words of such a length one by one, which {@link #sealExtended} relies on.
+     *
+     * @param fieldsLength from the SBE message header through the last appended field.
+     */
+    public static int extendedLength(final int fieldsLength)
+    {
+        return BitUtil.align(fieldsLength + TRAILER_LENGTH + Long.BYTES, STRIPE_LENGTH) - Long.BYTES;
+    }
+
+    /**
+     * Writes the hash of an off-heap event with appended fields, and returns it. Released programs read it both from
+     * the field {@code chainHash} and from the last eight bytes, so it goes to both places. The field is part of the
+     * hashed bytes. The word before the last is therefore chosen such that the event hashes to the field's value.
+     *
+     * @param length as {@link #extendedLength} gives it.
+     * @param fieldOffset of the field {@code chainHash} from the SBE message header.
+     */
+    public static long sealExtended(
+        final long previousHash, final long address, final int length, final int fieldOffset)
+    {
+        final long balanceAddress = address + length - TRAILER_LENGTH;
+        UnsafeApi.putLong(address + fieldOffset, 0);
+        UnsafeApi.putLong(balanceAddress, 0);
+        final long hash = next(previousHash, address, length);
+        UnsafeApi.putLong(address + fieldOffset, hash);
+        final long unbalancedHash = next(previousHash, address, length);
+        final long difference = stateAtBalance(hash, previousHash) ^ stateAtBalance(unbalancedHash, previousHash);
+        UnsafeApi.putLong(balanceAddress, Long.rotateRight(difference * PRIME_1_INVERSE, 31) * PRIME_2_INVERSE);
+        UnsafeApi.putLong(address + length - HASH_LENGTH, hash);
+        return hash;
+    }
+
+    /** Runs XXH64 backwards, to the state just after the XOR with the rounded balancing word. */
+    private static long stateAtBalance(final long hash, final long previousHash)
+    {
+        long state = (hash ^ hash >>> 32) * PRIME_3_INVERSE;
+        state = (state ^ state >>> 29 ^ state >>> 58) * PRIME_2_INVERSE;
+        state ^= state >>> 33;
+        state = Long.rotateRight((state - PRIME_4) * PRIME_1_INVERSE, 27) ^ round(0, previousHash);
+        return Long.rotateRight((state - PRIME_4) * PRIME_1_INVERSE, 27);
+    }
+
+    private static long inverse(final long odd)
+    {
+        return BigInteger.valueOf(odd).modInverse(BigInteger.ONE.shiftLeft(Long.SIZE)).longValue();
     }
 
     /**

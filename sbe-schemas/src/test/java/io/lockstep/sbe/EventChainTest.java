@@ -6,8 +6,10 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -31,6 +33,35 @@ class EventChainTest
             buffer.putBytes(3, event);
             assertEquals(
                 peer.hashBytes(hashed), EventChain.next(previousHash, buffer, 3, length), "length " + length);
+        }
+    }
+
+    @Test
+    void shouldGiveAnExtendedEventItsHashBothInTheFieldAndInTheLastBytes()
+    {
+        final SplittableRandom random = new SplittableRandom(2);
+        for (int fieldsLength = 57; fieldsLength <= 600; fieldsLength++)
+        {
+            final int length = EventChain.extendedLength(fieldsLength);
+            final int fieldOffset = random.nextInt(48, fieldsLength - EventChain.HASH_LENGTH);
+            final long previousHash = random.nextLong();
+            final byte[] before = new byte[length];
+            random.nextBytes(before);
+            final UnsafeBuffer event = new UnsafeBuffer(ByteBuffer.allocateDirect(length));
+            event.putBytes(0, before);
+
+            final long hash = EventChain.sealExtended(previousHash, event.addressOffset(), length, fieldOffset);
+
+            assertEquals(hash, event.getLong(fieldOffset));
+            assertEquals(hash, event.getLong(length - EventChain.HASH_LENGTH));
+            final byte[] after = new byte[length];
+            event.getBytes(0, after);
+            new UnsafeBuffer(after).putLong(length - EventChain.HASH_LENGTH, previousHash);
+            assertEquals(LongHashFunction.xx().hashBytes(after), hash, "fields of length " + fieldsLength);
+            new UnsafeBuffer(before).putLong(fieldOffset, hash);
+            assertArrayEquals(Arrays.copyOf(before, fieldsLength), Arrays.copyOf(after, fieldsLength));
+            assertNotEquals(
+                hash, EventChain.sealExtended(previousHash + 1, event.addressOffset(), length, fieldOffset));
         }
     }
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
@@ -92,13 +93,24 @@ class RoundTripTest
 
     @ParameterizedTest
     @MethodSource("messages")
-    void shouldEndEveryEventWithItsChainHash(final String name) throws ReflectiveOperationException
+    void shouldGiveEveryEventItsHeaderFirstAndOnlyAppendedFieldsAfterItsChainHash(final String name)
+        throws ReflectiveOperationException
     {
         if (name.startsWith("io.lockstep.sbe.event."))
         {
             final Class<?> encoder = Class.forName(name + "Encoder");
             final int offset = (Integer)encoder.getMethod("chainHashEncodingOffset").invoke(null);
-            assertEquals(encoder.getField("BLOCK_LENGTH").getInt(null), offset + EventChain.HASH_LENGTH, name);
+            for (final Method method : encoder.getMethods())
+            {
+                if (method.getName().endsWith("EncodingOffset"))
+                {
+                    final String since = method.getName().replace("EncodingOffset", "SinceVersion");
+                    assertEquals((Integer)method.invoke(null) > offset,
+                        (Integer)encoder.getMethod(since).invoke(null) > 0, name + '.' + since);
+                }
+            }
+            assertTrue(EventStream.MAX_EVENT_LENGTH >= EventChain.extendedLength(
+                MessageHeaderEncoder.ENCODED_LENGTH + encoder.getField("BLOCK_LENGTH").getInt(null)), name);
             assertEquals(0, encoder.getMethod("eventHeaderEncodingOffset").invoke(null), name);
         }
     }

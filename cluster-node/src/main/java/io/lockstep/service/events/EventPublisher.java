@@ -13,6 +13,7 @@ import io.lockstep.service.status.ProofFailure;
 import io.lockstep.service.status.ServiceCounters;
 import io.lockstep.service.status.ServiceStatus;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
@@ -36,8 +37,8 @@ public final class EventPublisher implements EventStreamState
 {
     public static final int BODY_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int INDEX_IN_COMMAND_OFFSET = BODY_OFFSET + EventHeaderEncoder.indexInCommandEncodingOffset();
-    private static final int SCHEMA =
-        GenesisRecordedEncoder.SCHEMA_ID | GenesisRecordedEncoder.SCHEMA_VERSION << Short.SIZE;
+    /** The schema id, and version 0, which an event without appended fields keeps for good. */
+    private static final int SCHEMA = GenesisRecordedEncoder.SCHEMA_ID;
 
     private final UnsafeBuffer scratch = new UnsafeBuffer(ByteBuffer.allocateDirect(EventStream.MAX_EVENT_LENGTH));
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
@@ -59,6 +60,8 @@ public final class EventPublisher implements EventStreamState
 
     private long address;
     private int length;
+    /** Where the open event has its field chainHash, if fields follow that; otherwise 0. */
+    private int innerHashOffset;
     private boolean isOpen;
     private boolean isClaimed;
     private boolean isReplaying;
@@ -250,6 +253,24 @@ public final class EventPublisher implements EventStreamState
         return body;
     }
 
+    /**
+     * Starts an event with the fields that the schema appends after its {@code chainHash}. These begin as zeros.
+     * Without them the event is opened by {@link #open}, with a block that ends after {@code chainHash}.
+     *
+     * @param version the highest {@code sinceVersion} among the fields, which the feature level must allow.
+     * @param blockLength through the last field of that version.
+     * @param chainHashOffset the encoder's {@code chainHashEncodingOffset()}.
+     */
+    public long openExtended(final int templateId, final int version, final int blockLength, final int chainHashOffset)
+    {
+        final int paddedLength = EventChain.extendedLength(BODY_OFFSET + blockLength) - BODY_OFFSET;
+        final long body = open(templateId, paddedLength);
+        UnsafeApi.putShort(address + MessageHeaderEncoder.versionEncodingOffset(), (short)version);
+        UnsafeApi.setMemory(body + chainHashOffset, paddedLength - chainHashOffset, (byte)0);
+        innerHashOffset = BODY_OFFSET + chainHashOffset;
+        return body;
+    }
+
     /** The open event, whose body begins at {@link #BODY_OFFSET}. */
     public MutableDirectBuffer buffer()
     {
@@ -262,8 +283,16 @@ public final class EventPublisher implements EventStreamState
         isOpen = false;
         // The word covers indexInCommand, lastOfCommand and three reserved bytes.
         putLong(address + INDEX_IN_COMMAND_OFFSET, join(indexInCommand++, isLastOfCommand ? 1 : 0));
-        chainHash = EventChain.next(chainHash, address, length);
-        putLong(address + length - EventChain.HASH_LENGTH, chainHash);
+        if (0 == innerHashOffset)
+        {
+            chainHash = EventChain.next(chainHash, address, length);
+            putLong(address + length - EventChain.HASH_LENGTH, chainHash);
+        }
+        else
+        {
+            chainHash = EventChain.sealExtended(chainHash, address, length, innerHashOffset);
+            innerHashOffset = 0;
+        }
         if (isClaimed)
         {
             channel.commit();

@@ -176,6 +176,8 @@ final class RowEventEncoder
         new EventHeaderEncoder().wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH).eventSeq(eventSeq)
             .clusterTimeNs(Fields.MISSING == timeMs ? 0 : TimeUnit.MILLISECONDS.toNanos(timeMs))
             .lastOfCommand((short)1);
+        // A row has none of the appended fields.
+        new MessageHeaderEncoder().wrap(buffer, 0).version(0);
         final int length =
             MessageHeaderEncoder.ENCODED_LENGTH + new MessageHeaderDecoder().wrap(buffer, 0).blockLength();
         target.accept(Arrays.copyOf(buffer.byteArray(), length));
