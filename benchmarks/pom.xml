@@ -10,7 +10,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>engines</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>market</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>tools</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>settlement-bridge</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>

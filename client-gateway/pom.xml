@@ -11,6 +11,7 @@
     <module>client</module>
     <module>projection</module>
     <module>gateway</module>
+    <module>tools</module>
     <module>market</module>
   </modules>
 </project>

@@ -6,12 +6,12 @@
   <parent><groupId>io.lockstep</groupId><artifactId>client-gateway</artifactId><version>0.7.0</version></parent>
   <artifactId>market</artifactId>
   <name>Lockstep :: Live Market</name>
-  <description>The live market, and in io.lockstep.tools the clients that all tools share</description>
+  <description>The simulated market, and the replay of files</description>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>tools</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>tools</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>market</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

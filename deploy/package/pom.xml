@@ -15,7 +15,7 @@
     </dependency>
     <!-- Has the superclass of the launcher's CommandFailure. -->
     <dependency>
-      <groupId>io.lockstep</groupId><artifactId>market</artifactId><version>${project.version}</version>
+      <groupId>io.lockstep</groupId><artifactId>tools</artifactId><version>${project.version}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
