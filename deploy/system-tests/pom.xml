@@ -6,7 +6,7 @@
   <parent><groupId>io.lockstep</groupId><artifactId>deploy</artifactId><version>0.7.0</version></parent>
   <artifactId>system-tests</artifactId>
   <name>Lockstep :: Deploy :: System tests</name>
-  <description>Chaos and soak runs, which the launcher loads by class name; tests of the alert rules and the Helm chart</description>
+  <description>Chaos and soak runs, which the launcher loads by class name; tests of the pages, the alert rules and the Helm chart</description>
   <properties>
     <!-- Two JVMs could pick the same port range for their instances. -->
     <test.forks>1</test.forks>
@@ -23,6 +23,10 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>settlement-bridge</artifactId><scope>test</scope></dependency>
+    <!-- The page tests drive Chromium, against one node, a gateway and the live market. -->
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>market</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

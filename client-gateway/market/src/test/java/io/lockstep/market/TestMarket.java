@@ -1,5 +1,7 @@
 package io.lockstep.market;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
 import io.lockstep.testing.Await;
@@ -8,7 +10,6 @@ import io.lockstep.testing.TestPrincipals;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.SignedHttpClient;
 import org.agrona.CloseHelper;
-import org.openqa.selenium.json.Json;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,12 +25,12 @@ import java.util.Properties;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Fixture: one node, a gateway and, once started, the live market. */
-final class TestMarket implements AutoCloseable
+public final class TestMarket implements AutoCloseable
 {
     private static final long CHAIN_ID = 42;
-    static final ApiKey ADMIN = new ApiKey("admin", "admin-secret-0123456789");
-    static final ApiKey SECOND_ADMIN = new ApiKey("second", "second-secret-0123456789");
-    static final ApiKey SUPPORT = new ApiKey("support", "support-secret-0123456789");
+    public static final ApiKey ADMIN = new ApiKey("admin", "admin-secret-0123456789");
+    public static final ApiKey SECOND_ADMIN = new ApiKey("second", "second-secret-0123456789");
+    public static final ApiKey SUPPORT = new ApiKey("support", "support-secret-0123456789");
 
     private final Path dir;
     private final TestCluster cluster = TestCluster.launch(1);
@@ -40,7 +41,7 @@ final class TestMarket implements AutoCloseable
     private MarketMaker maker;
     private Thread thread;
 
-    TestMarket(final Path dir) throws IOException
+    public TestMarket(final Path dir) throws IOException
     {
         this.dir = dir;
         try (ExchangeSession session = NewMarket.connect(cluster))
@@ -60,7 +61,7 @@ final class TestMarket implements AutoCloseable
             .formatted(key.name(), key.secret(), permission);
     }
 
-    void startGateway() throws IOException
+    public void startGateway() throws IOException
     {
         final Properties properties = new Properties();
         properties.setProperty("http.port", "" + gatewayUrl.getPort());
@@ -77,7 +78,7 @@ final class TestMarket implements AutoCloseable
         signed = new SignedHttpClient(gatewayUrl, Duration.ofSeconds(60));
     }
 
-    void stopGateway()
+    public void stopGateway()
     {
         gateway.close();
     }
@@ -101,7 +102,7 @@ final class TestMarket implements AutoCloseable
         return file;
     }
 
-    void start() throws IOException
+    public void start() throws IOException
     {
         maker = new MarketMaker(MarketConfiguration.load(configurationFile()));
         thread = new Thread(maker::run, "market");
@@ -109,12 +110,12 @@ final class TestMarket implements AutoCloseable
         awaitReady();
     }
 
-    void awaitReady()
+    public void awaitReady()
     {
         Await.until(() -> "the market is ready: " + maker.notReady(), () -> null == maker.notReady());
     }
 
-    void stop()
+    public void stop()
     {
         maker.stop();
         try
@@ -130,12 +131,12 @@ final class TestMarket implements AutoCloseable
         maker = null;
     }
 
-    TestCluster cluster()
+    public TestCluster cluster()
     {
         return cluster;
     }
 
-    URI gatewayUrl()
+    public URI gatewayUrl()
     {
         return gatewayUrl;
     }
@@ -145,7 +146,7 @@ final class TestMarket implements AutoCloseable
         return http;
     }
 
-    SignedHttpClient.Response send(final ApiKey key, final String method, final String path, final String params)
+    public SignedHttpClient.Response send(final ApiKey key, final String method, final String path, final String params)
     {
         try
         {
@@ -158,11 +159,19 @@ final class TestMarket implements AutoCloseable
     }
 
     /** Sends a signed request that must succeed, and returns its JSON as maps and lists. */
-    <T> T ask(final ApiKey key, final String method, final String path, final String params)
+    public <T> T ask(final ApiKey key, final String method, final String path, final String params)
     {
         final SignedHttpClient.Response response = send(key, method, path, params);
         assertEquals(200, response.status(), response.body());
-        return new Json().toType(response.body(), Json.OBJECT_TYPE);
+        try
+        {
+            return new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS).readerFor(Object.class)
+                .readValue(response.body());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     MarketMaker maker()
@@ -171,7 +180,7 @@ final class TestMarket implements AutoCloseable
     }
 
     /** The API key of one of the accounts that have money. */
-    Path keyFile(final String account)
+    public Path keyFile(final String account)
     {
         return dir.resolve("keys").resolve("api-" + account + ".key");
     }

@@ -1,4 +1,4 @@
-package io.lockstep.market;
+package io.lockstep.deploy.pages;
 
 import io.lockstep.testing.Await;
 import org.openqa.selenium.By;

@@ -1,5 +1,6 @@
-package io.lockstep.market;
+package io.lockstep.deploy.pages;
 
+import io.lockstep.market.TestMarket;
 import io.lockstep.tools.ApiKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -132,7 +133,7 @@ class TradingPageTest
     void computesRight(final String module) throws IOException
     {
         final String script;
-        try (InputStream in = TradingPageTest.class.getResourceAsStream("page/" + module + "-checks.js"))
+        try (InputStream in = TradingPageTest.class.getResourceAsStream(module + "-checks.js"))
         {
             script = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -1,5 +1,6 @@
-package io.lockstep.market;
+package io.lockstep.deploy.pages;
 
+import io.lockstep.market.TestMarket;
 import io.lockstep.testing.Await;
 import io.lockstep.tools.ApiKey;
 import org.junit.jupiter.api.AfterAll;
