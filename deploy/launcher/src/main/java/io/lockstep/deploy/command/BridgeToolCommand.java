@@ -12,12 +12,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** Base class of commands that run one of the settlement bridge's tools in a child JVM. */
-abstract class BridgeToolCommand implements Callable<Integer>
+public abstract class BridgeToolCommand implements Callable<Integer>
 {
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
 
     /** Path of the bridge's properties file, which names the nodes and the cluster key. */
-    static String configuration(final Instance instance)
+    public static String configuration(final Instance instance)
     {
         final Path file = instance.config("bridge.properties");
         if (!Files.exists(file))
@@ -28,7 +28,7 @@ abstract class BridgeToolCommand implements Callable<Integer>
         return file.toString();
     }
 
-    static int run(final String mainClass, final String... arguments)
+    public static int run(final String mainClass, final String... arguments)
     {
         return Foreground.run(mainClass.substring(mainClass.lastIndexOf('.') + 1), new ProcessBuilder(
             ToolCommandFactory.settlement(SourceTree.find(), mainClass, List.of(arguments))).inheritIO(), TIMEOUT_MS);

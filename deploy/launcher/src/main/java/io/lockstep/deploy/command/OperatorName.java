@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command;
 
 /** The name under which the audit trail records the user of a command. */
-final class OperatorName
+public final class OperatorName
 {
     private static final int MAX_LENGTH = 64;
 
@@ -9,7 +9,7 @@ final class OperatorName
     {
     }
 
-    static String get()
+    public static String get()
     {
         // Under sudo the process runs as the service's user, which names no person.
         final String user =

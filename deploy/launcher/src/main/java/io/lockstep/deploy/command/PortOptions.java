@@ -46,20 +46,20 @@ public final class PortOptions
      * Whether an option names a specific port. {@code --free-ports} does not count, because the instance keeps its
      * current ports if they are free.
      */
-    boolean given()
+    public boolean given()
     {
         final boolean first = null != choice && null != choice.from;
         return first || null != gateway || null != bridge || null != kafka || null != cql || null != cqlStorage ||
             null != nodes;
     }
 
-    boolean free()
+    public boolean free()
     {
         return null != choice && choice.free;
     }
 
     /** @param usual supplies the ports that no option overrides. */
-    PortLayout layout(final PortLayout usual)
+    public PortLayout layout(final PortLayout usual)
     {
         final PortLayout base = base(usual);
         final PortLayout layout = new PortLayout(

@@ -5,23 +5,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Prints a table with each column as wide as its widest cell. Not thread-safe. */
-final class TextTable
+public final class TextTable
 {
     private static final String GAP = "  ";
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    TextTable(final List<String> headings)
+    public TextTable(final List<String> headings)
     {
         rows.add(headings);
     }
 
-    void add(final List<String> cells)
+    public void add(final List<String> cells)
     {
         rows.add(cells);
     }
 
-    void print(final PrintWriter out)
+    public void print(final PrintWriter out)
     {
         final int[] widths = new int[rows.get(0).size()];
         for (final List<String> row : rows)

@@ -1,2 +1,2 @@
-/** The picocli commands. Dependencies point one way: command → parts, demo → instance, process. */
+/** The options and base classes that the commands share. Each package below is one group of commands. */
 package io.lockstep.deploy.command;

@@ -1,8 +1,8 @@
 package io.lockstep.deploy.chaos;
 
 import io.lockstep.deploy.chaos.topology.NamespaceIsolation;
-import io.lockstep.deploy.command.ChaosOptions;
 import io.lockstep.deploy.command.TemporaryExchange;
+import io.lockstep.deploy.command.measure.ChaosOptions;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;

@@ -6,7 +6,7 @@ import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.LocalTopology;
 import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.checker.ClientWorkload;
-import io.lockstep.deploy.command.ChaosOptions;
+import io.lockstep.deploy.command.measure.ChaosOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.LocalExchange;

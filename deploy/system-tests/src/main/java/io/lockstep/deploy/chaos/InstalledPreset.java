@@ -7,7 +7,7 @@ import io.lockstep.deploy.chaos.topology.DebianRoot;
 import io.lockstep.deploy.chaos.topology.InstalledTopology;
 import io.lockstep.deploy.chaos.topology.TestNetwork;
 import io.lockstep.deploy.checker.ClientWorkload;
-import io.lockstep.deploy.command.ChaosOptions;
+import io.lockstep.deploy.command.measure.ChaosOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;

@@ -6,7 +6,7 @@ import io.lockstep.deploy.chaos.fault.SettlementFaultPlan;
 import io.lockstep.deploy.chaos.topology.Facility;
 import io.lockstep.deploy.chaos.topology.LocalTopology;
 import io.lockstep.deploy.chaos.topology.SecuredStoreSetup;
-import io.lockstep.deploy.command.ChaosOptions;
+import io.lockstep.deploy.command.measure.ChaosOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;

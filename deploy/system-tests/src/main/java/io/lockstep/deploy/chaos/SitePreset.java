@@ -5,7 +5,7 @@ import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.Facility;
 import io.lockstep.deploy.chaos.topology.LocalTopology;
 import io.lockstep.deploy.chaos.topology.Topology;
-import io.lockstep.deploy.command.ChaosOptions;
+import io.lockstep.deploy.command.measure.ChaosOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.process.Progress;

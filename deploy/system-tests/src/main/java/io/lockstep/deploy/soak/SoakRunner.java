@@ -1,7 +1,7 @@
 package io.lockstep.deploy.soak;
 
-import io.lockstep.deploy.command.SoakCommand.SoakOptions;
 import io.lockstep.deploy.command.TemporaryExchange;
+import io.lockstep.deploy.command.measure.SoakCommand.SoakOptions;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;

@@ -1,0 +1,147 @@
+package io.lockstep.deploy.command.admin;
+
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.tools.ApiKey;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** Runs one {@link AdminRoute}: it turns the arguments into a request, and prints the response. */
+final class AdminSubcommand implements Callable<Integer>
+{
+    private static final long DEFAULT_LIMIT = 100;
+    private static final String OUT = "--out";
+    private static final AdminArgument REASON =
+        AdminArgument.option("reason", "TEXT", "For the audit trail; at most 128 bytes.");
+    private static final AdminArgument CURSOR =
+        AdminArgument.option("cursor", "CURSOR", "Go on where an earlier list ended.");
+
+    private final Map<AdminArgument, ArgSpec> arguments = new LinkedHashMap<>();
+    private final AdminCommand parent;
+    private final AdminRoute route;
+    private CommandSpec spec;
+
+    private AdminSubcommand(final AdminCommand parent, final AdminRoute route)
+    {
+        this.parent = parent;
+        this.route = route;
+    }
+
+    static CommandSpec specOf(final AdminCommand parent, final AdminRoute route)
+    {
+        final AdminSubcommand command = new AdminSubcommand(parent, route);
+        final CommandSpec spec = CommandSpec.wrapWithoutInspection(command).name(route.name);
+        command.spec = spec;
+        spec.usageMessage().description(route.description).sortOptions(false).sortSynopsis(false);
+        route.arguments.forEach(command::add);
+        if (route.isChange())
+        {
+            command.add(REASON);
+        }
+        if (route.isPaged)
+        {
+            spec.addOption(OptionSpec.builder("--limit").type(Long.class).paramLabel("N")
+                .description("At most so many items. Default: " + DEFAULT_LIMIT).build());
+            spec.addOption(OptionSpec.builder("--all").type(Boolean.class).arity("0")
+                .description("All items, however many.").build());
+            command.add(CURSOR);
+        }
+        if (route.returnsSecret)
+        {
+            spec.addOption(OptionSpec.builder(OUT).type(Path.class).paramLabel("FILE")
+                .description("Write the key and its secret to a new file, and do not show the secret.").build());
+        }
+        return spec;
+    }
+
+    private void add(final AdminArgument argument)
+    {
+        arguments.put(argument, argument.toSpec());
+        spec.add(arguments.get(argument));
+    }
+
+    @Override
+    public Integer call()
+    {
+        final Map<String, String> parameters = new LinkedHashMap<>(route.fixedParameters);
+        arguments.forEach((argument, given) ->
+        {
+            final Object value = given.getValue();
+            if (null != value)
+            {
+                parameters.put(argument.parameter(), convert(argument, value.toString()));
+            }
+        });
+        final long limit = route.isPaged ? limit() : 0;
+        final Path keyFile = route.returnsSecret ? newKeyFile() : null;
+
+        return parent.run(spec.commandLine(), route, (client) -> route.isPaged ?
+            client.pages(route.path, parameters, limit) :
+            withSecretIn(keyFile, client.send(route.method, route.path, parameters)));
+    }
+
+    private String convert(final AdminArgument argument, final String text)
+    {
+        try
+        {
+            return argument.convert(text);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw new ParameterException(spec.commandLine(), AdminPrinter.escape(ex.getMessage()));
+        }
+    }
+
+    private long limit()
+    {
+        final Long limit = spec.findOption("--limit").getValue();
+        final boolean isAll = null != spec.findOption("--all").getValue();
+        if (null != limit && (limit < 1 || isAll))
+        {
+            throw new ParameterException(
+                spec.commandLine(), isAll ? "give --limit or --all" : "--limit: must be at least 1, not " + limit);
+        }
+        return isAll ? Long.MAX_VALUE : null == limit ? DEFAULT_LIMIT : limit;
+    }
+
+    /** Checks the file before the request, because a secret is sent only once. */
+    private Path newKeyFile()
+    {
+        final Path given = spec.findOption(OUT).getValue();
+        final Path file = null == given ? null : given.toAbsolutePath();
+        if (null != file && (Files.exists(file) || !Files.isDirectory(file.getParent()) ||
+            !Files.isWritable(file.getParent())))
+        {
+            throw new ParameterException(
+                spec.commandLine(), OUT + ": must be a new file in a folder that you may write, not " + given);
+        }
+        return file;
+    }
+
+    private Object withSecretIn(final Path keyFile, final Object response)
+    {
+        final Map<String, Object> fields = Json.asObject(response);
+        if (null != keyFile && fields.get("secret") instanceof String secret)
+        {
+            try
+            {
+                new ApiKey((String)fields.get("apiKey"), secret).write(keyFile);
+                fields.remove("secret");
+                fields.put("keyFile", keyFile.toString());
+            }
+            catch (final UncheckedIOException ex)
+            {
+                spec.commandLine().getErr().println("lockstep: " + ex.getMessage() + ", so its secret is shown");
+            }
+        }
+        return response;
+    }
+}

@@ -1,0 +1,39 @@
+package io.lockstep.deploy.command.audit;
+
+import io.lockstep.deploy.command.BridgeToolCommand;
+import io.lockstep.deploy.command.InstanceOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The {@code archive} command: checks the folder that keeps the events which the nodes have deleted. */
+@Command(
+    name = "archive",
+    mixinStandardHelpOptions = true,
+    description = "Check the event archive, which keeps the events that the nodes have deleted.")
+public final class ArchiveCommand implements Runnable
+{
+    @Spec
+    private CommandSpec spec;
+
+    ArchiveCommand()
+    {
+    }
+
+    @Override
+    public void run()
+    {
+        throw new ParameterException(spec.commandLine(), "missing subcommand: check");
+    }
+
+    @Command(name = "check", mixinStandardHelpOptions = true,
+        description = "Read every file, and name those that are missing, truncated, changed or foreign. Exit code 1 " +
+            "if there is one, 2 if the folder or all nodes are unreadable.")
+    int check(@Mixin final InstanceOption instanceOption)
+    {
+        return BridgeToolCommand.run("io.lockstep.settlement.archive.ArchiveTool", "check",
+            BridgeToolCommand.configuration(instanceOption.instance()));
+    }
+}

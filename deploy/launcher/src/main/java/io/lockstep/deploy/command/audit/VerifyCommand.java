@@ -1,0 +1,100 @@
+package io.lockstep.deploy.command.audit;
+
+import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.ExchangeParts;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Foreground;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The {@code verify} command: runs the verifier on the nodes' events, Kafka and the database, and returns its exit
+ * code.
+ */
+@Command(
+    name = "verify",
+    mixinStandardHelpOptions = true,
+    description = "Verify the nodes' events, Kafka and the database against each other: no gaps, an intact hash " +
+        "chain, conservation of funds, and every column and record. Exit code 1 on a difference or a missing node, 2 " +
+        "if a store or all nodes are unreadable.")
+public final class VerifyCommand implements Callable<Integer>
+{
+    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(24);
+
+    @Mixin
+    private InstanceOption instanceOption;
+
+    @Mixin
+    private CheckpointsOption checkpoints;
+
+    @Option(
+        names = "--without-node", paramLabel = "ID", split = ",",
+        description = "Exclude these nodes, such as one that is known to be down, and note it in the result. " +
+            "Comma-separated.")
+    private List<Integer> leftOut = List.of();
+
+    @Option(names = "--from-event", paramLabel = "N",
+        description = "Check the stores from this eventSeq on. The events are still read from the first, or from a " +
+            "checkpoint.")
+    private Long firstEventSeq;
+
+    @Option(names = "--to-event", paramLabel = "N", description = "Stop after this eventSeq.")
+    private Long lastEventSeq;
+
+    @Option(names = "--metrics-file", paramLabel = "FILE",
+        description = "Also write the result in the Prometheus text format.")
+    private Path metricsFile;
+
+    VerifyCommand()
+    {
+    }
+
+    @Override
+    public Integer call()
+    {
+        final Instance instance = instanceOption.instance();
+        instance.settings();
+        if (!Files.exists(instance.config("bridge.properties")))
+        {
+            throw new CommandFailure("the bridge never ran in " + instance.dir() +
+                "; " + instance.adviceToStart("up"));
+        }
+        final ExchangeParts parts = new ExchangeParts(SourceTree.find(), instance);
+        return Foreground.run("verify", new ProcessBuilder(parts.verifyCommand(options()))
+            .directory(instance.dir().toFile())
+            .inheritIO(), TIMEOUT_MS);
+    }
+
+    private String[] options()
+    {
+        final List<String> options = new ArrayList<>();
+        if (!leftOut.isEmpty())
+        {
+            options.addAll(List.of(
+                "--without-node", leftOut.stream().map(String::valueOf).collect(Collectors.joining(","))));
+        }
+        add(options, "--from-event", firstEventSeq);
+        add(options, "--to-event", lastEventSeq);
+        add(options, "--metrics-file", null == metricsFile ? null : metricsFile.toAbsolutePath());
+        return checkpoints.before(options.toArray(String[]::new));
+    }
+
+    private static void add(final List<String> options, final String name, final Object value)
+    {
+        if (null != value)
+        {
+            options.addAll(List.of(name, value.toString()));
+        }
+    }
+}

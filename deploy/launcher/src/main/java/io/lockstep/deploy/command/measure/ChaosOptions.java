@@ -1,0 +1,51 @@
+package io.lockstep.deploy.command.measure;
+
+import io.lockstep.deploy.command.PortOptions;
+import io.lockstep.deploy.instance.StoreLayout;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * The options of a run of the fault harness.
+ *
+ * @param only the number of each fault, by name; null for the preset's own plan.
+ * @param minutes after which no new fault starts.
+ * @param dir null for the preset's default.
+ * @param isIsolated whether this process already runs in private Linux namespaces.
+ * @param ports null for {@link Installed}, which uses the ports of the manual.
+ */
+public record ChaosOptions(
+    Preset preset, boolean isShort, Map<String, Integer> only, long minutes, long seed, Path dir, boolean isIsolated,
+    PortOptions ports)
+{
+    /** The options that only one subcommand has. */
+    public sealed interface Preset
+    {
+    }
+
+    /** A fault count is null if not given. */
+    public record Settlement(
+        StoreLayout stores, int rounds, Integer bridgeKills, Integer kafkaFaults, Integer databaseFaults)
+        implements Preset
+    {
+    }
+
+    /** @param isControl true for the power cuts of nodes that do not fsync, which must lose data. */
+    public record Cluster(boolean isControl) implements Preset
+    {
+    }
+
+    public record Clients(int seeds) implements Preset
+    {
+    }
+
+    public record Site(int rounds, int rate, long blindMs, boolean hasStores) implements Preset
+    {
+    }
+
+    /** A package is null if not given. */
+    public record Installed(Path deb, Path release, boolean isLight) implements Preset
+    {
+    }
+}

@@ -1,0 +1,39 @@
+package io.lockstep.deploy.command.measure;
+
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.ToolCommandFactory;
+import io.lockstep.deploy.process.Foreground;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Unmatched;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The {@code replay} command: runs another engine's command file through the core, in a child JVM that parses the
+ * arguments and sets the exit code.
+ */
+@Command(
+    name = "replay",
+    description = "Replay another engine's command file through the core alone, compare the output with the expected " +
+        "one, and time it. See replay --help.")
+public final class ReplayCommand implements Callable<Integer>
+{
+    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
+
+    @Unmatched
+    private final List<String> arguments = new ArrayList<>();
+
+    ReplayCommand()
+    {
+    }
+
+    @Override
+    public Integer call()
+    {
+        return Foreground.run("replay", new ProcessBuilder(ToolCommandFactory.engines(
+            SourceTree.find(), "io.lockstep.benchmarks.replay.Replay", arguments)).inheritIO(), TIMEOUT_MS);
+    }
+}

@@ -1,0 +1,125 @@
+package io.lockstep.deploy.command.operate;
+
+import io.lockstep.deploy.hosts.Audience;
+import io.lockstep.deploy.hosts.ClusterDirectory;
+import io.lockstep.deploy.hosts.DescriptionBuilder;
+import io.lockstep.deploy.hosts.Role;
+import io.lockstep.deploy.instance.Instance;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The {@code cluster init} command: describes a cluster, and writes its keys and bundles. */
+@Command(
+    name = "init",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    abbreviateSynopsis = true,
+    description = "Describe a cluster, and write one bundle for each host. To change the cluster, run it again with " +
+        "all options: it keeps the keys and the chain id. A host may have several roles.")
+final class ClusterInitCommand implements Runnable
+{
+    private static final String HOST = "NAME[=IP]";
+    private static final String NETWORK = "CIDR";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--dir", required = true, paramLabel = "DIR",
+        description = "Directory for the description, the keys and the bundles. Keep it secret, and back it up.")
+    private Path dir;
+
+    @Option(names = "--node", required = true, paramLabel = HOST,
+        description = "A node's host; three times, in the order of ids. A name without an address is resolved now.")
+    private List<String> nodes;
+
+    @Option(names = "--gateway", required = true, paramLabel = HOST, description = "A gateway's host; repeatable.")
+    private List<String> gateways;
+
+    @Option(names = "--bridge", required = true, paramLabel = HOST, description = "A bridge's host; repeatable.")
+    private List<String> bridges;
+
+    @Option(names = "--feed", paramLabel = HOST, description = "A feed's host; repeatable.")
+    private List<String> feeds = new ArrayList<>();
+
+    @Option(names = "--standby", paramLabel = HOST, description = "The standby's host, at another site.")
+    private String standby;
+
+    @Option(names = "--kafka", required = true, paramLabel = "HOST:PORT,...", description = "Kafka's brokers.")
+    private String kafka;
+
+    @Option(names = "--cql", required = true, paramLabel = "HOST:PORT,...", description = "The CQL store's servers.")
+    private String cql;
+
+    @Option(names = "--replication", paramLabel = "N", defaultValue = "3",
+        description = "Replication factor in both stores. Default: ${DEFAULT-VALUE}")
+    private int replication;
+
+    @Option(names = "--operator", paramLabel = NETWORK,
+        description = "Admit these addresses to ingress, archive, all status ports and the gateways; repeatable.")
+    private List<String> operators = new ArrayList<>();
+
+    @Option(names = "--client", paramLabel = NETWORK,
+        description = "Admit these addresses, such as a TLS proxy's, to the gateways and the feeds' WebSocket; " +
+            "repeatable.")
+    private List<String> clients = new ArrayList<>();
+
+    @Option(names = "--sbe-client", paramLabel = NETWORK,
+        description = "Admit these addresses to ingress and the feeds; repeatable.")
+    private List<String> sbeClients = new ArrayList<>();
+
+    @Option(names = "--monitor", paramLabel = NETWORK,
+        description = "Admit these addresses to all status ports; repeatable.")
+    private List<String> monitors = new ArrayList<>();
+
+    @Option(names = "--spare-udp", paramLabel = "PORT[-PORT]",
+        description = "Leave these ephemeral UDP ports open for another service; repeatable.")
+    private List<String> sparedUdp = new ArrayList<>();
+
+    @Option(names = "--fix",
+        description = "Serve FIX, with fix-certificate.pem and fix-key.pem of DIR/keys. Without them, certificates " +
+            "are generated, and clients must trust DIR/keys/fix/ca.pem.")
+    private boolean hasFix;
+
+    @Option(names = "--wireguard", description = "Encrypt the traffic between the hosts with WireGuard.")
+    private boolean hasWireGuard;
+
+    @Option(names = "--package", paramLabel = "FILE.deb",
+        description = "Put the package into each bundle, so that 'sh NAME.bundle' installs it and joins.")
+    private Path deb;
+
+    @Option(names = "--set", paramLabel = "ROLE.KEY=VALUE",
+        description = "Add or override a setting; repeatable. If it names /etc/lockstep/FILE, and DIR/keys has " +
+            "FILE, the bundle carries that file.")
+    private List<String> settings = new ArrayList<>();
+
+    ClusterInitCommand()
+    {
+    }
+
+    @Override
+    public void run()
+    {
+        final DescriptionBuilder options = new DescriptionBuilder()
+            .hosts(Role.NODE, nodes).hosts(Role.GATEWAY, gateways).hosts(Role.BRIDGE, bridges).hosts(Role.FEED, feeds)
+            .hosts(Role.STANDBY, null == standby ? List.of() : List.of(standby))
+            .admit(Audience.OPERATOR, operators).admit(Audience.CLIENT, clients)
+            .admit(Audience.SBE_CLIENT, sbeClients).admit(Audience.MONITOR, monitors)
+            .stores(kafka, cql, replication).spareUdp(sparedUdp).fix(hasFix).wireGuard(hasWireGuard).debianPackage(deb);
+        settings.forEach(options::set);
+        final PrintWriter out = spec.commandLine().getOut();
+        new ClusterDirectory(dir, out::println).init(options);
+        out.println("Copy each bundle to its host, and run there as root: " +
+            (null == deb ? "lockstep cluster join NAME.bundle" : "sh NAME.bundle"));
+        out.println("In a running cluster, do one host at a time, and wait until lockstep status passes.");
+        out.println(operators.isEmpty() ? "Without --operator, only the cluster's hosts reach the status ports." :
+            "Then check the exchange with: " + new Instance(dir).command("smoke"));
+        out.flush();
+    }
+}

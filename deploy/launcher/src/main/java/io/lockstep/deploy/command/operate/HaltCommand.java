@@ -1,0 +1,148 @@
+package io.lockstep.deploy.command.operate;
+
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.operate.MarketCommandSender.Attempt;
+import io.lockstep.deploy.command.operate.MarketCommandSender.Result;
+import io.lockstep.deploy.process.CommandFailure;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * The {@code halt} command: halts all trading. It tries the nodes and the gateway together, because an overloaded
+ * cluster may open no new session while it still serves the gateway's, and the gateway may be down.
+ */
+@Command(
+    name = "halt",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Halt trading in all markets. New orders are rejected, but cancels are still accepted. The " +
+        "command tries the nodes and the gateway together until one confirms. The exchange records the user or " +
+        "the admin key, and the reason.",
+    footer = {"", "Exit codes: 0 trading is halted, 1 it may not be, 2 usage error."})
+public final class HaltCommand implements Callable<Integer>
+{
+    private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long GRACE_MS = 2_000;
+
+    private final CompletableFuture<Attempt> verdict = new CompletableFuture<>();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private InstanceOption instanceOption;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit trail, at most 128 bytes.")
+    private String reason;
+
+    @Option(
+        names = "--timeout", paramLabel = "SECONDS", defaultValue = "300",
+        description = "How long to keep trying. Default: ${DEFAULT-VALUE}")
+    private int timeoutSeconds;
+
+    HaltCommand()
+    {
+    }
+
+    @Override
+    public Integer call() throws InterruptedException
+    {
+        if (timeoutSeconds < 1)
+        {
+            throw new ParameterException(spec.commandLine(), "--timeout must be at least 1, not " + timeoutSeconds);
+        }
+        final MarketCommandSender sender = new MarketCommandSender(
+            instanceOption.instance(), ExchangeCommands::haltTrading, "/api/v1/admin/trading-halt", reason);
+
+        final long beginNs = System.nanoTime();
+        final Thread toNodes = start("halt-nodes", sender::toNodes);
+        start("halt-gateway", sender::toGateway);
+        try
+        {
+            report(verdict.get(timeoutSeconds, TimeUnit.SECONDS), System.nanoTime() - beginNs);
+            // Only the way to the nodes records the user's name, so it gets a moment to finish.
+            toNodes.join(GRACE_MS);
+            return 0;
+        }
+        catch (final TimeoutException | ExecutionException ex)
+        {
+            throw new CommandFailure("neither the nodes nor the gateway confirmed the halt in " + timeoutSeconds +
+                " s, so trading may continue", ex);
+        }
+        finally
+        {
+            verdict.cancel(false);
+            sender.abandon();
+        }
+    }
+
+    /** The losing thread is left to the exit of the process, because an interrupt breaks Aeron's own shutdown. */
+    private Thread start(final String name, final Supplier<Attempt> way)
+    {
+        final Thread thread = new Thread(() -> keepTrying(way), name);
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+
+    /** A halt that arrives twice does no harm, so each way repeats it until either has an answer. */
+    private void keepTrying(final Supplier<Attempt> way)
+    {
+        String lastProblem = "";
+        while (!verdict.isDone())
+        {
+            final Attempt attempt = attempt(way);
+            if (attempt.isApplied() || Result.REJECTED == attempt.result())
+            {
+                verdict.complete(attempt);
+            }
+            else if (!verdict.isDone())
+            {
+                if (!lastProblem.equals(attempt.problem()))
+                {
+                    spec.commandLine().getErr().println(attempt.problem() + "; trying again");
+                }
+                lastProblem = attempt.problem();
+                LockSupport.parkNanos(RETRY_INTERVAL_NS);
+            }
+        }
+    }
+
+    /** An overloaded machine can time out any part of a client, and that must not end its way. */
+    private static Attempt attempt(final Supplier<Attempt> way)
+    {
+        try
+        {
+            return way.get();
+        }
+        catch (final RuntimeException ex)
+        {
+            return new Attempt(Result.UNKNOWN, ex.toString());
+        }
+    }
+
+    private void report(final Attempt attempt, final long tookNs)
+    {
+        if (!attempt.isApplied())
+        {
+            throw new CommandFailure("the halt was rejected, so trading may continue: " + attempt.problem());
+        }
+        spec.commandLine().getOut().println(Result.DUPLICATE == attempt.result() ? "nothing trades" : String.format(
+            Locale.ROOT, "trading is halted in every market, %.1f ms after the command",
+            tookNs / (double)TimeUnit.MILLISECONDS.toNanos(1)));
+    }
+}

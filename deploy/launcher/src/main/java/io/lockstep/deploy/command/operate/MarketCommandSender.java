@@ -1,0 +1,129 @@
+package io.lockstep.deploy.command.operate;
+
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.deploy.cluster.GatewayJsonClient;
+import io.lockstep.deploy.command.OperatorName;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.Reply;
+import io.lockstep.tools.ToolException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.function.ToLongFunction;
+
+/**
+ * Sends a command about all markets by one of two ways: as an SBE message to the nodes, or to the gateway's route.
+ * Each call is one attempt. Thread-safe.
+ */
+final class MarketCommandSender
+{
+    private static final String PRINCIPAL = "admin";
+    private static final int MAX_REASON_BYTES = 128;
+
+    private final Instance instance;
+    private final ToLongFunction<ExchangeCommands> command;
+    private final String path;
+    private final String reason;
+    private volatile boolean isAbandoned;
+
+    enum Result
+    {
+        APPLIED,
+        /** There was nothing to change. */
+        DUPLICATE,
+        /** The exchange itself said no, so the other way would too. */
+        REJECTED,
+        /** This way did not take the command. */
+        NOT_SENT,
+        /** The command may or may not have been applied. */
+        UNKNOWN
+    }
+
+    /** @param problem why the command was not applied; empty if it was. */
+    record Attempt(Result result, String problem)
+    {
+        boolean isApplied()
+        {
+            return Result.APPLIED == result || Result.DUPLICATE == result;
+        }
+    }
+
+    /** @param reason for the audit trail, or null. */
+    MarketCommandSender(
+        final Instance instance, final ToLongFunction<ExchangeCommands> command, final String path, final String reason)
+    {
+        final int reasonBytes = null == reason ? 0 : reason.getBytes(StandardCharsets.UTF_8).length;
+        if (reasonBytes > MAX_REASON_BYTES)
+        {
+            throw new CommandFailure("--reason must have at most " + MAX_REASON_BYTES + " bytes, not " + reasonBytes);
+        }
+        // Fails at once for a directory without an exchange, which no retry would mend.
+        instance.settings();
+
+        this.instance = instance;
+        this.command = command;
+        this.path = path;
+        this.reason = reason;
+    }
+
+    Attempt toNodes()
+    {
+        try (BlockingClient client = ClusterClients.connect(instance, PRINCIPAL))
+        {
+            if (isAbandoned)
+            {
+                return new Attempt(Result.NOT_SENT, "nodes: the session came too late");
+            }
+            final Reply reply = client.send((exchange) -> exchange.attributed(OperatorName.get(), reason, command));
+            if (reply.applied())
+            {
+                return applied(reply.duplicate());
+            }
+            return RejectCode.UNKNOWN_MESSAGE == reply.rejectCode() ? levelTooLow() :
+                new Attempt(null == reply.rejectCode() ? Result.UNKNOWN : Result.NOT_SENT, "nodes: " + reply.code());
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return new Attempt(Result.REJECTED, ex.getMessage());
+        }
+        catch (final ToolException ex)
+        {
+            return new Attempt(Result.NOT_SENT, "nodes: " + ex.getMessage());
+        }
+    }
+
+    Attempt toGateway()
+    {
+        final ApiKey key = ApiKey.read(instance.apiKeyFile("ADMIN"));
+        final GatewayJsonClient.Reply reply = new GatewayJsonClient(instance.settings().ports().gateway())
+            .signed(key, "POST", path, null == reason ? new String[0] : new String[]{"reason", reason});
+        if (200 == reply.code())
+        {
+            return applied(Boolean.TRUE.equals(reply.json().get("duplicate")));
+        }
+        return RejectCode.UNKNOWN_MESSAGE.name().equals(reply.json().get("reject")) ? levelTooLow() :
+            new Attempt(Result.UNKNOWN, "gateway: " + reply.json().getOrDefault("msg", reply.body()));
+    }
+
+    /** Gives up an attempt that still waits for its session, and frees its shared memory. */
+    void abandon()
+    {
+        isAbandoned = true;
+        DirectoryTree.delete(ClusterClients.aeronDir(instance, PRINCIPAL));
+    }
+
+    private static Attempt applied(final boolean isDuplicate)
+    {
+        return new Attempt(isDuplicate ? Result.DUPLICATE : Result.APPLIED, "");
+    }
+
+    private static Attempt levelTooLow()
+    {
+        return new Attempt(Result.REJECTED, "UNKNOWN_MESSAGE: the exchange's feature level is too low for it");
+    }
+}

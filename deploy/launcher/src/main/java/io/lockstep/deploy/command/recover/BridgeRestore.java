@@ -1,0 +1,75 @@
+package io.lockstep.deploy.command.recover;
+
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.deploy.restore.SetAsideFolder;
+import io.lockstep.restore.RestoreManifest;
+import io.lockstep.settings.Rule;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The bridge's part of a restore. It records the lost changes, and only then orders the stores to be rebuilt and sets
+ * the journal aside. The restored nodes must be running, and the bridge must be stopped.
+ */
+final class BridgeRestore
+{
+    private static final String JOURNAL_DIR = "journal.dir";
+    private static final String GENERATION = "generation-";
+
+    private BridgeRestore()
+    {
+    }
+
+    /** Whether the changes that this restore lost have been recorded from this bridge's journal. */
+    static boolean isDone(final ProcessProperties bridge, final String restoreId)
+    {
+        return new SetAsideFolder(bridge.get(JOURNAL_DIR, Rule.path()), restoreId).isFilled();
+    }
+
+    /** @param hasStores false if Kafka and the CQL store have never run. */
+    static void run(
+        final ProcessProperties bridge, final RestoreManifest manifest, final boolean hasStores,
+        final Progress progress)
+    {
+        final Path journal = bridge.requireOwn(JOURNAL_DIR, bridge.get(JOURNAL_DIR, Rule.path()));
+        final SetAsideFolder old = new SetAsideFolder(journal, manifest.id());
+        if (old.isFilled() && hasJournal(journal))
+        {
+            // The record of this restore would pass for complete, although the nodes have lost what followed it.
+            throw new CommandFailure("the bridge has run since restore " + manifest.id() + " was recorded. If the " +
+                "nodes were given the same prepared backup a second time, do not open the exchange: prepare the " +
+                "backup again, and repeat all steps with that. Otherwise this step is done");
+        }
+        if (!old.isBegun())
+        {
+            progress.say("recording the changes after event " + manifest.lastCommonEventSeq());
+            final List<String> options = new ArrayList<>(List.of("--shared-seq", "" + manifest.lastCommonEventSeq()));
+            if (!hasStores)
+            {
+                options.addAll(List.of("--sources", "journal,archive"));
+            }
+            require(LossCommand.run(bridge.file(), "record", options.toArray(String[]::new)), "recorded");
+            require(LossCommand.run(bridge.file(), "realign"), "recorded from every store");
+        }
+        old.fill((name) -> name.startsWith(GENERATION));
+        progress.say("the earlier journal is in " + old.path());
+    }
+
+    private static boolean hasJournal(final Path journalDir)
+    {
+        final String[] generations = journalDir.toFile().list((dir, name) -> name.startsWith(GENERATION));
+        return null != generations && generations.length > 0;
+    }
+
+    private static void require(final int exitCode, final String outcome)
+    {
+        if (0 != exitCode)
+        {
+            throw new CommandFailure("the lost changes were not " + outcome + ", so no store is rebuilt and the " +
+                "exchange stays closed. Remove the cause, and run this command again");
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.lockstep.deploy.command.recover;
+
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.OperatorName;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.ExchangeParts;
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.net.ReplyPorts;
+import io.lockstep.net.UdpSettings;
+import io.lockstep.settings.Endpoint;
+import io.lockstep.settings.Rule;
+import io.lockstep.tools.BlockingClient;
+import io.lockstep.tools.Reply;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+
+/** Picocli mixin that reaches a cluster as an administrator: a local instance's, or the one that a bridge follows. */
+final class ClusterAccess
+{
+    /** A node's status port is its base port + 6, and its archive port is the base port + 1. */
+    private static final int STATUS_PORT_OFFSET = 5;
+    private static final String CORRECTION = "restore:";
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Mixin
+    private InstanceOption instanceOption;
+
+    @Option(names = "--config", paramLabel = "FILE",
+        description = "Instead of --dir: the properties file of the bridge on this machine.")
+    private Path config;
+
+    @Option(names = "--key-file", paramLabel = "FILE",
+        description = "With --config: the cluster key of a principal with the role ADMIN.")
+    private Path keyFile;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit trail, at most 128 bytes.")
+    private String reason;
+
+    /** The status page of the leader among the nodes that a bridge follows. */
+    static Map<String, Object> leaderStatus(final ProcessProperties bridge)
+    {
+        final List<Endpoint> archives = bridge.get("cluster.archives", Rule.endpoints());
+        return archives.stream()
+            .map((node) -> Json.object(StatusPageClient.get(node.host(), node.port() + STATUS_PORT_OFFSET, "/status")))
+            .filter((status) -> "LEADER".equals(status.get("role"))).findFirst()
+            .orElseThrow(() -> new CommandFailure("no node reports to be the leader at /status on its base port + 6; " +
+                "start the nodes, or wait for their election"));
+    }
+
+    /** Empty if the exchange was never restored. */
+    static String restoreId(final Map<String, Object> status)
+    {
+        return status.get("restoreId") instanceof String id ? id : "";
+    }
+
+    ProcessProperties bridge()
+    {
+        if (null == config != (null == keyFile))
+        {
+            throw new ParameterException(spec.commandLine(), "--config and --key-file: each requires the other");
+        }
+        if (null == config)
+        {
+            final Instance instance = instanceOption.instance();
+            LocalRestore.requireFinished(instance);
+            return new ProcessProperties(new ExchangeParts(SourceTree.find(), instance).writeBridgeConfig());
+        }
+        if (spec.commandLine().getParseResult().hasMatchedOption("--dir"))
+        {
+            throw new ParameterException(spec.commandLine(), "--config: cannot be used with --dir");
+        }
+        return new ProcessProperties(config);
+    }
+
+    BlockingClient connect()
+    {
+        final ProcessProperties bridge = bridge();
+        return null == config ? ClusterClients.connect(instanceOption.instance(), "admin") :
+            ClusterClients.connect(
+                bridge.get("cluster.ingress", Rule.members()),
+                bridge.find("cluster.egress.host", Rule.host()).orElse("127.0.0.1"), udp(bridge), keyFile);
+    }
+
+    private static UdpSettings udp(final ProcessProperties process)
+    {
+        return new UdpSettings(
+            process.find(UdpSettings.REPLY_PORTS, ReplyPorts.rule()).orElse(ReplyPorts.DEFAULT),
+            process.find(UdpSettings.DATAGRAM_BYTES, UdpSettings.datagramRule()).map(Long::intValue)
+            .orElse(UdpSettings.DEFAULT.datagramBytes()), Set.of());
+    }
+
+    /**
+     * Sends a command in the name of the user.
+     *
+     * @throws CommandFailure if it is rejected.
+     */
+    Reply send(final BlockingClient client, final ToLongFunction<ExchangeCommands> command)
+    {
+        return send(client, reason, command);
+    }
+
+    /** Whether the user's reason would make a command a correction. */
+    boolean hasReasonOfCorrection()
+    {
+        return null != reason && reason.startsWith(CORRECTION);
+    }
+
+    /** Sends a command with the reason that makes it a correction of a restore. */
+    Reply correct(final BlockingClient client, final ToLongFunction<ExchangeCommands> command)
+    {
+        return send(client, null == reason ? CORRECTION : CORRECTION + " " + reason, command);
+    }
+
+    private static Reply send(
+        final BlockingClient client, final String reason, final ToLongFunction<ExchangeCommands> command)
+    {
+        try
+        {
+            final Reply reply = client.send((exchange) -> exchange.attributed(OperatorName.get(), reason, command));
+            if (!reply.applied())
+            {
+                throw new CommandFailure("the cluster rejects the command: " + reply.code());
+            }
+            return reply;
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw new CommandFailure(ex.getMessage(), ex);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.lockstep.deploy.command.recover;
+
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.deploy.command.TemporaryExchange;
+import io.lockstep.deploy.demo.CheckReporter;
+import io.lockstep.deploy.demo.LocalSmokeTarget;
+import io.lockstep.deploy.demo.SmokeScenario;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.Ports;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.restore.NodeDataCopier;
+import io.lockstep.restore.PreparedBackup;
+import io.lockstep.tools.BlockingClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/** The {@code drill} command: proves that a backup is restorable by starting a temporary exchange from it. */
+@Command(
+    name = "drill",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Test a backup: restore it into three temporary nodes and a gateway, on free ports, and " +
+        "match two orders. The backup is not modified. Needs free disk space of four times its size.",
+    footer = {"", "Exit codes: 0 the restored exchange trades, 1 it does not, 2 usage error."})
+public final class DrillCommand implements Callable<Integer>
+{
+    @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command.")
+    private Path folder;
+
+    @Spec
+    private CommandSpec spec;
+
+    DrillCommand()
+    {
+    }
+
+    @Override
+    public Integer call()
+    {
+        for (final String part : NodeDataCopier.FOLDERS)
+        {
+            if (!Files.isDirectory(folder.resolve(part)))
+            {
+                throw new ParameterException(
+                    spec.commandLine(), "FOLDER: " + folder + " is not a backup: missing subdirectory " + part);
+            }
+        }
+        final SourceTree sources = SourceTree.find();
+        final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("drill"));
+        final TemporaryExchange own = new TemporaryExchange(sources, instance);
+        final Progress progress = new Progress(System.out);
+        progress.say("starting an exchange from the backup; log: " + own.log());
+        return own.use(InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST),
+            (exchange) -> check(instance, exchange, progress)) ? 0 : 1;
+    }
+
+    private boolean check(final Instance instance, final LocalExchange exchange, final Progress progress)
+    {
+        final List<String> nodes = List.of(Instance.node(0), Instance.node(1), Instance.node(2));
+        final PreparedBackup prepared = RestoreCommand.prepare(SourceTree.find(), folder, instance.prepared());
+        nodes.forEach((node) -> prepared.copyTo(instance.data(node), progress::say));
+        exchange.up(Set.copyOf(nodes));
+        progress.say("the nodes are restored up to eventSeq " + prepared.manifest().lastCommonEventSeq());
+        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
+        {
+            // If the exchange stays closed, the orders below fail.
+            client.send(ExchangeCommands::openExchange);
+        }
+        exchange.up(Set.of(Instance.GATEWAY));
+        final CheckReporter checks = new CheckReporter(System.out);
+        new SmokeScenario(checks, new LocalSmokeTarget(instance, exchange)).run();
+        return checks.summary();
+    }
+}

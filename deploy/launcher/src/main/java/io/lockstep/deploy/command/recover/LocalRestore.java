@@ -1,0 +1,202 @@
+package io.lockstep.deploy.command.recover;
+
+import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceLock;
+import io.lockstep.deploy.parts.BridgeStatus;
+import io.lockstep.deploy.parts.ExchangeParts;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.process.AbortShutdownHook;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.process.ShellQuoter;
+import io.lockstep.deploy.restore.GatewayModelMover;
+import io.lockstep.deploy.restore.NodeInstaller;
+import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.deploy.restore.SetAsideFolder;
+import io.lockstep.restore.DurableFiles;
+import io.lockstep.restore.PreparedBackup;
+import io.lockstep.restore.RestoreManifest;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Restores a backup into a local instance, and leaves the exchange running and closed. Every step can be repeated. */
+public final class LocalRestore
+{
+    private static final long JOURNAL_STALL_MS = 30_000;
+
+    private final SourceTree sources;
+    private final Instance instance;
+    private final Progress progress;
+    private final LocalExchange exchange;
+
+    public LocalRestore(final SourceTree sources, final Instance instance, final Progress progress)
+    {
+        this.sources = sources;
+        this.instance = instance;
+        this.progress = progress;
+        this.exchange = new LocalExchange(sources, instance, progress, new SbeGenesis());
+    }
+
+    /** @throws CommandFailure if a restore has begun to replace the instance's data, and has not finished. */
+    public static void requireFinished(final Instance instance)
+    {
+        if (Files.exists(instance.restoreMark()))
+        {
+            throw new CommandFailure("a restore did not finish; resume it with: " +
+                instance.command("restore " + ShellQuoter.of(unfinishedBackup(instance))));
+        }
+    }
+
+    /** The backup of the unfinished restore; empty if there is none. */
+    private static String unfinishedBackup(final Instance instance)
+    {
+        try
+        {
+            return Files.exists(instance.restoreMark()) ? Files.readString(instance.restoreMark()) : "";
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** @param backup a backup, or a prepared one. */
+    public RestoreManifest run(final Path backup)
+    {
+        final RestoreManifest manifest = InstanceLock.whileHeld(instance, () ->
+            AbortShutdownHook.during(exchange::abort, () -> restore(backup.toAbsolutePath().normalize())));
+        progress.say("restore " + manifest.id() + " is done, and the exchange is closed. Next:");
+        progress.say("  " + instance.command("loss status") + "    lists the corrections");
+        progress.say("  " + instance.command("loss apply") + "    applies them");
+        progress.say("  " + instance.command("open"));
+        return manifest;
+    }
+
+    private RestoreManifest restore(final Path backup)
+    {
+        final PreparedBackup prepared = prepare(backup);
+        final RestoreManifest manifest = prepared.manifest();
+        exchange.setUp(null);
+        final Set<String> nodes = processes((name) -> name.startsWith(Instance.NODE));
+        final Set<String> stores = processes(instance.settings().stores().processes()::contains);
+        final boolean hasStores = stores.stream().map(instance::data).anyMatch(Files::exists);
+
+        exchange.stop(processes((name) -> name.equals(Instance.MARKET) || name.startsWith(Instance.GATEWAY)));
+        exchange.stop(processes(Instance.FEEDS::contains));
+        // The mark comes second, so that a restore that is interrupted here completes the journal again.
+        if (!Files.exists(instance.restoreMark()))
+        {
+            completeJournal();
+        }
+        DurableFiles.write(instance.restoreMark(), backup.toString());
+        exchange.stop(processes(Instance.BRIDGE::equals));
+        exchange.stopStandby();
+        exchange.stop(nodes);
+
+        nodes.forEach((node) -> new NodeInstaller(instance.data(node), progress).install(prepared));
+        if (Files.exists(instance.data(Instance.STANDBY)))
+        {
+            // Its copy is of the history that ends here.
+            new SetAsideFolder(instance.data(Instance.STANDBY), manifest.id()).fill((name) -> true);
+        }
+        final Set<String> clients = processes((name) -> name.startsWith(Instance.GATEWAY));
+        clients.forEach((gateway) -> GatewayModelMover.setAside(instance.modelFile(gateway), manifest.id(), progress));
+
+        if (hasStores)
+        {
+            nodes.addAll(stores);
+            clients.add(Instance.BRIDGE);
+        }
+        exchange.up(nodes);
+        BridgeRestore.run(
+            new ProcessProperties(new ExchangeParts(sources, instance).writeBridgeConfig()), manifest, hasStores,
+            progress);
+        DirectoryTree.delete(instance.restoreMark());
+        discardPrepared();
+        exchange.up(clients);
+        // A feed finds out by itself which of its checkpoints are of the lost history. It may then replay for long.
+        processes(Instance.FEEDS::contains).forEach(exchange::start);
+        if (instance.hasStandby())
+        {
+            // The exchange need not wait for a whole new copy.
+            exchange.start(Instance.STANDBY);
+        }
+        return manifest;
+    }
+
+    /** A resumed restore keeps its preparation, which some nodes may have already. */
+    private PreparedBackup prepare(final Path backup)
+    {
+        if (PreparedBackup.isPrepared(backup))
+        {
+            final PreparedBackup prepared = PreparedBackup.open(backup);
+            if (!Files.exists(instance.restoreMark()) &&
+                new SetAsideFolder(instance.data(Instance.node(0)), prepared.manifest().id()).isBegun())
+            {
+                throw new CommandFailure(backup + " was installed here before; restore the backup itself");
+            }
+            return prepared;
+        }
+        if (backup.toString().equals(unfinishedBackup(instance)) && PreparedBackup.isPrepared(instance.prepared()))
+        {
+            progress.say("resuming the restore of " + backup);
+            return PreparedBackup.open(instance.prepared());
+        }
+        discardPrepared();
+        return RestoreCommand.prepare(sources, backup, instance.prepared());
+    }
+
+    /** The manifest goes first, so that a half-deleted folder does not count as prepared. */
+    private void discardPrepared()
+    {
+        DirectoryTree.delete(instance.prepared().resolve(RestoreManifest.FILE));
+        DirectoryTree.delete(instance.prepared());
+    }
+
+    /** If the old nodes still run, the journal takes all their events first, so that the record lacks none. */
+    private void completeJournal()
+    {
+        final NodeStatus nodes = new NodeStatus(instance);
+        final int leader = nodes.leader();
+        final Map<String, Object> status = NodeStatus.NO_LEADER == leader ? Map.of() : nodes.of(leader);
+        if (status.get("eventSeq") instanceof Number last)
+        {
+            if (!exchange.runningNames().contains(Instance.BRIDGE))
+            {
+                exchange.start(Instance.BRIDGE);
+            }
+            final BridgeStatus bridge = new BridgeStatus(instance);
+            long journaled = 0;
+            while (journaled < last.longValue())
+            {
+                final long before = journaled;
+                final long wanted = Math.min(last.longValue(), before + 1_000_000);
+                Await.until(JOURNAL_STALL_MS, () -> bridge.storedSeqs("journal")[0] >= wanted);
+                journaled = bridge.storedSeqs("journal")[0];
+                progress.say("the journal has " + journaled + " of the old nodes' " + last + " events");
+                if (journaled <= before)
+                {
+                    progress.say("the journal has stalled; the record of lost changes may lack the rest");
+                    return;
+                }
+            }
+        }
+    }
+
+    private Set<String> processes(final Predicate<String> which)
+    {
+        return new LinkedHashSet<>(instance.processNames().stream().filter(which).toList());
+    }
+}

@@ -1,0 +1,142 @@
+package io.lockstep.deploy.command.recover;
+
+import io.lockstep.deploy.command.BridgeToolCommand;
+import io.lockstep.deploy.command.InstanceOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The {@code loss} command: runs the bridge's tool for the changes that a restore has lost. */
+@Command(
+    name = "loss",
+    mixinStandardHelpOptions = true,
+    description = "After a restore: record what the journal, the stores and the event archive know beyond the " +
+        "backup, and correct the closed exchange.",
+    footer = {"", "Exit codes: 3 while corrections are open, 4 when there is no record."})
+public final class LossCommand implements Runnable
+{
+    /** The exit code while corrections are open. */
+    public static final int OPEN = 3;
+    /** The exit code when no record exists. */
+    public static final int NO_RECORD = 4;
+
+    /** Picocli mixin that selects a local exchange, or an installed bridge. */
+    static final class BridgeOption
+    {
+        @Mixin
+        private InstanceOption instanceOption;
+
+        @Option(names = "--config", paramLabel = "FILE",
+            description = "An installed bridge's properties file, instead of --dir.")
+        private Path config;
+
+        private Path file()
+        {
+            return null == config ? Path.of(BridgeToolCommand.configuration(instanceOption.instance())) : config;
+        }
+    }
+
+    /** Picocli mixin for the operator's name. */
+    static final class NameOption
+    {
+        @Option(names = "--by", paramLabel = "NAME", defaultValue = "${sys:user.name}",
+            description = "Who is recorded as responsible. Default: your user name")
+        private String name;
+    }
+
+    @Spec
+    private CommandSpec spec;
+
+    public LossCommand()
+    {
+    }
+
+    @Override
+    public void run()
+    {
+        throw new ParameterException(spec.commandLine(), "missing subcommand: record, status, apply, waive or realign");
+    }
+
+    @Command(name = "record", mixinStandardHelpOptions = true, sortOptions = false,
+        description = "Record what the sources hold beyond the restored cluster. A second run adds only what is new.")
+    int record(
+        @Mixin final BridgeOption bridge,
+        @Option(names = "--shared-seq", paramLabel = "N",
+            description = "The backup's last event. Needed if no source has the event after it.") final Long sharedSeq,
+        @Option(names = "--sources", paramLabel = "LIST", defaultValue = "journal,kafka,cql,archive",
+            description = "Default: ${DEFAULT-VALUE}") final String sources,
+        @Option(names = "--journal", paramLabel = "DIR", split = ",",
+            description = "Copies of other bridges' journal.dir.") final List<Path> journals)
+    {
+        final List<String> arguments = new ArrayList<>(List.of("--sources", sources));
+        if (null != sharedSeq)
+        {
+            arguments.addAll(List.of("--shared-seq", sharedSeq.toString()));
+        }
+        if (null != journals)
+        {
+            arguments.add("--journal");
+            arguments.add(journals.stream().map(Path::toString).collect(Collectors.joining(",")));
+        }
+        return run(bridge.file(), "record", arguments.toArray(String[]::new));
+    }
+
+    @Command(name = "status", mixinStandardHelpOptions = true, description = "List the open corrections.")
+    int status(@Mixin final BridgeOption bridge)
+    {
+        return run(bridge.file(), "status");
+    }
+
+    @Command(name = "apply", mixinStandardHelpOptions = true, sortOptions = false,
+        description = "Apply the open corrections to the closed exchange. One that fails stays open.")
+    int apply(
+        @Mixin final BridgeOption bridge,
+        @Option(names = "--key-file", paramLabel = "FILE",
+            description = "With --config: the key of a principal with the roles ADMIN and CASHIER.") final Path keyFile,
+        @Mixin final NameOption by)
+    {
+        if (null != bridge.config && null == keyFile)
+        {
+            throw new ParameterException(spec.commandLine(), "--key-file: must be given with --config");
+        }
+        final Path key = null == keyFile ? bridge.instanceOption.instance().clusterKeyFile("admin") : keyFile;
+        return run(bridge.file(), "apply", key.toString(), "--by", by.name);
+    }
+
+    @Command(name = "waive", mixinStandardHelpOptions = true, sortOptions = false,
+        description = "Close corrections without applying them. The reason is recorded.")
+    int waive(
+        @Mixin final BridgeOption bridge,
+        @Parameters(paramLabel = "ID", arity = "1..*", description = "As status shows it, or all.")
+        final List<String> ids,
+        @Option(names = "--reason", paramLabel = "TEXT", required = true) final String reason,
+        @Mixin final NameOption by)
+    {
+        return run(bridge.file(), "waive",
+            Stream.concat(Stream.of("--by", by.name, "--reason", reason), ids.stream()).toArray(String[]::new));
+    }
+
+    @Command(name = "realign", mixinStandardHelpOptions = true,
+        description = "Have the bridge rebuild Kafka's topics and the CQL store, once a record lists what they lose.")
+    int realign(@Mixin final BridgeOption bridge)
+    {
+        return run(bridge.file(), "realign");
+    }
+
+    /** Runs the bridge's tool with this process's output, and returns its exit code. */
+    public static int run(final Path bridgeProperties, final String verb, final String... more)
+    {
+        return BridgeToolCommand.run("io.lockstep.settlement.loss.LossTool",
+            Stream.concat(Stream.of(verb, bridgeProperties.toString()), Stream.of(more)).toArray(String[]::new));
+    }
+}

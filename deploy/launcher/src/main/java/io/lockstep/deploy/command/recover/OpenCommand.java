@@ -1,0 +1,109 @@
+package io.lockstep.deploy.command.recover;
+
+import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.sbe.IdFloor;
+import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.tools.BlockingClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** The {@code open} command: ends a closure, unless a restore has left something to correct. */
+@Command(
+    name = "open",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Open a closed exchange. After a restore, each correction must be applied or waived first.",
+    footer = {"", "Exit codes: 0 the exchange is open, 1 it may not be, 2 usage error."})
+public final class OpenCommand implements Callable<Integer>
+{
+    private static final String OR_FORCE = ". The exchange stays closed; --force opens it anyway";
+    private static final String OUTSTANDING = "corrections are outstanding; run the command loss apply, or loss waive";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterAccess cluster;
+
+    @Option(names = "--force",
+        description = "Open although corrections are outstanding, or although another site was promoted. Money " +
+            "that has left may then leave again.")
+    private boolean isForced;
+
+    @Option(names = "--no-trading",
+        description = "After a restore: let API keys deposit and administer again, but keep rejecting orders and " +
+            "withdrawals, as after the command close.")
+    private boolean isWithoutTrading;
+
+    OpenCommand()
+    {
+    }
+
+    @Override
+    public Integer call()
+    {
+        final ProcessProperties bridge = cluster.bridge();
+        final Map<String, Object> status = ClusterAccess.leaderStatus(bridge);
+        final boolean isRestored = ClosureReason.RESTORE.name().equals(status.get("closure"));
+        final boolean isPaused = ClosureReason.OPERATOR.name().equals(status.get("closure"));
+        if (isWithoutTrading && !isRestored && !isPaused)
+        {
+            throw new CommandFailure("--no-trading: the closure must be RESTORE, not " + status.get("closure"));
+        }
+        if (!isForced && ClosureReason.SUPERSEDED.name().equals(status.get("closure")))
+        {
+            throw new CommandFailure("another site was promoted in place of this one" + OR_FORCE);
+        }
+        if (!isForced && isRestored)
+        {
+            requireCorrected(bridge, ClusterAccess.restoreId(status));
+        }
+        else if (!isForced && isPaused && !ClusterAccess.restoreId(status).isEmpty() &&
+            LossCommand.OPEN == LossCommand.run(bridge.file(), "status"))
+        {
+            // --no-trading --force has turned the restore's closure into an operator's.
+            throw new CommandFailure(OUTSTANDING + OR_FORCE);
+        }
+        try (BlockingClient client = cluster.connect())
+        {
+            if (isRestored)
+            {
+                // A prepared backup can be installed again after it has traded, and its own floor is then used up.
+                final long idFloor = IdFloor.at(System.currentTimeMillis());
+                cluster.send(client, (commands) -> commands.closeExchange(ClosureReason.RESTORE, idFloor));
+            }
+            if (isWithoutTrading)
+            {
+                cluster.correct(client, (commands) -> commands.closeExchange(ClosureReason.OPERATOR, 0));
+                spec.commandLine().getOut().println("API keys work again; orders and withdrawals wait for open");
+                return 0;
+            }
+            final boolean wasOpen = cluster.send(client, ExchangeCommands::openExchange).duplicate();
+            spec.commandLine().getOut().println("the exchange " + (wasOpen ? "was open already" : "is open"));
+            return 0;
+        }
+    }
+
+    private static void requireCorrected(final ProcessProperties bridge, final String restoreId)
+    {
+        if (!BridgeRestore.isDone(bridge, restoreId))
+        {
+            throw new CommandFailure("the changes that restore " + restoreId + " lost are not recorded yet; run " +
+                "the command restore with --bridge" + OR_FORCE);
+        }
+        final int exitCode = LossCommand.run(bridge.file(), "status");
+        if (0 != exitCode)
+        {
+            throw new CommandFailure(
+                (LossCommand.OPEN == exitCode ? OUTSTANDING : "the record of lost changes cannot be read") + OR_FORCE);
+        }
+    }
+}

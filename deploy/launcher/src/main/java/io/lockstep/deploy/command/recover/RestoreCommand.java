@@ -1,0 +1,185 @@
+package io.lockstep.deploy.command.recover;
+
+import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.ToolCommandFactory;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Foreground;
+import io.lockstep.deploy.process.LauncherScript;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.process.ShellQuoter;
+import io.lockstep.deploy.restore.GatewayModelMover;
+import io.lockstep.deploy.restore.NodeInstaller;
+import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.restore.PreparedBackup;
+import io.lockstep.restore.RestoreManifest;
+import io.lockstep.settings.Rule;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The {@code restore} command: all steps for a local instance, or one step for an exchange on several machines. */
+@Command(
+    name = "restore",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Replace the exchange's data with a backup, start it closed, and list the changes that the backup " +
+        "lacks. The earlier data is set aside, not deleted. After a crash, run the same command again.",
+    footer = {
+        "",
+        "On several machines, stop gateways and feeds, then bridges, then nodes.",
+        "Run these steps in order:",
+        "  restore BACKUP --into PREPARED    once; copy PREPARED to each machine",
+        "  restore PREPARED --node FILE      for each node; then start the nodes",
+        "  restore PREPARED --bridge FILE    for one bridge; then start it",
+        "  restore PREPARED --gateway FILE   for each gateway; leave it stopped",
+        "",
+        "Afterwards: loss apply, start the gateways and feeds, and open.",
+        "",
+        "Exit codes: 0 done, 1 failure, 2 usage error."})
+public final class RestoreCommand implements Callable<Integer>
+{
+    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
+    private static final long GATEWAY_PORT = 3001;
+    private static final long BRIDGE_PORT = 3011;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private InstanceOption instanceOption;
+
+    @Option(names = "--into", paramLabel = "PREPARED",
+        description = "Only write a closed copy of the backup into this new directory.")
+    private Path into;
+
+    @Option(names = "--node", paramLabel = "FILE",
+        description = "Install the prepared backup for the stopped node with this properties file.")
+    private Path node;
+
+    @Option(names = "--bridge", paramLabel = "FILE",
+        description = "Record the lost changes for the stopped bridge with this properties file, and have it " +
+            "rebuild the stores. The restored nodes and the stores must be running.")
+    private Path bridge;
+
+    @Option(names = "--gateway", paramLabel = "FILE",
+        description = "Set aside the model file of the stopped gateway with this properties file.")
+    private Path gateway;
+
+    @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command, or by --into.")
+    private Path folder;
+
+    RestoreCommand()
+    {
+    }
+
+    /** Writes a closed copy of a backup into a new directory. */
+    static PreparedBackup prepare(final SourceTree sources, final Path backup, final Path target)
+    {
+        final List<String> command = ToolCommandFactory.node(
+            sources, "io.lockstep.node.BackupPreparer", List.of(backup.toString(), target.toString()));
+        if (0 != Foreground.run("restore", new ProcessBuilder(command).inheritIO(), TIMEOUT_MS))
+        {
+            throw new CommandFailure("the backup was not prepared, and no data has changed");
+        }
+        return PreparedBackup.open(target);
+    }
+
+    @Override
+    public Integer call()
+    {
+        final List<String> given = Stream.of("--dir", "--into", "--node", "--bridge", "--gateway")
+            .filter(spec.commandLine().getParseResult()::hasMatchedOption).toList();
+        if (given.size() > 1)
+        {
+            throw new ParameterException(spec.commandLine(), given.get(0) + ": cannot be used with " + given.get(1));
+        }
+        if (!Files.isDirectory(folder))
+        {
+            throw new ParameterException(spec.commandLine(), "FOLDER: " + folder + " is not a directory");
+        }
+        final Progress progress = new Progress(System.out);
+        if (null != into)
+        {
+            final RestoreManifest manifest = prepare(SourceTree.find(), folder, into).manifest();
+            progress.say("prepared restore " + manifest.id() + ". Next: copy " + into + " to each machine. Stop the " +
+                "gateways and feeds, then the bridges, then the nodes. Run for each node: " + step(into, "--node"));
+        }
+        else if (null != node)
+        {
+            restoreNode(prepared(), new ProcessProperties(node), progress);
+        }
+        else if (null != bridge)
+        {
+            restoreBridge(prepared().manifest(), new ProcessProperties(bridge), progress);
+        }
+        else if (null != gateway)
+        {
+            restoreGateway(prepared().manifest(), new ProcessProperties(gateway), progress);
+        }
+        else
+        {
+            new LocalRestore(SourceTree.find(), instanceOption.instance(), progress).run(folder);
+        }
+        return 0;
+    }
+
+    private PreparedBackup prepared()
+    {
+        if (!PreparedBackup.isPrepared(folder))
+        {
+            throw new ParameterException(spec.commandLine(), "FOLDER: " + folder + " is not prepared; do that once " +
+                "for all machines with: " + LauncherScript.command() + " restore BACKUP --into PREPARED");
+        }
+        return PreparedBackup.open(folder);
+    }
+
+    private void restoreNode(final PreparedBackup prepared, final ProcessProperties properties, final Progress progress)
+    {
+        new NodeInstaller(properties.requireOwn("data.dir", properties.get("data.dir", Rule.path())), progress)
+            .install(prepared);
+        progress.say("Next: do the same for the other nodes, start all, and run: " + step(folder, "--bridge"));
+    }
+
+    private void restoreBridge(
+        final RestoreManifest manifest, final ProcessProperties properties, final Progress progress)
+    {
+        properties.requireStopped("bridge", BRIDGE_PORT);
+        final String running = ClusterAccess.restoreId(ClusterAccess.leaderStatus(properties));
+        if (!manifest.id().equals(running))
+        {
+            throw new CommandFailure("the running nodes do not have restore " + manifest.id() +
+                "; first run for each: " + step(folder, "--node"));
+        }
+        BridgeRestore.run(properties, manifest, true, progress);
+        progress.say("Next: start the bridge, and run for each gateway: " + step(folder, "--gateway"));
+    }
+
+    private void restoreGateway(
+        final RestoreManifest manifest, final ProcessProperties properties, final Progress progress)
+    {
+        properties.requireStopped("gateway", GATEWAY_PORT);
+        GatewayModelMover.setAside(GatewayModelMover.modelFile(properties), manifest.id(), progress);
+        // Until the corrections are applied, a gateway would serve keys that were revoked after the backup.
+        final String options = " --config FILE --key-file FILE";
+        progress.say("Next: do the same for the other gateways, and leave all stopped. Run on the bridge's machine: " +
+            LauncherScript.command() + " loss apply" + options + ". Then start the gateways and feeds, and run: " +
+            LauncherScript.command() + " open" + options);
+    }
+
+    private static String step(final Path prepared, final String option)
+    {
+        return LauncherScript.command() + " restore " + ShellQuoter.of(prepared.toString()) + " " + option + " FILE";
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands that back up, restore and reopen an exchange. */
+package io.lockstep.deploy.command.recover;

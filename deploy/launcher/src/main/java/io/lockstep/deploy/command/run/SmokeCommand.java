@@ -1,0 +1,102 @@
+package io.lockstep.deploy.command.run;
+
+import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.demo.CheckReporter;
+import io.lockstep.deploy.demo.LocalSmokeTarget;
+import io.lockstep.deploy.demo.RemoteSmokeTarget;
+import io.lockstep.deploy.demo.SmokeScenario;
+import io.lockstep.deploy.demo.SmokeTarget;
+import io.lockstep.deploy.hosts.ClusterDescription;
+import io.lockstep.deploy.hosts.ClusterPoller;
+import io.lockstep.deploy.hosts.ClusterProcess;
+import io.lockstep.deploy.hosts.Role;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/** The {@code smoke} command: post-deployment checks of a running exchange. */
+@Command(
+    name = "smoke",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Smoke-test a running exchange in seconds: all processes are ready, two orders match, the trade " +
+        "reaches the database, and the nodes agree. It creates a market and two accounts, and leaves them closed and " +
+        "empty. For a cluster, give the --dir of cluster init.",
+    footer = {"", "Exit codes: 0 all checks passed, 1 a check failed, 2 usage error."})
+public final class SmokeCommand implements Callable<Integer>
+{
+    /** Shorter than the default: after a deployment the operator wants a prompt failure report. */
+    private static final long TIMEOUT_MS = TimeUnit.MINUTES.toMillis(2);
+
+    @Mixin
+    private InstanceOption instanceOption;
+
+    @ArgGroup(exclusive = false, heading = "For an exchange that cluster init has not described:%n")
+    private Elsewhere elsewhere;
+
+    /** Endpoints of an exchange that is not a local instance. */
+    private static final class Elsewhere
+    {
+        @Option(names = "--gateway", required = true, paramLabel = "URL",
+            description = "The gateway's URL, such as http://127.0.0.1:3001")
+        private URI gateway;
+
+        @Option(names = "--processes", required = true, split = ",", paramLabel = "HOST:PORT",
+            description = "The status endpoints of all nodes and the bridge, as in the gateway's operations.processes.")
+        private List<String> processes;
+
+        @Option(names = "--keys", required = true, paramLabel = "DIR",
+            description = "Directory that contains api-admin.key and api-cashier.key.")
+        private Path keys;
+    }
+
+    SmokeCommand()
+    {
+    }
+
+    @Override
+    public Integer call()
+    {
+        final CheckReporter checks = new CheckReporter(System.out, TIMEOUT_MS);
+        new SmokeScenario(checks, null == elsewhere ? here() :
+            new RemoteSmokeTarget(elsewhere.gateway, elsewhere.processes, elsewhere.keys)).run();
+        return checks.summary() ? 0 : 1;
+    }
+
+    private SmokeTarget here()
+    {
+        final Instance instance = instanceOption.instance();
+        final List<ClusterProcess> cluster =
+            ClusterDescription.in(instance.dir()).map(ClusterProcess::of).orElse(List.of());
+        if (!cluster.isEmpty())
+        {
+            ClusterPoller.requireAnyAnswer(cluster);
+            return new RemoteSmokeTarget(
+                cluster.stream().filter((process) -> Role.GATEWAY == process.role()).findFirst().orElseThrow().uri(),
+                cluster.stream().filter((process) -> Role.NODE == process.role() || Role.BRIDGE == process.role())
+                    .map((process) -> process.uri().getAuthority()).toList(),
+                instance.apiKeysFile().getParent());
+        }
+        final LocalExchange exchange =
+            new LocalExchange(SourceTree.find(), instance, new Progress(System.out), new SbeGenesis());
+        if (!instance.exists() || exchange.runningNames().isEmpty())
+        {
+            throw new CommandFailure(
+                "nothing is running in " + instance.dir() + "; " + instance.adviceToStart("up"));
+        }
+        return new LocalSmokeTarget(instance, exchange);
+    }
+}

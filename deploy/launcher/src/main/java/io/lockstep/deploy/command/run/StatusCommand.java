@@ -1,0 +1,169 @@
+package io.lockstep.deploy.command.run;
+
+import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.TextTable;
+import io.lockstep.deploy.hosts.ClusterDescription;
+import io.lockstep.deploy.hosts.ClusterPoller;
+import io.lockstep.deploy.hosts.ClusterProcess;
+import io.lockstep.deploy.hosts.InstalledHost;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.process.Supervisor;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/** The {@code status} command: shows the state of every process and the lag of each store. */
+@Command(
+    name = "status",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Show each process's state and each store's lag. Exit code 0 if all are ready, otherwise 1. On " +
+        "an installed host, or with the --dir of cluster init, it shows the whole cluster.")
+public final class StatusCommand implements Callable<Integer>
+{
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private InstanceOption instanceOption;
+
+    @Option(names = "--json", description = "Print JSON, including each process's full status page.")
+    private boolean json;
+
+    StatusCommand()
+    {
+    }
+
+    @Override
+    public Integer call()
+    {
+        final Instance instance = instanceOption.instance();
+        final InstalledHost host = instance.isOnInstalledHost() ? new InstalledHost(Path.of("/")) : null;
+        final List<ClusterProcess> cluster = null != host ? host.processes() :
+            ClusterDescription.in(instance.dir()).map(ClusterProcess::of).orElse(List.of());
+        final SystemStatus status = cluster.isEmpty() ?
+            new SystemStatus(instance, new Supervisor(instance.pids(), new Progress(System.out))) :
+            ClusterPoller.poll(cluster);
+        final PrintWriter out = spec.commandLine().getOut();
+        if (json)
+        {
+            final Map<String, Object> all = new LinkedHashMap<>();
+            all.put("dir", (null == host ? instance.dir() : host.settingsDir()).toString());
+            all.putAll(status.toMap());
+            out.println(Json.write(all));
+        }
+        else
+        {
+            printProcesses(status, !cluster.isEmpty(), out);
+            printHops(status, out);
+            printFeeds(status, out);
+            printStandby(status, out);
+            if (null != host && !host.isDescribed())
+            {
+                out.printf("%nThese are the processes that this host's settings name. After lockstep cluster init " +
+                    "and join, each host shows all.%n");
+            }
+            if (cluster.isEmpty() && status.entries().stream().allMatch((entry) -> 0 == entry.pid()))
+            {
+                out.println("nothing is running in " + instance.dir() + "; " + instance.adviceToStart("up"));
+            }
+        }
+        out.flush();
+        return status.allReady() ? 0 : 1;
+    }
+
+    private static void printProcesses(final SystemStatus status, final boolean hasHosts, final PrintWriter out)
+    {
+        final TextTable table = new TextTable(List.of("process", hasHosts ? "host" : "pid", "port", "ready", "role",
+            "eventSeq", "eventPosition", "chainHash", "stateHash", "at logPosition", "last snapshot"));
+        for (final SystemStatus.Entry entry : status.entries())
+        {
+            final Map<String, Object> page = entry.page();
+            table.add(List.of(
+                entry.name(),
+                hasHosts ? entry.host() : 0 == entry.pid() ? "-" : Long.toString(entry.pid()),
+                Integer.toString(entry.port()),
+                entry.ready() ? "yes" : entry.reason(),
+                cell(page, "role"), cell(page, "eventSeq"), cell(page, "eventPosition"), cell(page, "chainHash"),
+                cell(page, "stateHash"), cell(page, "stateHashLogPosition"), snapshot(page)));
+        }
+        table.print(out);
+    }
+
+    private static String cell(final Map<String, Object> page, final String name)
+    {
+        final Object value = page.get(name);
+        return null == value ? "" : value.toString();
+    }
+
+    private static String snapshot(final Map<String, Object> page)
+    {
+        if (!(page.get("snapshotAgeSeconds") instanceof Number age))
+        {
+            return "";
+        }
+        return age.longValue() < 0 ? "none" :
+            "at " + cell(page, "snapshotLogPosition") + ", " + age.longValue() / 60 + " min ago";
+    }
+
+    private static void printHops(final SystemStatus status, final PrintWriter out)
+    {
+        final List<SystemStatus.Hop> hops = status.hops();
+        if (hops.isEmpty())
+        {
+            return;
+        }
+        out.println();
+        final TextTable table = new TextTable(List.of("hop", "eventSeq", "lag", "age", "note"));
+        for (final SystemStatus.Hop hop : hops)
+        {
+            table.add(List.of(hop.name(), text(hop.eventSeq()), text(hop.lag()), age(hop.ageMs()), hop.note()));
+        }
+        table.print(out);
+    }
+
+    private static void printFeeds(final SystemStatus status, final PrintWriter out)
+    {
+        final List<SystemStatus.Entry> feeds = status.entries().stream()
+            .filter((entry) -> entry.name().startsWith(Instance.FEED) && !entry.page().isEmpty()).toList();
+        if (!feeds.isEmpty())
+        {
+            final List<String> fields = List.of("sessionId", "sequence", "orders", "sourceNode", "webSockets");
+            final TextTable table = new TextTable(Stream.concat(Stream.of("feed"), fields.stream()).toList());
+            feeds.forEach((feed) -> table.add(Stream.concat(
+                Stream.of(feed.name()), fields.stream().map((field) -> cell(feed.page(), field))).toList()));
+            out.println();
+            table.print(out);
+        }
+    }
+
+    private static void printStandby(final SystemStatus status, final PrintWriter out)
+    {
+        status.entries().stream().filter((entry) -> Instance.STANDBY.equals(entry.name()))
+            .map(SystemStatus.Entry::page).filter((page) -> page.containsKey("lagMs")).forEach((page) ->
+            out.printf("%nstandby lag: %s bytes, %s ms%n", cell(page, "lagBytes"), cell(page, "lagMs")));
+    }
+
+    private static String age(final long ageMs)
+    {
+        return ageMs < 0 ? "?" : ageMs / 1000 + " s";
+    }
+
+    private static String text(final long value)
+    {
+        return value < 0 ? "?" : Long.toString(value);
+    }
+}

@@ -1,0 +1,83 @@
+package io.lockstep.deploy.command.bots;
+
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.PortLayout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class PlayCommandTest
+{
+    private static final String TRADES = "time,price,qty\n1738314000,42000.5,0.25\n";
+
+    @TempDir
+    private Path dir;
+    private final StringWriter output = new StringWriter();
+
+    private int play(final String text, final String option) throws IOException
+    {
+        final PrintWriter writer = new PrintWriter(output, true);
+        final Path file = Files.writeString(dir.resolve("BTCUSDT.csv"), text);
+        return new CommandLine(new PlayCommand()).setOut(writer).setErr(writer)
+            .execute(option, "--dir", dir.resolve("run").toString(), file.toString());
+    }
+
+    private void assertOutput(final String expected)
+    {
+        assertTrue(output.toString().contains(expected), output::toString);
+    }
+
+    @Test
+    void shouldCheckWithoutAnExchange() throws IOException
+    {
+        assertEquals(0, play(TRADES, "--check"));
+
+        assertOutput("1 rows, prices 42000.5 to 42000.5, volume 0.25");
+        assertFalse(Files.exists(dir.resolve("run")));
+    }
+
+    @Test
+    void shouldStartNothingForABadLastLine() throws IOException
+    {
+        assertEquals(1, play(TRADES + "1738314001,oops,1\n", "--speed=2"));
+
+        assertOutput("line 3: price \"oops\" is not a number");
+        assertFalse(Files.exists(dir.resolve("run")));
+    }
+
+    @Test
+    void shouldRejectAnExchangeThatIsNotForTesting() throws IOException
+    {
+        final Instance instance = new Instance(dir.resolve("run"));
+        instance.save(InstanceSettings.create(PortLayout.from(23_000), InstanceSettings.Profile.DURABLE));
+
+        assertEquals(1, play(TRADES, "--speed=2"));
+
+        assertOutput("was not started for testing");
+        assertTrue(instance.settings().marketSeed().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--speed=0, --speed must be from 0.01", "--speed=NaN, --speed must be", "--delay=-1, --delay must be from 0",
+        "--decimal-mark=x, a point or a comma", "--price-decimals=9, --price-decimals must be from 0 to 8"})
+    void shouldRejectAnOptionOutOfRange(final String option, final String message) throws IOException
+    {
+        assertEquals(2, play(TRADES, option));
+
+        assertOutput(message);
+    }
+}
