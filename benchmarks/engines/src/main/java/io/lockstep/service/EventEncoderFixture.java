@@ -24,7 +24,7 @@ public final class EventEncoderFixture implements AutoCloseable
     private final EventPublisher publisher = new EventPublisher(command, status);
     private final ExchangeEvents encoder = new EventEncoder(command, publisher, status);
     private final MemoryEventChannel memory;
-    private final EventArchive archive;
+    private final DurableEventRecorder archive;
 
     public EventEncoderFixture()
     {
@@ -39,7 +39,7 @@ public final class EventEncoderFixture implements AutoCloseable
     public EventEncoderFixture(final Path folder)
     {
         memory = null == folder ? new MemoryEventChannel() : null;
-        archive = null == folder ? null : new EventArchive(folder);
+        archive = null == folder ? null : new DurableEventRecorder(folder);
         publisher.start(null == folder ? memory : archive.recording(), RecordedTail.emptyAt(0));
         publisher.onNewLeadershipTerm(0);
     }

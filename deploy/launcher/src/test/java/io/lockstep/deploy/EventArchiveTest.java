@@ -13,7 +13,7 @@ import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.BridgeStatus;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.Json;
-import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Await;
@@ -308,7 +308,7 @@ class EventArchiveTest
     /** The market finds its assets' names taken, so it reads the reference data from the first event. */
     private void replaceNodeAndGatewayAndAddMarket()
     {
-        final String follower = Instance.node((new NodeStatus(instance).leader() + 1) % 3);
+        final String follower = Instance.node((new NodeStatusClient(instance).leader() + 1) % 3);
         stop(Instance.GATEWAY, follower);
         DirectoryTree.delete(instance.data(follower));
         DirectoryTree.delete(instance.data(Instance.GATEWAY).resolve("read-model"));
@@ -367,7 +367,7 @@ class EventArchiveTest
 
     private long status(final String field)
     {
-        final NodeStatus nodes = new NodeStatus(instance);
+        final NodeStatusClient nodes = new NodeStatusClient(instance);
         return Json.number(nodes.of(Math.max(0, nodes.leader())).get(field));
     }
 

@@ -9,16 +9,16 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 
-import static io.lockstep.preflight.Finding.Level.FAILED;
-import static io.lockstep.preflight.Finding.Level.OK;
-import static io.lockstep.preflight.Finding.Level.WARNING;
+import static io.lockstep.preflight.CheckResult.Level.FAILED;
+import static io.lockstep.preflight.CheckResult.Level.OK;
+import static io.lockstep.preflight.CheckResult.Level.WARNING;
 
 /**
  * A file of secrets, checked for presence, permissions and syntax.
  *
  * @param credentials null if the file is unusable, or is not for logging on to the nodes.
  */
-record KeyCheck(ProcessPlan.KeyFile source, Finding finding, CredentialsSupplier credentials)
+record KeyCheck(ProcessPlan.KeyFile source, CheckResult finding, CredentialsSupplier credentials)
 {
     static final String TOPIC = "keys";
 

@@ -7,9 +7,9 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.lockstep.preflight.Finding.Level.FAILED;
-import static io.lockstep.preflight.Finding.Level.OK;
-import static io.lockstep.preflight.Finding.Level.WARNING;
+import static io.lockstep.preflight.CheckResult.Level.FAILED;
+import static io.lockstep.preflight.CheckResult.Level.OK;
+import static io.lockstep.preflight.CheckResult.Level.WARNING;
 
 /** Checks the heap, and the shared memory that holds the media driver's buffers. */
 final class MemoryCheck
@@ -24,7 +24,7 @@ final class MemoryCheck
     {
     }
 
-    static List<Finding> check(final ProcessPlan plan)
+    static List<CheckResult> check(final ProcessPlan plan)
     {
         File folder = plan.aeronDir().toAbsolutePath().getParent().toFile();
         while (!folder.exists())
@@ -32,7 +32,7 @@ final class MemoryCheck
             folder = folder.getParentFile();
         }
         final OperatingSystemMXBean machine = (OperatingSystemMXBean)ManagementFactory.getOperatingSystemMXBean();
-        final List<Finding> findings = new ArrayList<>();
+        final List<CheckResult> findings = new ArrayList<>();
         findings.add(sharedMemory(folder.toString(), folder.getTotalSpace() >> MIB_SHIFT,
             folder.getUsableSpace() >> MIB_SHIFT, plan.role().sharedMemoryMib()));
         plan.heapWarnings().forEach((warning) -> findings.add(WARNING.of("heap", warning)));
@@ -45,7 +45,7 @@ final class MemoryCheck
     }
 
     /** The buffers are sparse files, so a process starts with too little, and crashes once it touches them. */
-    static Finding sharedMemory(final String folder, final long totalMib, final long freeMib, final long wantedMib)
+    static CheckResult sharedMemory(final String folder, final long totalMib, final long freeMib, final long wantedMib)
     {
         final String topic = "shared memory";
         final String state = folder + " has " + totalMib + " MiB, of which " + freeMib + " are free";
@@ -60,7 +60,7 @@ final class MemoryCheck
     }
 
     /** A node only reserves its maximum heap, and checks the memory against its state instead. */
-    static Finding heap(final ProcessPlan.Role role, final long heapMib, final long machineMib)
+    static CheckResult heap(final ProcessPlan.Role role, final long heapMib, final long machineMib)
     {
         final String state = "the heap may grow to " + heapMib + " MiB, and the machine has " + machineMib;
         final boolean fits = ProcessPlan.Role.NODE == role || heapMib + OFF_HEAP_MIB <= machineMib;

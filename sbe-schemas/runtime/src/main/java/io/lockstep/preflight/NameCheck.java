@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import static io.lockstep.preflight.Finding.Level.FAILED;
-import static io.lockstep.preflight.Finding.Level.FATAL;
-import static io.lockstep.preflight.Finding.Level.OK;
+import static io.lockstep.preflight.CheckResult.Level.FAILED;
+import static io.lockstep.preflight.CheckResult.Level.FATAL;
+import static io.lockstep.preflight.CheckResult.Level.OK;
 
 /** Checks that the process's own name gives an address of this host that the nodes can reach. */
 final class NameCheck
@@ -26,7 +26,7 @@ final class NameCheck
     {
     }
 
-    static Finding check(final ProcessPlan plan)
+    static CheckResult check(final ProcessPlan plan)
     {
         final InetAddress own = resolve(plan.host());
         if (null == own)

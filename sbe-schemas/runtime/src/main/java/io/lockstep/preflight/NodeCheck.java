@@ -15,10 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.lockstep.preflight.Finding.Level.FAILED;
-import static io.lockstep.preflight.Finding.Level.NOT_CHECKED;
-import static io.lockstep.preflight.Finding.Level.OK;
-import static io.lockstep.preflight.Finding.Level.WARNING;
+import static io.lockstep.preflight.CheckResult.Level.FAILED;
+import static io.lockstep.preflight.CheckResult.Level.NOT_CHECKED;
+import static io.lockstep.preflight.CheckResult.Level.OK;
+import static io.lockstep.preflight.CheckResult.Level.WARNING;
 
 /** Checks the path to one node and back: its ports, the reply ports, the MTU, the keys and the clock. */
 final class NodeCheck
@@ -35,7 +35,7 @@ final class NodeCheck
     private static final int IPV6_AND_UDP_BYTES = 48;
     private static final int DATAGRAM_STEP_BYTES = 32;
 
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<CheckResult> findings = new ArrayList<>();
     private final ProcessPlan plan;
     private final ProcessPlan.Node node;
     private final int timeoutMs;
@@ -52,7 +52,7 @@ final class NodeCheck
      * @param logons the keys to try; empty if none is usable, or if the node cannot reach this process's address.
      * @param timeoutMs of each probe.
      */
-    static List<Finding> check(
+    static List<CheckResult> check(
         final ProcessPlan plan, final ProcessPlan.Node node, final List<KeyCheck> logons, final int timeoutMs)
     {
         final NodeCheck check = new NodeCheck(plan, node, timeoutMs);
@@ -185,7 +185,7 @@ final class NodeCheck
         }
     }
 
-    private Finding noReply(final InetAddress own)
+    private CheckResult noReply(final InetAddress own)
     {
         final String replies = "replies from " + node.archive();
         final String cure = " on " + plan.host() + " to the nodes";
@@ -239,7 +239,7 @@ final class NodeCheck
     }
 
     /** @param status null if the node's status port did not answer. */
-    static Finding clock(final ProcessPlan.Node node, final StatusProbe status, final String ownHost)
+    static CheckResult clock(final ProcessPlan.Node node, final StatusProbe status, final String ownHost)
     {
         if (null == status)
         {

@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import static io.lockstep.preflight.Finding.Level.FAILED;
-import static io.lockstep.preflight.Finding.Level.FATAL;
-import static io.lockstep.preflight.Finding.Level.NOT_CHECKED;
-import static io.lockstep.preflight.Finding.Level.OK;
-import static io.lockstep.preflight.Finding.Level.WARNING;
+import static io.lockstep.preflight.CheckResult.Level.FAILED;
+import static io.lockstep.preflight.CheckResult.Level.FATAL;
+import static io.lockstep.preflight.CheckResult.Level.NOT_CHECKED;
+import static io.lockstep.preflight.CheckResult.Level.OK;
+import static io.lockstep.preflight.CheckResult.Level.WARNING;
 
 /** Runs the checks for one process: all at once for an operator, or beside the process as it starts. */
 public final class Preflight
@@ -61,7 +61,7 @@ public final class Preflight
             String.valueOf(ex.getMessage()).lines().forEach((line) -> out.println(FAILED.of("configuration", line)));
             return EXIT_FAILED;
         }
-        final List<Finding> findings = checkHost(plan);
+        final List<CheckResult> findings = checkHost(plan);
         plan.nodes().stream().map((node) -> inBackground(() -> checkNode(plan, node))).toList()
             .forEach((check) -> findings.addAll(check.join()));
         findings.forEach(out::println);
@@ -77,7 +77,7 @@ public final class Preflight
      */
     public static void atStart(final ProcessPlan plan, final Consumer<String> info, final Consumer<String> warning)
     {
-        for (final Finding finding : checkHost(plan))
+        for (final CheckResult finding : checkHost(plan))
         {
             if (finding.isAtLeast(FATAL))
             {
@@ -95,11 +95,11 @@ public final class Preflight
         final ProcessPlan plan, final ProcessPlan.Node node, final Consumer<String> info,
         final Consumer<String> warning)
     {
-        final Set<Finding> logged = new HashSet<>();
-        List<Finding> previous = List.of();
+        final Set<CheckResult> logged = new HashSet<>();
+        List<CheckResult> previous = List.of();
         for (long retryNs = FIRST_RETRY_NS; !isOnLoopback(node); retryNs = Math.min(2 * retryNs, LONGEST_RETRY_NS))
         {
-            final List<Finding> open = checkNode(plan, node).stream()
+            final List<CheckResult> open = checkNode(plan, node).stream()
                 .filter((finding) -> finding.isAtLeast(NOT_CHECKED)).toList();
             if (open.isEmpty())
             {
@@ -120,15 +120,15 @@ public final class Preflight
         return null != address && address.isLoopbackAddress();
     }
 
-    private static List<Finding> checkHost(final ProcessPlan plan)
+    private static List<CheckResult> checkHost(final ProcessPlan plan)
     {
-        final List<Finding> findings = new ArrayList<>(List.of(NameCheck.check(plan)));
+        final List<CheckResult> findings = new ArrayList<>(List.of(NameCheck.check(plan)));
         findings.addAll(MemoryCheck.check(plan));
         plan.keys().forEach((key) -> findings.add(KeyCheck.of(key).finding()));
         return findings;
     }
 
-    private static List<Finding> checkNode(final ProcessPlan plan, final ProcessPlan.Node node)
+    private static List<CheckResult> checkNode(final ProcessPlan plan, final ProcessPlan.Node node)
     {
         final List<KeyCheck> logons = OK != NameCheck.check(plan).level() ? List.of() :
             plan.keys().stream().map(KeyCheck::of).filter((key) -> null != key.credentials()).toList();

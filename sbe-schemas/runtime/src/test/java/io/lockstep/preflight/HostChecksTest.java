@@ -24,10 +24,10 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-import static io.lockstep.preflight.Finding.Level.FAILED;
-import static io.lockstep.preflight.Finding.Level.FATAL;
-import static io.lockstep.preflight.Finding.Level.OK;
-import static io.lockstep.preflight.Finding.Level.WARNING;
+import static io.lockstep.preflight.CheckResult.Level.FAILED;
+import static io.lockstep.preflight.CheckResult.Level.FATAL;
+import static io.lockstep.preflight.CheckResult.Level.OK;
+import static io.lockstep.preflight.CheckResult.Level.WARNING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -82,7 +82,7 @@ class HostChecksTest
         try (ServerSocket status = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1")))
         {
             new Thread(() -> answer(status, offsetSeconds)).start();
-            final Finding finding = NodeCheck.clock(gateway("127.0.0.1", status.getLocalPort() - 6).nodes().get(0),
+            final CheckResult finding = NodeCheck.clock(gateway("127.0.0.1", status.getLocalPort() - 6).nodes().get(0),
                 StatusProbe.ask(new Endpoint("127.0.0.1", status.getLocalPort()), 30_000), "127.0.0.1");
             assertTrue(finding.toString().matches(expected), finding.toString());
         }

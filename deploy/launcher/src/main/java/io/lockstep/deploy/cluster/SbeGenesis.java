@@ -2,7 +2,7 @@ package io.lockstep.deploy.cluster;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.GenesisSender;
-import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.tools.BlockingClient;
@@ -19,7 +19,7 @@ public final class SbeGenesis implements GenesisSender
     @Override
     public String ensure(final Instance instance)
     {
-        final NodeStatus nodes = new NodeStatus(instance);
+        final NodeStatusClient nodes = new NodeStatusClient(instance);
         for (int i = 0; i < instance.settings().ports().nodes().size(); i++)
         {
             final Map<String, Object> node = nodes.of(i);

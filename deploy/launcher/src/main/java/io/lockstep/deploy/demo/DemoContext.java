@@ -4,7 +4,7 @@ import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.Reply;
@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 record DemoContext(CheckReporter checks, Instance instance, LocalExchange exchange, DemoClient market)
 {
 
-    NodeStatus nodes()
+    NodeStatusClient nodes()
     {
-        return new NodeStatus(instance);
+        return new NodeStatusClient(instance);
     }
 
     int nodeCount()

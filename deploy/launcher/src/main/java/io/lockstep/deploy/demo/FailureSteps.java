@@ -3,7 +3,7 @@ package io.lockstep.deploy.demo;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.ExchangeParts;
-import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Await;
@@ -32,7 +32,7 @@ final class FailureSteps
     private final DemoContext world;
     private final CheckReporter checks;
     private final TradingSteps trading;
-    private int killed = NodeStatus.NO_LEADER;
+    private int killed = NodeStatusClient.NO_LEADER;
 
     FailureSteps(final DemoContext world, final TradingSteps trading)
     {
@@ -86,7 +86,7 @@ final class FailureSteps
         try (BlockingClient buyer = ClusterClients.connect(world.instance(), "trader-1002"))
         {
             killed = world.nodes().leader();
-            if (NodeStatus.NO_LEADER == killed)
+            if (NodeStatusClient.NO_LEADER == killed)
             {
                 throw new CommandFailure("no node reports itself as leader");
             }
@@ -105,7 +105,7 @@ final class FailureSteps
         checks.eventually("another node leads", () ->
         {
             final int leader = world.nodes().leader();
-            return NodeStatus.NO_LEADER == leader || leader == killed ? "no new leader" : "";
+            return NodeStatusClient.NO_LEADER == leader || leader == killed ? "no new leader" : "";
         });
         trading.balancesAtTheEnd();
         checks.that("eventSeq advances", world.eventSeq() > before, before + " before, " + world.eventSeq() + " now");

@@ -448,7 +448,7 @@ public final class LocalExchange
         names.addAll(Instance.FEEDS);
         names.add(Instance.BRIDGE);
         names.add(Instance.STANDBY);
-        final int leader = new NodeStatus(instance).leader();
+        final int leader = new NodeStatusClient(instance).leader();
         for (int i = 0; i < instance.settings().ports().nodes().size(); i++)
         {
             if (i != leader)
@@ -456,7 +456,7 @@ public final class LocalExchange
                 names.add(Instance.node(i));
             }
         }
-        if (NodeStatus.NO_LEADER != leader)
+        if (NodeStatusClient.NO_LEADER != leader)
         {
             names.add(Instance.node(leader));
         }

@@ -19,12 +19,12 @@ public final class SnapshotRequester
     private static final long NONE = -1;
 
     private final Instance instance;
-    private final NodeStatus nodes;
+    private final NodeStatusClient nodes;
 
     public SnapshotRequester(final Instance instance)
     {
         this.instance = instance;
-        this.nodes = new NodeStatus(instance);
+        this.nodes = new NodeStatusClient(instance);
     }
 
     /**
@@ -39,7 +39,7 @@ public final class SnapshotRequester
     public long take(final long timeoutMs)
     {
         final int leader = nodes.leader();
-        if (NodeStatus.NO_LEADER == leader)
+        if (NodeStatusClient.NO_LEADER == leader)
         {
             throw new CommandFailure("cannot take a snapshot: no node is the leader; see " +
                 instance.command("status"));

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.chaos;
 
-import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.ChaosFault;
 import io.lockstep.deploy.chaos.fault.FaultPlan;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.LocalTopology;
@@ -39,7 +39,7 @@ final class ClientsPreset extends Preset
     ClientsPreset(final CommandSpec spec, final ChaosOptions options, final Progress progress)
     {
         super(spec, options, progress);
-        plan = plan(FaultPlan.Column.CLIENTS, Fault.CLOCK_SET);
+        plan = plan(FaultPlan.Column.CLIENTS, ChaosFault.CLOCK_SET);
     }
 
     @Override

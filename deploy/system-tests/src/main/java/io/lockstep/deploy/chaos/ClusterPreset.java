@@ -1,6 +1,6 @@
 package io.lockstep.deploy.chaos;
 
-import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.ChaosFault;
 import io.lockstep.deploy.chaos.fault.FaultPlan;
 import io.lockstep.deploy.chaos.topology.Facility;
 import io.lockstep.deploy.chaos.topology.LocalTopology;
@@ -31,8 +31,9 @@ final class ClusterPreset extends Preset
     {
         super(spec, options, progress);
         isControl = ((ChaosOptions.Cluster)options.preset()).isControl();
-        plan = plan(FaultPlan.Column.CLUSTER, Fault.GATEWAY_KILLED, Fault.SECOND_GATEWAY_KILLED, Fault.FEED_KILLED,
-            Fault.BOTH_FEEDS_KILLED, Fault.CONNECTIONS_CUT);
+        plan = plan(FaultPlan.Column.CLUSTER, ChaosFault.GATEWAY_KILLED, ChaosFault.SECOND_GATEWAY_KILLED,
+            ChaosFault.FEED_KILLED,
+            ChaosFault.BOTH_FEEDS_KILLED, ChaosFault.CONNECTIONS_CUT);
     }
 
     /** A long run with power cuts is followed by their control. */
@@ -40,7 +41,7 @@ final class ClusterPreset extends Preset
     int runIsolated(final List<String> arguments)
     {
         final int code = super.runIsolated(arguments);
-        final boolean hasCutPower = plan.has(Fault.POWER_CUT) && Facility.POWER.missingPrograms().isEmpty();
+        final boolean hasCutPower = plan.has(ChaosFault.POWER_CUT) && Facility.POWER.missingPrograms().isEmpty();
         return 0 != code || isControl || options.isShort() || !hasCutPower ? code :
             super.runIsolated(Stream.concat(arguments.stream(), Stream.of(ChaosCommand.CONTROL)).toList());
     }

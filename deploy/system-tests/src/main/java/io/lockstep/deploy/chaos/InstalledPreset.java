@@ -1,6 +1,6 @@
 package io.lockstep.deploy.chaos;
 
-import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.ChaosFault;
 import io.lockstep.deploy.chaos.fault.FaultPlan;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.DebianRoot;
@@ -39,9 +39,10 @@ final class InstalledPreset extends Preset
         super(spec, options, progress);
         installed = (ChaosOptions.Installed)options.preset();
         final FaultPlan own = plan(FaultPlan.Column.INSTALLED, installed.isLight() && null != options.only() ?
-            new Fault[]{Fault.CONNECTIONS_CUT} : new Fault[0]);
-        plan = null == installed.release() || null != options.only() ? own : own.with(Fault.UPGRADED);
-        if (plan.has(Fault.UPGRADED) && (null == installed.release() || plan.numbers().get(Fault.UPGRADED) > 1))
+            new ChaosFault[]{ChaosFault.CONNECTIONS_CUT} : new ChaosFault[0]);
+        plan = null == installed.release() || null != options.only() ? own : own.with(ChaosFault.UPGRADED);
+        if (plan.has(ChaosFault.UPGRADED) && (null == installed.release() ||
+            plan.numbers().get(ChaosFault.UPGRADED) > 1))
         {
             throw new ParameterException(spec.commandLine(), "--only: upgraded needs --release, and must be 1");
         }
@@ -108,7 +109,7 @@ final class InstalledPreset extends Preset
 
     private boolean checkHosts(final InstalledTopology topology)
     {
-        if (null != installed.release() && !plan.has(Fault.UPGRADED))
+        if (null != installed.release() && !plan.has(ChaosFault.UPGRADED))
         {
             return true;
         }

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.chaos;
 
-import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.ChaosFault;
 import io.lockstep.deploy.chaos.fault.FaultInjector;
 import io.lockstep.deploy.chaos.fault.FaultJournal;
 import io.lockstep.deploy.chaos.fault.RecoveryMonitor;
@@ -76,7 +76,7 @@ final class PowerCutControl implements Workload, FaultInjector
         // A resend would restore a lost command.
         orders.close();
         topology.restorePower();
-        journal.onRecovered(Fault.POWER_CUT);
+        journal.onRecovered(ChaosFault.POWER_CUT);
         return false;
     }
 

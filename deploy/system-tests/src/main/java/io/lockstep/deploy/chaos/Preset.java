@@ -1,6 +1,6 @@
 package io.lockstep.deploy.chaos;
 
-import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.ChaosFault;
 import io.lockstep.deploy.chaos.fault.FaultInjector;
 import io.lockstep.deploy.chaos.fault.FaultJournal;
 import io.lockstep.deploy.chaos.fault.FaultPlan;
@@ -105,7 +105,7 @@ abstract class Preset
      *
      * @param absent the faults of processes that the preset does not run.
      */
-    final FaultPlan plan(final FaultPlan.Column column, final Fault... absent)
+    final FaultPlan plan(final FaultPlan.Column column, final ChaosFault... absent)
     {
         try
         {
@@ -124,9 +124,9 @@ abstract class Preset
     }
 
     /** Shuffles the plan, and cuts it into rounds. */
-    final List<List<Fault>> rounds(final FaultPlan plan, final Topology topology)
+    final List<List<ChaosFault>> rounds(final FaultPlan plan, final Topology topology)
     {
-        final List<Fault> all = plan.shuffled(topology, new Random(options.seed()));
+        final List<ChaosFault> all = plan.shuffled(topology, new Random(options.seed()));
         return IntStream.range(0, (all.size() + FAULTS_A_ROUND - 1) / FAULTS_A_ROUND).mapToObj((round) ->
             all.subList(round * FAULTS_A_ROUND, Math.min(all.size(), (round + 1) * FAULTS_A_ROUND))).toList();
     }
@@ -137,7 +137,7 @@ abstract class Preset
      * @param onRound runs before the faults of each round.
      */
     final Scenario serial(
-        final Topology topology, final Workload workload, final FaultPlan plan, final List<List<Fault>> rounds,
+        final Topology topology, final Workload workload, final FaultPlan plan, final List<List<ChaosFault>> rounds,
         final IntConsumer onRound, final BooleanSupplier... finalChecks)
     {
         if (rounds.isEmpty() || rounds.get(0).isEmpty())

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.chaos;
 
 import io.lockstep.client.OrderRequest;
-import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.ChaosFault;
 import io.lockstep.deploy.chaos.fault.RecoveryMonitor;
 import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.fault.Workload;
@@ -91,7 +91,7 @@ final class SiteWorkload implements Workload
 
     /** The clients stop, because their resends would reach the promoted exchange. */
     @Override
-    public void onFault(final Fault fault)
+    public void onFault(final ChaosFault fault)
     {
         destroyedMs = progress.elapsedMs() - traffic.meter().silenceMs();
         RecoveryMonitor.pause(DRAIN_MS);

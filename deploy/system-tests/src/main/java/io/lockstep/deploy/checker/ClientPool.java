@@ -37,7 +37,7 @@ final class ClientPool implements AutoCloseable
     private final ClientHistory history;
     private final int thinkTimeMs;
     private final Map<Long, ApiKey> keys = new ConcurrentHashMap<>();
-    private final List<ScenarioPlayer> scenarios = new ArrayList<>();
+    private final List<ShuffledScenarios> scenarios = new ArrayList<>();
     private final List<WebSocketTransport> sockets = new ArrayList<>();
     /** By client, for those that use FIX. */
     private final Map<Integer, FixTransport> fixClients = new HashMap<>();
@@ -89,7 +89,7 @@ final class ClientPool implements AutoCloseable
                 fixClients.put(i, new FixTransport(endpoints, accountId, keys.get(accountId), history));
                 transports.put(Protocol.FIX, fixClients.get(i));
             }
-            scenarios.add(new ScenarioPlayer(new AccountClient(
+            scenarios.add(new ShuffledScenarios(new AccountClient(
                 accountId, hasBinanceRule(i), transports, gateways.get(2 - home), history, own),
                 markets, i, own));
         }

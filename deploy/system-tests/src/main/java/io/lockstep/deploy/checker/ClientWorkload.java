@@ -1,6 +1,6 @@
 package io.lockstep.deploy.checker;
 
-import io.lockstep.deploy.chaos.fault.Fault;
+import io.lockstep.deploy.chaos.fault.ChaosFault;
 import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.Endpoints;
@@ -116,9 +116,9 @@ public final class ClientWorkload implements Workload
     }
 
     @Override
-    public void onFault(final Fault fault)
+    public void onFault(final ChaosFault fault)
     {
-        if (Fault.CONNECTIONS_CUT == fault)
+        if (ChaosFault.CONNECTIONS_CUT == fault)
         {
             clients.cutConnections(random);
         }
@@ -139,7 +139,7 @@ public final class ClientWorkload implements Workload
             clients.hurry();
             return tally.missingRequests().isEmpty();
         });
-        final List<Finding> findings = new ArrayList<>(revoker.finish());
+        final List<Violation> findings = new ArrayList<>(revoker.finish());
         clients.finish();
         stopClients();
         history.streams().forEach((stream) -> tally.add(RunCounters.Note.STREAM_MESSAGES,
@@ -164,7 +164,7 @@ public final class ClientWorkload implements Workload
         return true;
     }
 
-    private void report(final Finding finding)
+    private void report(final Violation finding)
     {
         history.write("finding: " + finding);
         history.tally().add(finding.rule(), 1);

@@ -25,7 +25,7 @@ final class EffectChecker
     }
 
     private final EventLedger ledger;
-    private final Consumer<Finding> findings;
+    private final Consumer<Violation> findings;
     private final Map<Action, Dossier> dossiers = new LinkedHashMap<>();
     private final AcknowledgementTracker byAnyProtocol = new AcknowledgementTracker();
     private final List<AcknowledgementTracker> byGateway =
@@ -33,7 +33,7 @@ final class EffectChecker
     /** The gateway responses that named an order, by its id. */
     private final Map<Long, List<Attempt>> byOrder = new HashMap<>();
 
-    EffectChecker(final Collection<Attempt> attempts, final EventLedger ledger, final Consumer<Finding> findings)
+    EffectChecker(final Collection<Attempt> attempts, final EventLedger ledger, final Consumer<Violation> findings)
     {
         this.ledger = ledger;
         this.findings = findings;
@@ -139,27 +139,27 @@ final class EffectChecker
     {
         for (final Dossier dossier : dossiers.values())
         {
-            final Finding.Rule broken = brokenRule(dossier);
+            final Violation.Rule broken = brokenRule(dossier);
             if (null != broken)
             {
                 final List<String> evidence = new ArrayList<>();
                 dossier.claims().forEach((claim) -> evidence.add(claim.toString()));
                 dossier.effects().forEach((effect) -> evidence.add(effect.toString()));
-                if (Finding.Rule.WRONG_DESCRIPTION == broken && 1 == dossier.effects().size())
+                if (Violation.Rule.WRONG_DESCRIPTION == broken && 1 == dossier.effects().size())
                 {
                     dossier.effects().get(0).orders().forEach((order) -> evidence.addAll(order.describe()));
                 }
-                findings.accept(new Finding(broken, dossier.action().toString(), evidence));
+                findings.accept(new Violation(broken, dossier.action().toString(), evidence));
             }
         }
     }
 
     /** Returns the most serious rule that is violated; null for none. */
-    private Finding.Rule brokenRule(final Dossier dossier)
+    private Violation.Rule brokenRule(final Dossier dossier)
     {
         if (dossier.claims().isEmpty())
         {
-            return Finding.Rule.EFFECT_WITHOUT_REQUEST;
+            return Violation.Rule.EFFECT_WITHOUT_REQUEST;
         }
         final Collection<List<ClaimedResult>> requests =
             dossier.claims().stream().collect(Collectors.groupingBy((claim) -> claim.request().id())).values();
@@ -167,22 +167,22 @@ final class EffectChecker
         final boolean hasReject = has(dossier.claims(), ActionResult.Outcome.REJECT);
         if (requests.stream().anyMatch((copies) -> namedEffects(copies) > 1) || reusesTakenId(dossier))
         {
-            return Finding.Rule.APPLIED_TWICE;
+            return Violation.Rule.APPLIED_TWICE;
         }
         if (requests.stream().anyMatch(
             (copies) -> has(copies, ActionResult.Outcome.REJECT) && has(copies, ActionResult.Outcome.SUCCESS)))
         {
-            return Finding.Rule.COPIES_DISAGREE;
+            return Violation.Rule.COPIES_DISAGREE;
         }
         final long undecided = causes.stream().filter((copies) -> !has(copies, ActionResult.Outcome.SUCCESS)).count();
         if (dossier.claims().stream().anyMatch((claim) -> claim.verdict.isSuccess() && null == claim.effect &&
             !isEmptyMassCancel(dossier, claim.verdict) && !findsOrderCancelled(dossier, claim)))
         {
-            return Finding.Rule.SUCCESS_WITHOUT_EFFECT;
+            return Violation.Rule.SUCCESS_WITHOUT_EFFECT;
         }
         if (dossier.effects().size() - namedEffects(dossier.claims()) > undecided)
         {
-            return hasReject || causes.isEmpty() ? Finding.Rule.REJECT_HAD_EFFECT : Finding.Rule.APPLIED_TWICE;
+            return hasReject || causes.isEmpty() ? Violation.Rule.REJECT_HAD_EFFECT : Violation.Rule.APPLIED_TWICE;
         }
         for (final Effect effect : dossier.effects())
         {
@@ -191,13 +191,13 @@ final class EffectChecker
             if (causes.stream().flatMap(List::stream)
                 .allMatch((claim) -> byAnyProtocol.before(claim.attempt.sentNs()) >= effect.command().firstSeq))
             {
-                return Finding.Rule.REJECT_HAD_EFFECT;
+                return Violation.Rule.REJECT_HAD_EFFECT;
             }
         }
         return brokenDescription(dossier);
     }
 
-    private Finding.Rule brokenDescription(final Dossier dossier)
+    private Violation.Rule brokenDescription(final Dossier dossier)
     {
         final Map<RecordedCommand, List<ClaimedResult>> successes =
             dossier.claims().stream().filter((claim) -> null != claim.effect)
@@ -210,15 +210,15 @@ final class EffectChecker
                 claims.stream().map(ClaimedResult::request).filter(Request::hasBinanceRule)
                 .map(Request::id).distinct().count() > 1)
             {
-                return Finding.Rule.SUCCESS_WITHOUT_EFFECT;
+                return Violation.Rule.SUCCESS_WITHOUT_EFFECT;
             }
             if (claims.stream().filter((claim) -> !claim.verdict.isDuplicate()).count() > 1)
             {
-                return Finding.Rule.REPEAT_NOT_MARKED;
+                return Violation.Rule.REPEAT_NOT_MARKED;
             }
             if (!claims.stream().allMatch(this::describesItsEffect))
             {
-                return Finding.Rule.WRONG_DESCRIPTION;
+                return Violation.Rule.WRONG_DESCRIPTION;
             }
         }
         return null;

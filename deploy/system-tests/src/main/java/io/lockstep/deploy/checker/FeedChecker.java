@@ -30,9 +30,9 @@ final class FeedChecker
         return null != last && (last.timeNs() > lastChange.timeNs() || last.equals(lastChange));
     }
 
-    List<Finding> findings(final String reader, final List<BookState> seen, final List<PublicTrade> seenTrades)
+    List<Violation> findings(final String reader, final List<BookState> seen, final List<PublicTrade> seenTrades)
     {
-        final List<Finding> findings = new ArrayList<>();
+        final List<Violation> findings = new ArrayList<>();
         int cursor = 0;
         for (final BookState state : seen)
         {
@@ -44,7 +44,7 @@ final class FeedChecker
             final int index = indexOf(state, cursor);
             if (index < 0)
             {
-                findings.add(new Finding(Finding.Rule.WRONG_BOOK, reader,
+                findings.add(new Violation(Violation.Rule.WRONG_BOOK, reader,
                     List.of("no command from " + states.get(cursor) + " on leads to " + state)));
             }
             cursor = Math.max(cursor, index);
@@ -54,14 +54,14 @@ final class FeedChecker
         {
             if (!trades.contains(trade) || trade.tradeId() <= lastTradeId)
             {
-                findings.add(new Finding(Finding.Rule.WRONG_BOOK, reader,
+                findings.add(new Violation(Violation.Rule.WRONG_BOOK, reader,
                     List.of("after trade " + lastTradeId + " came a wrong or repeated " + trade)));
             }
             lastTradeId = trade.tradeId();
         }
         if (!isCurrent(seen) || seenTrades.isEmpty())
         {
-            findings.add(new Finding(Finding.Rule.BOOK_BEHIND, reader, List.of("it saw " + seen.size() + " of " +
+            findings.add(new Violation(Violation.Rule.BOOK_BEHIND, reader, List.of("it saw " + seen.size() + " of " +
                 states.size() + " commands, and " + seenTrades.size() + " of " + trades.size() + " trades")));
         }
         return findings;

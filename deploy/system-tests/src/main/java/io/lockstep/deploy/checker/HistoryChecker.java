@@ -15,10 +15,10 @@ final class HistoryChecker
     {
     }
 
-    static List<Finding> findings(
+    static List<Violation> findings(
         final Collection<Attempt> attempts, final Collection<StreamRecording> streams, final EventLedger ledger)
     {
-        final List<Finding> findings = new ArrayList<>();
+        final List<Violation> findings = new ArrayList<>();
         final EffectChecker effects = new EffectChecker(attempts, ledger, findings::add);
         effects.judge();
 

@@ -35,7 +35,7 @@ final class KeyRevoker implements AutoCloseable
     private final long pauseNs;
     private final ClientHistory history;
     private final List<ApiKey> revoked = new ArrayList<>();
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<Violation> findings = new ArrayList<>();
     /** The gateways that have accepted a key of the other, and those that have rejected one after its revocation. */
     private final Set<GatewayJsonClient> haveAccepted = new HashSet<>();
     private final Set<GatewayJsonClient> haveRejected = new HashSet<>();
@@ -84,10 +84,10 @@ final class KeyRevoker implements AutoCloseable
         final long madeNs = System.nanoTime();
         if (REJECTED == status(gateways.get(maker), key))
         {
-            report(Finding.Rule.VALID_KEY_REJECTED, gateways.get(maker), key, "it had just made the key");
+            report(Violation.Rule.VALID_KEY_REJECTED, gateways.get(maker), key, "it had just made the key");
         }
         final GatewayJsonClient follower = gateways.get(1 - maker);
-        if (ACCEPTED == awaitOther(Finding.Rule.VALID_KEY_REJECTED, follower, key, REJECTED, madeNs))
+        if (ACCEPTED == awaitOther(Violation.Rule.VALID_KEY_REJECTED, follower, key, REJECTED, madeNs))
         {
             haveAccepted.add(follower);
         }
@@ -99,7 +99,7 @@ final class KeyRevoker implements AutoCloseable
             {
                 final long revokedNs = System.nanoTime();
                 final GatewayJsonClient other = gateways.get(1 - at);
-                if (REJECTED == awaitOther(Finding.Rule.REVOKED_KEY_ACCEPTED, other, key, ACCEPTED, revokedNs))
+                if (REJECTED == awaitOther(Violation.Rule.REVOKED_KEY_ACCEPTED, other, key, ACCEPTED, revokedNs))
                 {
                     history.tally().onRevoked(System.nanoTime() - revokedNs);
                     haveRejected.add(other);
@@ -113,7 +113,7 @@ final class KeyRevoker implements AutoCloseable
 
     /** Polls until the gateway no longer gives the outdated status, and returns its last status. */
     private int awaitOther(
-        final Finding.Rule rule, final GatewayJsonClient gateway, final ApiKey key, final int outdated,
+        final Violation.Rule rule, final GatewayJsonClient gateway, final ApiKey key, final int outdated,
         final long changedNs)
     {
         for (long askedNs = changedNs; ; askedNs = System.nanoTime())
@@ -136,7 +136,7 @@ final class KeyRevoker implements AutoCloseable
     {
         if (ACCEPTED == status(gateway, key))
         {
-            report(Finding.Rule.REVOKED_KEY_ACCEPTED, gateway, key, "it had revoked or refused the key before");
+            report(Violation.Rule.REVOKED_KEY_ACCEPTED, gateway, key, "it had revoked or refused the key before");
         }
     }
 
@@ -145,13 +145,13 @@ final class KeyRevoker implements AutoCloseable
         return gateway.signed(key, "GET", "/api/v3/account").code();
     }
 
-    private void report(final Finding.Rule rule, final GatewayJsonClient gateway, final ApiKey key, final String why)
+    private void report(final Violation.Rule rule, final GatewayJsonClient gateway, final ApiKey key, final String why)
     {
-        findings.add(new Finding(rule, Instance.gateway(gateways.indexOf(gateway) + 1), List.of(key.name(), why)));
+        findings.add(new Violation(rule, Instance.gateway(gateways.indexOf(gateway) + 1), List.of(key.name(), why)));
     }
 
     /** Stops, tries every revoked key at both gateways once more, and returns all findings. */
-    List<Finding> finish()
+    List<Violation> finish()
     {
         isStopped = true;
         if (!Await.until(Await.TIMEOUT_MS, () -> !thread.isAlive()))

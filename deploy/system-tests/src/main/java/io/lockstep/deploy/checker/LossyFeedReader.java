@@ -79,7 +79,7 @@ final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
     }
 
     /** Waits until the reader has caught up with the events, and checks all that it saw. */
-    List<Finding> findings(final FeedChecker checker)
+    List<Violation> findings(final FeedChecker checker)
     {
         Await.until(CATCH_UP_TIMEOUT_MS, () -> isCurrent(checker));
         synchronized (this)

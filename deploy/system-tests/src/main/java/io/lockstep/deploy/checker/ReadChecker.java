@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 final class ReadChecker
 {
     private final EventLedger ledger;
-    private final Consumer<Finding> findings;
+    private final Consumer<Violation> findings;
 
-    ReadChecker(final EventLedger ledger, final Consumer<Finding> findings)
+    ReadChecker(final EventLedger ledger, final Consumer<Violation> findings)
     {
         this.ledger = ledger;
         this.findings = findings;
@@ -61,8 +61,8 @@ final class ReadChecker
         if (!faults.isEmpty())
         {
             faults.add(0, new ClaimedResult(attempt, verdict).toString());
-            findings.accept(new Finding(
-                Finding.Rule.WRONG_READ, "account " + request.accountId() + ", after event " + sinceSeq, faults));
+            findings.accept(new Violation(
+                Violation.Rule.WRONG_READ, "account " + request.accountId() + ", after event " + sinceSeq, faults));
         }
     }
 

@@ -102,20 +102,20 @@ final class RunCounters
 
     String summary()
     {
-        final long wrongBooks = sum(Finding.Rule.WRONG_BOOK, Finding.Rule.BOOK_BEHIND);
-        final Map<Boolean, Long> findings = Arrays.stream(Finding.Rule.values())
-            .collect(Collectors.partitioningBy(Finding.Rule::isAboutStream, Collectors.summingLong(this::sum)));
+        final long wrongBooks = sum(Violation.Rule.WRONG_BOOK, Violation.Rule.BOOK_BEHIND);
+        final Map<Boolean, Long> findings = Arrays.stream(Violation.Rule.values())
+            .collect(Collectors.partitioningBy(Violation.Rule::isAboutStream, Collectors.summingLong(this::sum)));
         return "requests " + requests() + ", unknown outcomes " +
             sum(Note.UNKNOWN_OUTCOMES) + ", wrong answers " + (findings.get(false) - wrongBooks) +
             ", wrong books " + wrongBooks + ", missing reports " +
-            sum(Finding.Rule.MISSING_REPORT, Finding.Rule.NOT_FINAL) + ", wrong reports " +
-            sum(Finding.Rule.QUANTITY_CHANGES, Finding.Rule.WRONG_MESSAGE);
+            sum(Violation.Rule.MISSING_REPORT, Violation.Rule.NOT_FINAL) + ", wrong reports " +
+            sum(Violation.Rule.QUANTITY_CHANGES, Violation.Rule.WRONG_MESSAGE);
     }
 
     List<String> details()
     {
         return List.of("ways in: " + list(Protocol.values()), "requests: " + list(RequestKind.values()),
-            "clients: " + list(Note.values()), "findings: " + list(Finding.Rule.values()), revocations());
+            "clients: " + list(Note.values()), "findings: " + list(Violation.Rule.values()), revocations());
     }
 
     private synchronized String revocations()

@@ -21,12 +21,12 @@ final class StreamChecker
 {
     private final StreamRecording stream;
     private final EventLedger ledger;
-    private final Consumer<Finding> findings;
+    private final Consumer<Violation> findings;
     /** The range of event sequence numbers that the stream must cover. */
     private long fromSeq = Long.MAX_VALUE;
     private long toSeq;
 
-    StreamChecker(final StreamRecording stream, final EventLedger ledger, final Consumer<Finding> findings)
+    StreamChecker(final StreamRecording stream, final EventLedger ledger, final Consumer<Violation> findings)
     {
         this.stream = stream;
         this.ledger = ledger;
@@ -44,7 +44,7 @@ final class StreamChecker
             received.computeIfAbsent(report.facts().orderId(), (id) -> new ArrayList<>()).add(report);
             if (report.eventSeq() < lastSeq)
             {
-                add(Finding.Rule.WRONG_MESSAGE, report + " follows event " + lastSeq);
+                add(Violation.Rule.WRONG_MESSAGE, report + " follows event " + lastSeq);
             }
             lastSeq = report.eventSeq();
         }
@@ -52,7 +52,8 @@ final class StreamChecker
         {
             judgeOrder(order, Objects.requireNonNullElse(received.remove(order.orderId), List.of()));
         }
-        received.values().forEach((reports) -> add(Finding.Rule.WRONG_MESSAGE, "no order of the account: " + reports));
+        received.values().forEach((reports) -> add(Violation.Rule.WRONG_MESSAGE,
+            "no order of the account: " + reports));
         if (!stream.isFix)
         {
             judgePositions();
@@ -86,7 +87,7 @@ final class StreamChecker
 
     private void judgeOrder(final RecordedOrder order, final List<StreamRecording.Report> received)
     {
-        final Set<Finding.Rule> broken = EnumSet.noneOf(Finding.Rule.class);
+        final Set<Violation.Rule> broken = EnumSet.noneOf(Violation.Rule.class);
         int next = 0;
         final List<StreamRecording.Report> all = order.reports.entries.stream().map(Timeline.Entry::value).toList();
         for (final StreamRecording.Report due : stream.isFix ? FixMapper.expected(order, all) : all)
@@ -96,34 +97,34 @@ final class StreamChecker
                 final StreamRecording.Report report = received.get(next++);
                 if (due.facts().isFinal() && !report.facts().isFinal())
                 {
-                    broken.add(Finding.Rule.NOT_FINAL);
+                    broken.add(Violation.Rule.NOT_FINAL);
                 }
                 else if (!due.facts().matches(report.facts()) || !Objects.equals(due.fill(), report.fill()) ||
                     !due.executionType().equals(report.executionType()))
                 {
-                    broken.add(Finding.Rule.WRONG_MESSAGE);
+                    broken.add(Violation.Rule.WRONG_MESSAGE);
                 }
             }
             else if (fromSeq <= due.eventSeq() && due.eventSeq() <= toSeq)
             {
-                broken.add(Finding.Rule.MISSING_REPORT);
+                broken.add(Violation.Rule.MISSING_REPORT);
             }
         }
         if (next < received.size())
         {
-            broken.add(Finding.Rule.WRONG_MESSAGE);
+            broken.add(Violation.Rule.WRONG_MESSAGE);
         }
         // Only for orders by quote quantity. Other orders' quantities were compared with the events above.
         if (0 == order.terms.quantity() &&
             received.stream().map((report) -> report.facts().quantity()).distinct().count() > 1)
         {
-            broken.add(Finding.Rule.QUANTITY_CHANGES);
+            broken.add(Violation.Rule.QUANTITY_CHANGES);
         }
-        for (final Finding.Rule rule : broken)
+        for (final Violation.Rule rule : broken)
         {
             final List<String> evidence = new ArrayList<>(order.describe());
             received.forEach((report) -> evidence.add("received " + report));
-            findings.accept(new Finding(rule, "account " + stream.accountId + ", " + order.terms, evidence));
+            findings.accept(new Violation(rule, "account " + stream.accountId + ", " + order.terms, evidence));
         }
     }
 
@@ -171,12 +172,12 @@ final class StreamChecker
             .map(Timeline.Entry::value).toList();
         if (Collections.indexOfSubList(received, due) < 0)
         {
-            add(Finding.Rule.MISSING_REPORT, name + ": the " + received.size() + " messages do not have the " +
+            add(Violation.Rule.MISSING_REPORT, name + ": the " + received.size() + " messages do not have the " +
                 due.size() + " changes from event " + fromSeq + " to " + toSeq);
         }
         else if (Collections.indexOfSubList(entries.stream().map(Timeline.Entry::value).toList(), received) < 0)
         {
-            add(Finding.Rule.WRONG_MESSAGE, name + ": the events have no such series as the " + received.size() +
+            add(Violation.Rule.WRONG_MESSAGE, name + ": the events have no such series as the " + received.size() +
                 " messages from " + received.get(0));
         }
     }
@@ -190,7 +191,7 @@ final class StreamChecker
             if (!received.add(status) || orders.isEmpty() || orders.get(0).accountId != stream.accountId ||
                 status.isDone() && !orders.stream().allMatch((order) -> order.facts().isFinal()))
             {
-                add(Finding.Rule.WRONG_MESSAGE, status.toString());
+                add(Violation.Rule.WRONG_MESSAGE, status.toString());
             }
         }
         for (final RecordedOrder first : ledger.orders(stream.accountId))
@@ -205,14 +206,14 @@ final class StreamChecker
                     last.facts().isFinal() && covers(reports.get(reports.size() - 1).command()) &&
                     !received.contains(new StreamRecording.ListStatus(first.listId, true)))
                 {
-                    add(Finding.Rule.MISSING_REPORT, "listStatus of list " + first.listId);
+                    add(Violation.Rule.MISSING_REPORT, "listStatus of list " + first.listId);
                 }
             }
         }
     }
 
-    private void add(final Finding.Rule rule, final String evidence)
+    private void add(final Violation.Rule rule, final String evidence)
     {
-        findings.accept(new Finding(rule, "account " + stream.accountId, List.of(evidence)));
+        findings.accept(new Violation(rule, "account " + stream.accountId, List.of(evidence)));
     }
 }

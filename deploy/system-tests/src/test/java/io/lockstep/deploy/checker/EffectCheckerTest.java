@@ -50,7 +50,7 @@ class EffectCheckerTest
 
         story.command(quoted(4, ask));
         answerQuotes(6, List.of(smallerBid, ask), story.facts(2), story.facts(4));
-        story.assertFindings(Finding.Rule.EFFECT_WITHOUT_REQUEST, Finding.Rule.SUCCESS_WITHOUT_EFFECT);
+        story.assertFindings(Violation.Rule.EFFECT_WITHOUT_REQUEST, Violation.Rule.SUCCESS_WITHOUT_EFFECT);
     }
 
     private Runnable quoted(final long orderId, final OrderTerms terms)
@@ -72,7 +72,7 @@ class EffectCheckerTest
     {
         story.answer(story.request(RequestKind.WITHDRAWAL, WITHDRAWAL), REJECT);
         story.command(story.moved(WITHDRAWAL, -100, EMPTY));
-        story.assertFindings(Finding.Rule.REJECT_HAD_EFFECT);
+        story.assertFindings(Violation.Rule.REJECT_HAD_EFFECT);
     }
 
     @Test
@@ -80,7 +80,7 @@ class EffectCheckerTest
     {
         story.answer(story.request(RequestKind.LIMIT, ORDER), ActionResult.rejected("BUSY"));
         story.command(story.placed(1, ORDER));
-        story.assertFindings(Finding.Rule.REJECT_HAD_EFFECT);
+        story.assertFindings(Violation.Rule.REJECT_HAD_EFFECT);
     }
 
     @Test
@@ -90,7 +90,7 @@ class EffectCheckerTest
         story.command(story.placed(1, ORDER));
         story.place(2, Story.buy("id.y", 5, 5));
         story.answer(story.request(RequestKind.LIMIT, ORDER), Story.success(true, story.facts(1)));
-        story.assertFindings(Finding.Rule.REJECT_HAD_EFFECT);
+        story.assertFindings(Violation.Rule.REJECT_HAD_EFFECT);
     }
 
     @Test
@@ -100,7 +100,7 @@ class EffectCheckerTest
         story.answer(request, REJECT);
         story.command(story.moved(WITHDRAWAL, -100, EMPTY));
         story.answer(request, Story.paid(false, "", EMPTY));
-        story.assertFindings(Finding.Rule.COPIES_DISAGREE);
+        story.assertFindings(Violation.Rule.COPIES_DISAGREE);
     }
 
     @Test
@@ -110,7 +110,7 @@ class EffectCheckerTest
         cancel(1);
         story.command(story.placed(2, ORDER));
         story.answer(request, Story.success(false, story.facts(2)));
-        story.assertFindings(Finding.Rule.APPLIED_TWICE);
+        story.assertFindings(Violation.Rule.APPLIED_TWICE);
     }
 
     @Test
@@ -131,7 +131,7 @@ class EffectCheckerTest
         story.command(story.placed(1, ORDER));
         cancel(1);
         story.command(story.placed(2, ORDER));
-        story.assertFindings(Finding.Rule.APPLIED_TWICE);
+        story.assertFindings(Violation.Rule.APPLIED_TWICE);
     }
 
     @Test
@@ -142,14 +142,14 @@ class EffectCheckerTest
             story.answer(story.request(RequestKind.WITHDRAWAL, WITHDRAWAL), UNKNOWN);
             story.command(story.moved(WITHDRAWAL, -100, EMPTY));
         }
-        story.assertFindings(Finding.Rule.APPLIED_TWICE);
+        story.assertFindings(Violation.Rule.APPLIED_TWICE);
     }
 
     @Test
     void shouldFindARetryOfAFilledOrderAppliedUnderTheReleasedRule()
     {
         fillTwice(false);
-        story.assertFindings(Finding.Rule.APPLIED_TWICE);
+        story.assertFindings(Violation.Rule.APPLIED_TWICE);
     }
 
     @Test
@@ -167,14 +167,14 @@ class EffectCheckerTest
             story.request(Protocol.HTTP, RequestKind.LIMIT, true, 0, ORDER), Story.success(false, story.facts(1)));
         story.answer(
             story.request(Protocol.HTTP, RequestKind.LIMIT, true, 0, ORDER), Story.success(true, story.facts(1)));
-        story.assertFindings(Finding.Rule.SUCCESS_WITHOUT_EFFECT);
+        story.assertFindings(Violation.Rule.SUCCESS_WITHOUT_EFFECT);
     }
 
     @Test
     void shouldFindASuccessWithoutAnEvent()
     {
         story.answer(story.request(RequestKind.WITHDRAWAL, WITHDRAWAL), Story.paid(false, "", EMPTY));
-        story.assertFindings(Finding.Rule.SUCCESS_WITHOUT_EFFECT);
+        story.assertFindings(Violation.Rule.SUCCESS_WITHOUT_EFFECT);
     }
 
     @Test
@@ -182,14 +182,14 @@ class EffectCheckerTest
     {
         story.command(story.placed(1, Story.buy("id.x", 6, 9)));
         story.answer(story.request(RequestKind.LIMIT, ORDER), Story.success(false, story.facts(1)));
-        story.assertFindings(Finding.Rule.EFFECT_WITHOUT_REQUEST, Finding.Rule.SUCCESS_WITHOUT_EFFECT);
+        story.assertFindings(Violation.Rule.EFFECT_WITHOUT_REQUEST, Violation.Rule.SUCCESS_WITHOUT_EFFECT);
     }
 
     @Test
     void shouldFindARepeatThatPosesAsTheFirstAnswer()
     {
         story.answer(story.place(1, ORDER), Story.success(false, story.facts(1)));
-        story.assertFindings(Finding.Rule.REPEAT_NOT_MARKED);
+        story.assertFindings(Violation.Rule.REPEAT_NOT_MARKED);
     }
 
     @Test
@@ -199,7 +199,7 @@ class EffectCheckerTest
         story.answer(request, received(1, null));
         story.assertFindings();
         story.answer(request, received(2, null));
-        story.assertFindings(Finding.Rule.WRONG_DESCRIPTION);
+        story.assertFindings(Violation.Rule.WRONG_DESCRIPTION);
     }
 
     @Test
@@ -209,7 +209,7 @@ class EffectCheckerTest
         story.answer(
             story.request(RequestKind.LIMIT, ORDER),
             Story.success(false, new OrderSnapshot(1, OrderStatus.NEW, 6, 5, 0, 0)));
-        story.assertFindings(Finding.Rule.WRONG_DESCRIPTION);
+        story.assertFindings(Violation.Rule.WRONG_DESCRIPTION);
     }
 
     @Test
@@ -220,7 +220,7 @@ class EffectCheckerTest
         story.answer(request, received(1, List.of(new Fill(1, 6, 5, 0))));
         story.assertFindings();
         story.answer(request, received(1, List.of(new Fill(1, 5, 5, 0))));
-        story.assertFindings(Finding.Rule.WRONG_DESCRIPTION);
+        story.assertFindings(Violation.Rule.WRONG_DESCRIPTION);
     }
 
     @Test
@@ -231,7 +231,7 @@ class EffectCheckerTest
         story.command(story.cancelled(1, CloseReason.MASS_CANCEL), story.cancelled(2, CloseReason.MASS_CANCEL));
         story.answer(story.request(RequestKind.CANCEL_ALL, new Action.CancelAll(Story.ACCOUNT, Story.MARKET)),
             Story.success(false, story.facts(1)));
-        story.assertFindings(Finding.Rule.WRONG_DESCRIPTION);
+        story.assertFindings(Violation.Rule.WRONG_DESCRIPTION);
     }
 
     @ParameterizedTest
@@ -248,7 +248,8 @@ class EffectCheckerTest
             ActionResult.Outcome.SUCCESS, "", isDuplicate, 1, asOfEventSeq, 0, 1, List.of(story.facts(1)), null,
             List.of()));
 
-        story.assertFindings(isTrue ? new Finding.Rule[0] : new Finding.Rule[]{Finding.Rule.SUCCESS_WITHOUT_EFFECT});
+        story.assertFindings(isTrue ?
+            new Violation.Rule[0] : new Violation.Rule[]{Violation.Rule.SUCCESS_WITHOUT_EFFECT});
     }
 
     @Test
@@ -266,7 +267,7 @@ class EffectCheckerTest
         story.answer(request, Story.paid(true, "RELEASED", free));
         story.assertFindings();
         story.answer(request, Story.paid(true, "HELD", held));
-        story.assertFindings(Finding.Rule.WRONG_DESCRIPTION);
+        story.assertFindings(Violation.Rule.WRONG_DESCRIPTION);
     }
 
     private ActionResult received(final long timeMs, final List<Fill> fills)

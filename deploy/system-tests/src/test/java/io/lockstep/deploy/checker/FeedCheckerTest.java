@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Set;
 
-import static io.lockstep.deploy.checker.Finding.Rule.BOOK_BEHIND;
-import static io.lockstep.deploy.checker.Finding.Rule.WRONG_BOOK;
+import static io.lockstep.deploy.checker.Violation.Rule.BOOK_BEHIND;
+import static io.lockstep.deploy.checker.Violation.Rule.WRONG_BOOK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -52,8 +52,8 @@ class FeedCheckerTest
             BookState.extend(BookState.extend(0, 1, Side.BUY, 5, 2), 1, Side.BUY, 5, 1));
     }
 
-    private List<Finding.Rule> rules(final List<BookState> seen, final PublicTrade... trades)
+    private List<Violation.Rule> rules(final List<BookState> seen, final PublicTrade... trades)
     {
-        return checker.findings("reader", seen, List.of(trades)).stream().map(Finding::rule).toList();
+        return checker.findings("reader", seen, List.of(trades)).stream().map(Violation::rule).toList();
     }
 }

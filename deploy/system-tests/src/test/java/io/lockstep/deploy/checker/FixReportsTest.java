@@ -41,28 +41,28 @@ class FixReportsTest
     void shouldFindAFillThatTheDropCopyLacks()
     {
         tell(NEW, NEW, EXPIRY);
-        story.assertFindings(Finding.Rule.MISSING_REPORT);
+        story.assertFindings(Violation.Rule.MISSING_REPORT);
     }
 
     @Test
     void shouldFindAWrongAnswer()
     {
         tell(NEW.replace("44=4", "44=3"), NEW, TRADE, EXPIRY);
-        story.assertFindings(Finding.Rule.WRONG_DESCRIPTION);
+        story.assertFindings(Violation.Rule.WRONG_DESCRIPTION);
     }
 
     @Test
     void shouldFindAWrongFee()
     {
         tell(NEW, NEW, TRADE.replace("137=1", "137=2"), EXPIRY);
-        story.assertFindings(Finding.Rule.WRONG_MESSAGE);
+        story.assertFindings(Violation.Rule.WRONG_MESSAGE);
     }
 
     @Test
     void shouldFindARejectOfAnOrderThatWasPlaced()
     {
         tell("35=8|150=8|39=8|58=-2010 Insufficient balance.", NEW, TRADE, EXPIRY);
-        story.assertFindings(Finding.Rule.REJECT_HAD_EFFECT);
+        story.assertFindings(Violation.Rule.REJECT_HAD_EFFECT);
     }
 
     @Test

@@ -31,14 +31,14 @@ class ReadCheckerTest
         readOrder(Story.success(false, story.facts(1)));
         story.assertFindings();
         readOrder(Story.success(false, open));
-        story.assertFindings(Finding.Rule.WRONG_READ);
+        story.assertFindings(Violation.Rule.WRONG_READ);
     }
 
     @Test
     void shouldFindAnAcknowledgedOrderThatIsUnknown()
     {
         readOrder(ActionResult.rejected("UNKNOWN_ORDER"));
-        story.assertFindings(Finding.Rule.WRONG_READ);
+        story.assertFindings(Violation.Rule.WRONG_READ);
     }
 
     @Test
@@ -48,7 +48,7 @@ class ReadCheckerTest
         story.answer(story.request(RequestKind.READ_OPEN_ORDERS, READ), Story.success(false, open, story.facts(2)));
         story.assertFindings();
         story.answer(story.request(RequestKind.READ_OPEN_ORDERS, READ), Story.success(false, open));
-        story.assertFindings(Finding.Rule.WRONG_READ);
+        story.assertFindings(Violation.Rule.WRONG_READ);
     }
 
     @Test
@@ -62,7 +62,7 @@ class ReadCheckerTest
         story.assertFindings();
         story.answer(
             story.request(RequestKind.READ_BALANCES, READ), Story.paid(false, "", new Balance(Markets.QUOTE, 0, 0)));
-        story.assertFindings(Finding.Rule.WRONG_READ);
+        story.assertFindings(Violation.Rule.WRONG_READ);
     }
 
     private void readOrder(final ActionResult verdict)

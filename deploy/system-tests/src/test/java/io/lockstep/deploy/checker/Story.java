@@ -127,9 +127,9 @@ final class Story
         return stream;
     }
 
-    void assertFindings(final Finding.Rule... expected)
+    void assertFindings(final Violation.Rule... expected)
     {
-        final List<Finding> findings = HistoryChecker.findings(attempts, streams, ledger);
-        assertEquals(List.of(expected), findings.stream().map(Finding::rule).toList(), findings::toString);
+        final List<Violation> findings = HistoryChecker.findings(attempts, streams, ledger);
+        assertEquals(List.of(expected), findings.stream().map(Violation::rule).toList(), findings::toString);
     }
 }

@@ -48,35 +48,35 @@ class StreamCheckerTest
     void shouldFindALastReportThatIsNotFinal()
     {
         stream.reports.set(2, trade(OrderStatus.PARTIALLY_FILLED, 3, 5));
-        story.assertFindings(Finding.Rule.NOT_FINAL);
+        story.assertFindings(Violation.Rule.NOT_FINAL);
     }
 
     @Test
     void shouldFindAQuantityThatChanges()
     {
         stream.reports.set(2, trade(OrderStatus.FILLED, 4, 5));
-        story.assertFindings(Finding.Rule.QUANTITY_CHANGES);
+        story.assertFindings(Violation.Rule.QUANTITY_CHANGES);
     }
 
     @Test
     void shouldFindAWrongFill()
     {
         stream.reports.set(2, trade(OrderStatus.FILLED, 3, 6));
-        story.assertFindings(Finding.Rule.WRONG_MESSAGE);
+        story.assertFindings(Violation.Rule.WRONG_MESSAGE);
     }
 
     @Test
     void shouldFindAMissingFirstReport()
     {
         stream.reports.remove(0);
-        story.assertFindings(Finding.Rule.MISSING_REPORT);
+        story.assertFindings(Violation.Rule.MISSING_REPORT);
     }
 
     @Test
     void shouldMissTheLastReportOnlyOnAnUnbrokenStream()
     {
         stream.reports.remove(2);
-        story.assertFindings(Finding.Rule.MISSING_REPORT);
+        story.assertFindings(Violation.Rule.MISSING_REPORT);
         stream.isUnbroken = false;
         story.assertFindings();
     }
@@ -86,21 +86,21 @@ class StreamCheckerTest
     {
         stream.isUnbroken = false;
         stream.reports.remove(1);
-        story.assertFindings(Finding.Rule.MISSING_REPORT);
+        story.assertFindings(Violation.Rule.MISSING_REPORT);
     }
 
     @Test
     void shouldFindARepeatedReport()
     {
         stream.reports.add(stream.reports.get(2));
-        story.assertFindings(Finding.Rule.WRONG_MESSAGE);
+        story.assertFindings(Violation.Rule.WRONG_MESSAGE);
     }
 
     @Test
     void shouldFindReportsOutOfOrder()
     {
         Collections.swap(stream.reports, 0, 1);
-        story.assertFindings(Finding.Rule.WRONG_MESSAGE);
+        story.assertFindings(Violation.Rule.WRONG_MESSAGE);
     }
 
     @Test
@@ -108,21 +108,21 @@ class StreamCheckerTest
     {
         stream.updates.clear();
         stream.positions.add(new Balance(Markets.QUOTE, 99, 0));
-        story.assertFindings(Finding.Rule.WRONG_MESSAGE, Finding.Rule.MISSING_REPORT);
+        story.assertFindings(Violation.Rule.WRONG_MESSAGE, Violation.Rule.MISSING_REPORT);
     }
 
     @Test
     void shouldFindAMissingPositionOfAnAssetThatIsNeverTold()
     {
         stream.positions.clear();
-        story.assertFindings(Finding.Rule.MISSING_REPORT);
+        story.assertFindings(Violation.Rule.MISSING_REPORT);
     }
 
     @Test
     void shouldFindTheStatusOfAListThatDoesNotExist()
     {
         stream.lists.add(new StreamRecording.ListStatus(1, true));
-        story.assertFindings(Finding.Rule.WRONG_MESSAGE);
+        story.assertFindings(Violation.Rule.WRONG_MESSAGE);
     }
 
     private static StreamRecording.Report trade(final OrderStatus status, final long quantity, final long price)

@@ -7,7 +7,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.parts.ToolCommandFactory;
@@ -206,9 +206,9 @@ final class FaultyExchange implements AutoCloseable
     /** Names of the nodes, the leader last. */
     List<String> nodes()
     {
-        final int[] leader = {NodeStatus.NO_LEADER};
+        final int[] leader = {NodeStatusClient.NO_LEADER};
         if (!Await.until(Await.TIMEOUT_MS, () ->
-            NodeStatus.NO_LEADER != (leader[0] = new NodeStatus(instance).leader())))
+            NodeStatusClient.NO_LEADER != (leader[0] = new NodeStatusClient(instance).leader())))
         {
             throw new AssertionError("no node leads");
         }

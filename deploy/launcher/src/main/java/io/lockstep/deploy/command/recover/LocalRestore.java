@@ -7,7 +7,7 @@ import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.BridgeStatus;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.Await;
@@ -41,7 +41,7 @@ public final class LocalRestore
     private final Progress progress;
     private final LocalExchange exchange;
 
-    public LocalRestore(final SourceTree sources, final Instance instance, final Progress progress)
+    LocalRestore(final SourceTree sources, final Instance instance, final Progress progress)
     {
         this.sources = sources;
         this.instance = instance;
@@ -73,7 +73,7 @@ public final class LocalRestore
     }
 
     /** @param backup a backup, or a prepared one. */
-    public RestoreManifest run(final Path backup)
+    RestoreManifest run(final Path backup)
     {
         final RestoreManifest manifest = InstanceLock.whileHeld(instance, () ->
             AbortShutdownHook.during(exchange::abort, () -> restore(backup.toAbsolutePath().normalize())));
@@ -168,9 +168,9 @@ public final class LocalRestore
     /** If the old nodes still run, the journal takes all their events first, so that the record lacks none. */
     private void completeJournal()
     {
-        final NodeStatus nodes = new NodeStatus(instance);
+        final NodeStatusClient nodes = new NodeStatusClient(instance);
         final int leader = nodes.leader();
-        final Map<String, Object> status = NodeStatus.NO_LEADER == leader ? Map.of() : nodes.of(leader);
+        final Map<String, Object> status = NodeStatusClient.NO_LEADER == leader ? Map.of() : nodes.of(leader);
         if (status.get("eventSeq") instanceof Number last)
         {
             if (!exchange.runningNames().contains(Instance.BRIDGE))

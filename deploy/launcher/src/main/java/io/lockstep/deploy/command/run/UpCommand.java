@@ -13,7 +13,7 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
@@ -298,7 +298,7 @@ public final class UpCommand implements Callable<Integer>
         {
             out.println("testing  faults can be injected: " + instance.command("bad-day start --key KEY"));
         }
-        if (new NodeStatus(instance).of(0).get("closure") instanceof String closure && !"NONE".equals(closure))
+        if (new NodeStatusClient(instance).of(0).get("closure") instanceof String closure && !"NONE".equals(closure))
         {
             out.println("closed   orders and withdrawals are rejected (" + closure + "): " + instance.command("open"));
         }

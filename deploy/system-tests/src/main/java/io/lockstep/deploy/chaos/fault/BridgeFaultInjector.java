@@ -54,7 +54,7 @@ final class BridgeFaultInjector extends StagedFaultInjector
     /** @param storeInjectors indexed by {@link Store} ordinal. */
     BridgeFaultInjector(
         final ExchangeControl exchange, final StoreProgressTracker stored,
-        final List<StagedFaultInjector> storeInjectors, final Random random, final Consumer<Fault> done)
+        final List<StagedFaultInjector> storeInjectors, final Random random, final Consumer<ChaosFault> done)
     {
         super(done);
         this.exchange = exchange;
@@ -70,9 +70,9 @@ final class BridgeFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    long begin(final Fault which)
+    long begin(final ChaosFault which)
     {
-        if (Fault.BRIDGE_DEAD_AT_POINT != which)
+        if (ChaosFault.BRIDGE_DEAD_AT_POINT != which)
         {
             return random.nextInt(MAX_LIFE_MS);
         }
@@ -85,20 +85,20 @@ final class BridgeFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    boolean isOver(final Fault which, final boolean isDue)
+    boolean isOver(final ChaosFault which, final boolean isDue)
     {
-        return isDue || Fault.BRIDGE_DEAD_AT_POINT == which && wasKilled();
+        return isDue || ChaosFault.BRIDGE_DEAD_AT_POINT == which && wasKilled();
     }
 
     @Override
-    Fault end(final Fault which, final long nowMs)
+    ChaosFault end(final ChaosFault which, final long nowMs)
     {
         final boolean isKilled = exchange.isRunning(Instance.BRIDGE);
         if (isKilled)
         {
             exchange.kill(Instance.BRIDGE);
         }
-        if (Fault.JOURNAL_WIPED == which)
+        if (ChaosFault.JOURNAL_WIPED == which)
         {
             exchange.deleteJournal();
         }
@@ -106,10 +106,10 @@ final class BridgeFaultInjector extends StagedFaultInjector
         {
             missedLives[store.ordinal()] = hasWritten(store) ? 0 : missedLives[store.ordinal()] + 1;
         }
-        earlyKillAtMs = Fault.BRIDGE_KILLED == next() && 0 == random.nextInt(STARTS_TO_AN_EARLY_KILL) ?
+        earlyKillAtMs = ChaosFault.BRIDGE_KILLED == next() && 0 == random.nextInt(STARTS_TO_AN_EARLY_KILL) ?
             nowMs + random.nextInt(MAX_START_MS) : Long.MAX_VALUE;
-        start(Fault.BRIDGE_DEAD_AT_POINT == next());
-        return isKilled && Fault.BRIDGE_DEAD_AT_POINT == which ? Fault.BRIDGE_KILLED : which;
+        start(ChaosFault.BRIDGE_DEAD_AT_POINT == next());
+        return isKilled && ChaosFault.BRIDGE_DEAD_AT_POINT == which ? ChaosFault.BRIDGE_KILLED : which;
     }
 
     private void start(final boolean withPoint)
@@ -177,7 +177,7 @@ final class BridgeFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    boolean hasRecovered(final Fault which, final long nowMs)
+    boolean hasRecovered(final ChaosFault which, final long nowMs)
     {
         if (wasKilled())
         {

@@ -24,14 +24,14 @@ final class BrokerFaultInjector extends ReplicaFaultInjector
 
     BrokerFaultInjector(
         final ReplicatedStores replication, final ExchangeControl exchange, final StoreProgressTracker stored,
-        final Random random, final Consumer<Fault> done)
+        final Random random, final Consumer<ChaosFault> done)
     {
         super(Store.KAFKA, replication.brokers(), exchange, stored, replication.failovers(), random, done);
         this.brokers = replication.brokers();
     }
 
     @Override
-    Outage outage(final Fault which)
+    Outage outage(final ChaosFault which)
     {
         return switch (which)
         {
@@ -43,9 +43,9 @@ final class BrokerFaultInjector extends ReplicaFaultInjector
     }
 
     @Override
-    long beginOther(final Fault which)
+    long beginOther(final ChaosFault which)
     {
-        if (Fault.LEADERSHIP_MOVED == which)
+        if (ChaosFault.LEADERSHIP_MOVED == which)
         {
             brokers.moveLeadership();
             return 0;
@@ -59,9 +59,9 @@ final class BrokerFaultInjector extends ReplicaFaultInjector
     }
 
     @Override
-    void endOther(final Fault which)
+    void endOther(final ChaosFault which)
     {
-        if (Fault.BROKER_SLOW == which)
+        if (ChaosFault.BROKER_SLOW == which)
         {
             brokers.release(held);
         }

@@ -29,13 +29,13 @@ final class CqlNodeFaultInjector extends ReplicaFaultInjector
 
     CqlNodeFaultInjector(
         final ReplicatedStores replication, final ExchangeControl exchange, final StoreProgressTracker stored,
-        final Random random, final Consumer<Fault> done)
+        final Random random, final Consumer<ChaosFault> done)
     {
         super(Store.DATABASE, replication.cqlNodes(), exchange, stored, replication.failovers(), random, done);
     }
 
     @Override
-    Outage outage(final Fault which)
+    Outage outage(final ChaosFault which)
     {
         return switch (which)
         {
@@ -47,7 +47,7 @@ final class CqlNodeFaultInjector extends ReplicaFaultInjector
     }
 
     @Override
-    long beginOther(final Fault which)
+    long beginOther(final ChaosFault which)
     {
         slow = anyReplica();
         delays = new Random(random.nextLong());
@@ -72,7 +72,7 @@ final class CqlNodeFaultInjector extends ReplicaFaultInjector
     }
 
     @Override
-    void endOther(final Fault which)
+    void endOther(final ChaosFault which)
     {
         thaw();
     }

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 public final class FaultJournal
 {
     private final Progress progress;
-    private final Map<Fault, Integer> counts = new EnumMap<>(Fault.class);
+    private final Map<ChaosFault, Integer> counts = new EnumMap<>(ChaosFault.class);
     private final Map<String, OutageRecorder> outages = new TreeMap<>();
-    private Fault latest;
+    private ChaosFault latest;
     private long needlessElectionCount;
     private int unprovokedExitCount;
 
@@ -29,7 +29,7 @@ public final class FaultJournal
         return progress;
     }
 
-    void onBegin(final Fault fault)
+    void onBegin(final ChaosFault fault)
     {
         latest = fault;
     }
@@ -51,16 +51,16 @@ public final class FaultJournal
         return null == latest ? "the start" : latest.words();
     }
 
-    public void onRecovered(final Fault fault)
+    public void onRecovered(final ChaosFault fault)
     {
         onRecovered(fault, Map.of(), 0);
     }
 
     /** @param waitsMs the longest time without a response, for each way in. */
-    void onRecovered(final Fault fault, final Map<String, Long> waitsMs, final long electionCount)
+    void onRecovered(final ChaosFault fault, final Map<String, Long> waitsMs, final long electionCount)
     {
         counts.merge(fault, 1, Integer::sum);
-        needlessElectionCount += Fault.CPU_STARVED == fault ? electionCount : 0;
+        needlessElectionCount += ChaosFault.CPU_STARVED == fault ? electionCount : 0;
         waitsMs.forEach((way, waitMs) -> outages("ms without a response " + way).add(fault, waitMs));
         progress.say(total() + ": " + fault.words() + (0 == electionCount ? "" : ", elections " + electionCount) +
             waitsMs.entrySet().stream().map((wait) -> ", no response " + wait.getKey() + " for " + wait.getValue() +
@@ -83,7 +83,7 @@ public final class FaultJournal
         final List<String> lines = new ArrayList<>();
         outages.entrySet().stream().filter((entry) -> entry.getValue().count() > 0)
             .forEach((entry) -> lines.add(entry.getKey() + " (p50, p99, max): " + entry.getValue()));
-        if (counts.containsKey(Fault.CPU_STARVED))
+        if (counts.containsKey(ChaosFault.CPU_STARVED))
         {
             lines.add("needless elections beside two busy loops: " + needlessElectionCount);
         }

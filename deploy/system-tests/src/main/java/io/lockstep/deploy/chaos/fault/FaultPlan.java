@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * @param numbers how often each fault is injected.
  */
-public record FaultPlan(Map<Fault, Integer> numbers)
+public record FaultPlan(Map<ChaosFault, Integer> numbers)
 {
     /** One line for each fault, with its number in the long and the short run of each {@link Column}. */
     private static final String TABLE = """
@@ -66,7 +66,7 @@ public record FaultPlan(Map<Fault, Integer> numbers)
 
     public static FaultPlan of(final Column preset, final boolean isShort)
     {
-        final Map<Fault, Integer> numbers = new EnumMap<>(Fault.class);
+        final Map<ChaosFault, Integer> numbers = new EnumMap<>(ChaosFault.class);
         rows().forEach((name, cells) ->
             numbers.put(fault(name), Integer.valueOf(cells[1 + 2 * preset.ordinal() + (isShort ? 1 : 0)])));
         numbers.values().removeIf((number) -> 0 == number);
@@ -80,9 +80,9 @@ public record FaultPlan(Map<Fault, Integer> numbers)
         return rows;
     }
 
-    private static Fault fault(final String name)
+    private static ChaosFault fault(final String name)
     {
-        return Fault.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+        return ChaosFault.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
     /**
@@ -93,7 +93,7 @@ public record FaultPlan(Map<Fault, Integer> numbers)
      */
     public static FaultPlan only(final Map<String, Integer> wanted)
     {
-        final Map<Fault, Integer> numbers = new EnumMap<>(Fault.class);
+        final Map<ChaosFault, Integer> numbers = new EnumMap<>(ChaosFault.class);
         wanted.forEach((name, number) ->
         {
             if (!rows().containsKey(name.toLowerCase(Locale.ROOT)))
@@ -110,14 +110,14 @@ public record FaultPlan(Map<Fault, Integer> numbers)
         return new FaultPlan(numbers);
     }
 
-    public boolean has(final Fault fault)
+    public boolean has(final ChaosFault fault)
     {
         return numbers.containsKey(fault);
     }
 
-    public FaultPlan with(final Fault fault)
+    public FaultPlan with(final ChaosFault fault)
     {
-        final Map<Fault, Integer> more = new EnumMap<>(numbers);
+        final Map<ChaosFault, Integer> more = new EnumMap<>(numbers);
         more.put(fault, 1);
         return new FaultPlan(more);
     }
@@ -126,14 +126,14 @@ public record FaultPlan(Map<Fault, Integer> numbers)
      * The faults that the topology allows, in random order. An upgrade comes first. Faults for which the nodes must be
      * started in a special way stay together, at either end.
      */
-    public List<Fault> shuffled(final Topology topology, final Random random)
+    public List<ChaosFault> shuffled(final Topology topology, final Random random)
     {
-        final List<Fault> faults = new ArrayList<>();
+        final List<ChaosFault> faults = new ArrayList<>();
         numbers.forEach((fault, number) -> faults.addAll(Collections.nCopies(number, fault)));
         faults.removeIf((fault) -> !topology.reasonLacking(fault.facility()).isEmpty());
         Collections.shuffle(faults, random);
         faults.sort(Comparator.comparingInt((fault) -> Facility.CLOCKS == fault.facility() ? 1 :
-            Fault.UPGRADED == fault || Facility.LONG_LEADER_TIMEOUT == fault.facility() ? -1 : 0));
+            ChaosFault.UPGRADED == fault || Facility.LONG_LEADER_TIMEOUT == fault.facility() ? -1 : 0));
         return faults;
     }
 
@@ -142,7 +142,7 @@ public record FaultPlan(Map<Fault, Integer> numbers)
     {
         final Map<String, String> byReason = numbers.keySet().stream().collect(Collectors.groupingBy(
             (fault) -> topology.reasonLacking(fault.facility()), TreeMap::new,
-            Collectors.mapping(Fault::words, Collectors.joining(", "))));
+            Collectors.mapping(ChaosFault::words, Collectors.joining(", "))));
         byReason.remove("");
         return byReason.entrySet().stream().map((entry) -> ". Left out: " + entry.getValue() + "; that " +
             entry.getKey()).collect(Collectors.joining());

@@ -17,7 +17,7 @@ public final class FaultScheduler implements FaultInjector
     private final List<StagedFaultInjector> all = new ArrayList<>();
     private final BridgeFaultInjector bridge;
     /** Bridge faults not yet queued. They are spread over the replica faults, which take much longer. */
-    private final Deque<Fault> bridgeFaults;
+    private final Deque<ChaosFault> bridgeFaults;
     private final int bridgeTotal;
     private final int replicaTotal;
     private int replicaDone;
@@ -28,12 +28,12 @@ public final class FaultScheduler implements FaultInjector
      */
     public FaultScheduler(
         final ExchangeControl exchange, final ReplicatedStores replication, final SettlementFaultPlan numbers,
-        final Random random, final Consumer<Fault> done)
+        final Random random, final Consumer<ChaosFault> done)
     {
         stored = new StoreProgressTracker(exchange);
         final boolean hasBrokers = null != replication.brokers();
         final boolean hasCqlNodes = null != replication.cqlNodes();
-        final Consumer<Fault> onReplica = done.andThen((fault) -> replicaDone++);
+        final Consumer<ChaosFault> onReplica = done.andThen((fault) -> replicaDone++);
         // Each injector has its own random generator, so that its faults do not depend on the other injectors' timing.
         final StagedFaultInjector kafka = hasBrokers ?
             new BrokerFaultInjector(replication, exchange, stored, next(random), onReplica) :

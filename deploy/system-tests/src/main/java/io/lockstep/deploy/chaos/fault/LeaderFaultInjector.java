@@ -16,7 +16,7 @@ final class LeaderFaultInjector extends StagedFaultInjector
     private final Random random;
     private int victim = Topology.NO_LEADER;
 
-    LeaderFaultInjector(final ExchangeControl exchange, final Random random, final Consumer<Fault> done)
+    LeaderFaultInjector(final ExchangeControl exchange, final Random random, final Consumer<ChaosFault> done)
     {
         super(done);
         this.exchange = exchange;
@@ -24,14 +24,14 @@ final class LeaderFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    long begin(final Fault which)
+    long begin(final ChaosFault which)
     {
         victim = Topology.NO_LEADER;
         return random.nextInt(MAX_AWAY_MS);
     }
 
     @Override
-    boolean isOver(final Fault which, final boolean isDue)
+    boolean isOver(final ChaosFault which, final boolean isDue)
     {
         if (Topology.NO_LEADER == victim)
         {
@@ -46,14 +46,14 @@ final class LeaderFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    Fault end(final Fault which, final long nowMs)
+    ChaosFault end(final ChaosFault which, final long nowMs)
     {
         exchange.start(Instance.node(victim));
         return which;
     }
 
     @Override
-    boolean hasRecovered(final Fault which, final long nowMs)
+    boolean hasRecovered(final ChaosFault which, final long nowMs)
     {
         if (!exchange.isRunning(Instance.node(victim)))
         {

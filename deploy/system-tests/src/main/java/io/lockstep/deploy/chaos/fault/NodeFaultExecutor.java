@@ -49,7 +49,7 @@ final class NodeFaultExecutor
     }
 
     /** Returns the nodes that may have exited. A pause can end a node too. */
-    List<Integer> execute(final Fault fault)
+    List<Integer> execute(final ChaosFault fault)
     {
         final int leader = awaitLeader();
         final List<Integer> followers = new ArrayList<>(others(leader));

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 /** Collects outage durations by fault, and formats their percentiles. Not thread-safe. */
 public final class OutageRecorder
 {
-    private final Map<Fault, List<Long>> durationsMs = new EnumMap<>(Fault.class);
+    private final Map<ChaosFault, List<Long>> durationsMs = new EnumMap<>(ChaosFault.class);
 
-    void add(final Fault fault, final long durationMs)
+    void add(final ChaosFault fault, final long durationMs)
     {
         durationsMs.computeIfAbsent(fault, (ignored) -> new ArrayList<>()).add(durationMs);
     }
@@ -22,7 +22,7 @@ public final class OutageRecorder
         return durationsMs.values().stream().mapToInt(List::size).sum();
     }
 
-    private static String line(final Fault fault, final List<Long> durationsMs)
+    private static String line(final ChaosFault fault, final List<Long> durationsMs)
     {
         Collections.sort(durationsMs);
         return fault.words() + " " + percentile(durationsMs, 50) + ", " + percentile(durationsMs, 99) + ", " +

@@ -52,7 +52,7 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
 
     ReplicaFaultInjector(
         final Store store, final ReplicaSet replicas, final ExchangeControl exchange, final StoreProgressTracker stored,
-        final OutageRecorder failovers, final Random random, final Consumer<Fault> done)
+        final OutageRecorder failovers, final Random random, final Consumer<ChaosFault> done)
     {
         super(done);
         this.store = store;
@@ -63,12 +63,12 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
         this.random = random;
     }
 
-    abstract Outage outage(Fault which);
+    abstract Outage outage(ChaosFault which);
 
     /** Starts a store-specific fault, and returns its minimum duration in milliseconds. */
-    abstract long beginOther(Fault which);
+    abstract long beginOther(ChaosFault which);
 
-    abstract void endOther(Fault which);
+    abstract void endOther(ChaosFault which);
 
     /** Called at each step of a store-specific fault. */
     void continueOther()
@@ -90,7 +90,7 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    final long begin(final Fault which)
+    final long begin(final ChaosFault which)
     {
         isAway = true;
         switch (outage(which))
@@ -143,7 +143,7 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    final boolean isOver(final Fault which, final boolean isDue)
+    final boolean isOver(final ChaosFault which, final boolean isDue)
     {
         return switch (outage(which))
         {
@@ -161,7 +161,7 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
      * Advances a rolling restart. Returns true once the last replica is stopped and settlement has resumed without it;
      * {@link #end} then starts that replica.
      */
-    private boolean isLastStopped(final Fault which)
+    private boolean isLastStopped(final ChaosFault which)
     {
         if (!isAway)
         {
@@ -193,7 +193,7 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
         return false;
     }
 
-    private boolean hasResumed(final Fault which)
+    private boolean hasResumed(final ChaosFault which)
     {
         if (!awaitsProof)
         {
@@ -209,7 +209,7 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
         return true;
     }
 
-    private void requireWithin(final long limitMs, final String complaint, final Fault which)
+    private void requireWithin(final long limitMs, final String complaint, final ChaosFault which)
     {
         if (nowMs() - sinceMs > limitMs)
         {
@@ -219,7 +219,7 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    final Fault end(final Fault which, final long nowMs)
+    final ChaosFault end(final ChaosFault which, final long nowMs)
     {
         switch (outage(which))
         {
@@ -232,12 +232,12 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    final boolean hasRecovered(final Fault which, final long nowMs)
+    final boolean hasRecovered(final ChaosFault which, final long nowMs)
     {
         return isWhole(which) && stored.batches(store) > batchesBefore;
     }
 
-    private boolean isWhole(final Fault which)
+    private boolean isWhole(final ChaosFault which)
     {
         for (final String process : replicas.processes())
         {

@@ -29,11 +29,11 @@ public final class SerialFaultInjector implements FaultInjector
     private final Random random;
     private final RecoveryMonitor recovery;
     private final NodeFaultExecutor nodes;
-    private final Deque<Fault> faults;
+    private final Deque<ChaosFault> faults;
     private final int count;
 
     public SerialFaultInjector(
-        final Topology topology, final Workload workload, final FaultJournal journal, final List<Fault> faults,
+        final Topology topology, final Workload workload, final FaultJournal journal, final List<ChaosFault> faults,
         final Random random)
     {
         this.topology = topology;
@@ -54,7 +54,7 @@ public final class SerialFaultInjector implements FaultInjector
             return false;
         }
         workload.awaitTurn(count - faults.size(), count);
-        final Fault fault = faults.remove();
+        final ChaosFault fault = faults.remove();
         if (topology.prepare(fault.facility()) || count == faults.size() + 1)
         {
             recovery.awaitRecovery();
@@ -80,7 +80,7 @@ public final class SerialFaultInjector implements FaultInjector
     }
 
     /** Returns the processes that may have exited. */
-    private Collection<String> execute(final Fault fault)
+    private Collection<String> execute(final ChaosFault fault)
     {
         return switch (fault)
         {

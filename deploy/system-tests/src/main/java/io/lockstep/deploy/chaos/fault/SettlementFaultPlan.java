@@ -27,10 +27,11 @@ public record SettlementFaultPlan(int bridgeKills, int kafkaFaults, int database
     private static final int REPLICA_FAULTS_A_ROUND = 6;
     /** Rolling restarts are rare, because one takes as long as three kills. */
     private static final int FAULTS_TO_A_ROLLING_RESTART = 20;
-    private static final List<Fault> BROKER_FAULTS =
-        List.of(Fault.BROKER_KILLED, Fault.BROKER_PAUSED, Fault.LEADERSHIP_MOVED, Fault.BROKER_SLOW);
-    private static final List<Fault> CQL_NODE_FAULTS =
-        List.of(Fault.CQL_NODE_KILLED, Fault.CQL_NODE_PAUSED, Fault.CQL_NODE_SLOW);
+    private static final List<ChaosFault> BROKER_FAULTS =
+        List.of(ChaosFault.BROKER_KILLED, ChaosFault.BROKER_PAUSED, ChaosFault.LEADERSHIP_MOVED,
+        ChaosFault.BROKER_SLOW);
+    private static final List<ChaosFault> CQL_NODE_FAULTS =
+        List.of(ChaosFault.CQL_NODE_KILLED, ChaosFault.CQL_NODE_PAUSED, ChaosFault.CQL_NODE_SLOW);
 
     /** The plan for a positive number of rounds, on unreplicated stores. */
     public static SettlementFaultPlan ofRounds(final int rounds)
@@ -73,58 +74,59 @@ public record SettlementFaultPlan(int bridgeKills, int kafkaFaults, int database
         return number * (index + 1) / parts - number * index / parts;
     }
 
-    List<Fault> bridge(final Random random)
+    List<ChaosFault> bridge(final Random random)
     {
-        final List<Fault> faults = inTurn(bridgeKills, Fault.BRIDGE_DEAD_AT_POINT, Fault.BRIDGE_KILLED);
-        faults.addAll(Collections.nCopies(wipes, Fault.JOURNAL_WIPED));
+        final List<ChaosFault> faults = inTurn(bridgeKills, ChaosFault.BRIDGE_DEAD_AT_POINT, ChaosFault.BRIDGE_KILLED);
+        faults.addAll(Collections.nCopies(wipes, ChaosFault.JOURNAL_WIPED));
         return shuffled(faults, random);
     }
 
-    List<Fault> kafka(final Random random)
+    List<ChaosFault> kafka(final Random random)
     {
-        return shuffled(inTurn(kafkaFaults, Fault.KAFKA_KILLED, Fault.KAFKA_ASLEEP), random);
+        return shuffled(inTurn(kafkaFaults, ChaosFault.KAFKA_KILLED, ChaosFault.KAFKA_ASLEEP), random);
     }
 
-    List<Fault> database(final Random random)
+    List<ChaosFault> database(final Random random)
     {
-        return shuffled(inTurn(databaseFaults, Fault.DATABASE_KILLED, Fault.DATABASE_ASLEEP), random);
+        return shuffled(inTurn(databaseFaults, ChaosFault.DATABASE_KILLED, ChaosFault.DATABASE_ASLEEP), random);
     }
 
-    List<Fault> brokers(final Random random)
+    List<ChaosFault> brokers(final Random random)
     {
-        return shuffled(withRollingRestarts(kafkaFaults, BROKER_FAULTS, Fault.BROKERS_RESTARTED), random);
+        return shuffled(withRollingRestarts(kafkaFaults, BROKER_FAULTS, ChaosFault.BROKERS_RESTARTED), random);
     }
 
-    List<Fault> cqlNodes(final Random random)
+    List<ChaosFault> cqlNodes(final Random random)
     {
-        return shuffled(withRollingRestarts(databaseFaults, CQL_NODE_FAULTS, Fault.CQL_NODES_RESTARTED), random);
+        return shuffled(withRollingRestarts(databaseFaults, CQL_NODE_FAULTS, ChaosFault.CQL_NODES_RESTARTED), random);
     }
 
     /**
      * Returns {@code number} faults. They include a rolling restart only if the number leaves room for one fault of
      * every other kind.
      */
-    private static List<Fault> withRollingRestarts(final int number, final List<Fault> kinds, final Fault restart)
+    private static List<ChaosFault> withRollingRestarts(final int number, final List<ChaosFault> kinds,
+        final ChaosFault restart)
     {
         final int restarts = (number - kinds.size() + FAULTS_TO_A_ROLLING_RESTART - 1) / FAULTS_TO_A_ROLLING_RESTART;
-        final List<Fault> faults = inTurn(number - restarts, kinds.toArray(Fault[]::new));
+        final List<ChaosFault> faults = inTurn(number - restarts, kinds.toArray(ChaosFault[]::new));
         faults.addAll(Collections.nCopies(restarts, restart));
         return faults;
     }
 
-    List<Fault> leader()
+    List<ChaosFault> leader()
     {
-        return Collections.nCopies(leaderKills, Fault.LEADER_KILLED);
+        return Collections.nCopies(leaderKills, ChaosFault.LEADER_KILLED);
     }
 
-    List<Fault> stored()
+    List<ChaosFault> stored()
     {
-        return inTurn(2 * wipes, Fault.TOPICS_WIPED, Fault.KEYSPACE_WIPED);
+        return inTurn(2 * wipes, ChaosFault.TOPICS_WIPED, ChaosFault.KEYSPACE_WIPED);
     }
 
-    private static List<Fault> inTurn(final int number, final Fault... kinds)
+    private static List<ChaosFault> inTurn(final int number, final ChaosFault... kinds)
     {
-        final List<Fault> faults = new ArrayList<>();
+        final List<ChaosFault> faults = new ArrayList<>();
         for (int i = 0; i < number; i++)
         {
             faults.add(kinds[i % kinds.length]);
@@ -132,7 +134,7 @@ public record SettlementFaultPlan(int bridgeKills, int kafkaFaults, int database
         return faults;
     }
 
-    private static List<Fault> shuffled(final List<Fault> faults, final Random random)
+    private static List<ChaosFault> shuffled(final List<ChaosFault> faults, final Random random)
     {
         Collections.shuffle(faults, random);
         return faults;

@@ -40,7 +40,7 @@ public final class SiteFaultInjector implements FaultInjector
         // No node may outlive another long enough to send what it has.
         nodes.parallelStream().forEach(topology::freeze);
         nodes.forEach(topology::kill);
-        workload.onFault(Fault.SITE_LOST);
+        workload.onFault(ChaosFault.SITE_LOST);
         Topology.NODES.stream().map(topology::dataDir).forEach(DirectoryTree::delete);
         journal.progress().say("the nodes and their data are destroyed");
 
@@ -49,7 +49,7 @@ public final class SiteFaultInjector implements FaultInjector
         commands.lockstep("promote", "--dir", instance.dir().toString());
         commands.lockstep("loss", "apply", "--dir", instance.dir().toString());
         commands.lockstep("open", "--dir", instance.dir().toString());
-        journal.onRecovered(Fault.SITE_LOST);
+        journal.onRecovered(ChaosFault.SITE_LOST);
         return false;
     }
 

@@ -25,19 +25,19 @@ abstract class StagedFaultInjector
 
     private static final long RECOVERS_WITHIN_MS = TimeUnit.MINUTES.toMillis(10);
 
-    private final Deque<Fault> faults = new ArrayDeque<>();
-    private final Consumer<Fault> done;
+    private final Deque<ChaosFault> faults = new ArrayDeque<>();
+    private final Consumer<ChaosFault> done;
     private Stage stage = Stage.HEALTHY;
-    private Fault fault;
+    private ChaosFault fault;
     private long untilMs;
     private long stepMs;
 
-    StagedFaultInjector(final Consumer<Fault> done)
+    StagedFaultInjector(final Consumer<ChaosFault> done)
     {
         this.done = done;
     }
 
-    final void enqueue(final Collection<Fault> more)
+    final void enqueue(final Collection<ChaosFault> more)
     {
         faults.addAll(more);
     }
@@ -45,7 +45,7 @@ abstract class StagedFaultInjector
     /** Discards the queued faults, except one that is already armed. */
     final void cancelPending()
     {
-        final Fault bound = faults.peek();
+        final ChaosFault bound = faults.peek();
         faults.clear();
         if (null != bound && isNextArmed())
         {
@@ -60,7 +60,7 @@ abstract class StagedFaultInjector
     }
 
     /** The next queued fault, or null. */
-    final Fault next()
+    final ChaosFault next()
     {
         return faults.peek();
     }
@@ -124,15 +124,15 @@ abstract class StagedFaultInjector
     }
 
     /** Starts the fault, and returns the milliseconds after which {@link #isOver} is called with {@code isDue} set. */
-    abstract long begin(Fault which);
+    abstract long begin(ChaosFault which);
 
-    boolean isOver(final Fault which, final boolean isDue)
+    boolean isOver(final ChaosFault which, final boolean isDue)
     {
         return isDue;
     }
 
     /** Removes the cause, and returns the fault that actually occurred. */
-    abstract Fault end(Fault which, long nowMs);
+    abstract ChaosFault end(ChaosFault which, long nowMs);
 
-    abstract boolean hasRecovered(Fault which, long nowMs);
+    abstract boolean hasRecovered(ChaosFault which, long nowMs);
 }

@@ -41,9 +41,9 @@ final class StallExecutor
     }
 
     /** Repeats the stall until it has had its effect. */
-    void execute(final Fault fault)
+    void execute(final ChaosFault fault)
     {
-        final boolean isLong = Fault.FOLLOWERS_PAUSED == fault && 0 == random.nextInt(STALLS_TO_A_LONG_ONE);
+        final boolean isLong = ChaosFault.FOLLOWERS_PAUSED == fault && 0 == random.nextInt(STALLS_TO_A_LONG_ONE);
         final int stallMs = MIN_MS + random.nextInt((isLong ? MAX_LONG_MS : MAX_SHORT_MS) - MIN_MS);
         for (int i = 0; i < MAX_TRIES; i++)
         {
@@ -62,9 +62,9 @@ final class StallExecutor
         throw new CommandFailure("never happened: " + fault.words());
     }
 
-    private boolean stall(final Fault fault, final int leader, final int stallMs)
+    private boolean stall(final ChaosFault fault, final int leader, final int stallMs)
     {
-        final boolean isLeaderFirst = Fault.LEADER_PAUSED == fault;
+        final boolean isLeaderFirst = ChaosFault.LEADER_PAUSED == fault;
         final List<Integer> first = isLeaderFirst ? List.of(leader) : NodeFaultExecutor.others(leader);
         final List<Integer> second = isLeaderFirst ? NodeFaultExecutor.others(leader) : List.of(leader);
         try

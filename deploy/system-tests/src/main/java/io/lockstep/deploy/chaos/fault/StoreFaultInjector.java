@@ -22,7 +22,7 @@ final class StoreFaultInjector extends StagedFaultInjector
 
     StoreFaultInjector(
         final Store store, final ExchangeControl exchange, final StoreProgressTracker stored, final Random random,
-        final Consumer<Fault> done)
+        final Consumer<ChaosFault> done)
     {
         super(done);
         this.store = store;
@@ -31,13 +31,13 @@ final class StoreFaultInjector extends StagedFaultInjector
         this.random = random;
     }
 
-    private static boolean isKill(final Fault which)
+    private static boolean isKill(final ChaosFault which)
     {
-        return Fault.KAFKA_KILLED == which || Fault.DATABASE_KILLED == which;
+        return ChaosFault.KAFKA_KILLED == which || ChaosFault.DATABASE_KILLED == which;
     }
 
     @Override
-    long begin(final Fault which)
+    long begin(final ChaosFault which)
     {
         if (isKill(which))
         {
@@ -49,7 +49,7 @@ final class StoreFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    Fault end(final Fault which, final long nowMs)
+    ChaosFault end(final ChaosFault which, final long nowMs)
     {
         if (isKill(which))
         {
@@ -64,7 +64,7 @@ final class StoreFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    boolean hasRecovered(final Fault which, final long nowMs)
+    boolean hasRecovered(final ChaosFault which, final long nowMs)
     {
         if (!exchange.isRunning(store.process()))
         {

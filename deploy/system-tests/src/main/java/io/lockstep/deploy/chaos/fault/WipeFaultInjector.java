@@ -13,20 +13,21 @@ final class WipeFaultInjector extends StagedFaultInjector
     private long seqBefore;
     private long batchesBefore;
 
-    WipeFaultInjector(final ExchangeControl exchange, final StoreProgressTracker stored, final Consumer<Fault> done)
+    WipeFaultInjector(final ExchangeControl exchange, final StoreProgressTracker stored,
+        final Consumer<ChaosFault> done)
     {
         super(done);
         this.exchange = exchange;
         this.stored = stored;
     }
 
-    private static Store store(final Fault which)
+    private static Store store(final ChaosFault which)
     {
-        return Fault.TOPICS_WIPED == which ? Store.KAFKA : Store.DATABASE;
+        return ChaosFault.TOPICS_WIPED == which ? Store.KAFKA : Store.DATABASE;
     }
 
     @Override
-    long begin(final Fault which)
+    long begin(final ChaosFault which)
     {
         seqBefore = stored.highestSeq(store(which));
         exchange.rebuild(store(which));
@@ -34,20 +35,20 @@ final class WipeFaultInjector extends StagedFaultInjector
     }
 
     @Override
-    boolean isOver(final Fault which, final boolean isDue)
+    boolean isOver(final ChaosFault which, final boolean isDue)
     {
         return exchange.isEmptied(store(which));
     }
 
     @Override
-    Fault end(final Fault which, final long nowMs)
+    ChaosFault end(final ChaosFault which, final long nowMs)
     {
         batchesBefore = stored.batches(store(which));
         return which;
     }
 
     @Override
-    boolean hasRecovered(final Fault which, final long nowMs)
+    boolean hasRecovered(final ChaosFault which, final long nowMs)
     {
         return stored.batches(store(which)) > batchesBefore && stored.lastSeq(store(which)) >= seqBefore;
     }

@@ -23,7 +23,7 @@ public interface Workload extends AutoCloseable
     }
 
     /** Called once a fault is in effect that needs the clients to act. */
-    default void onFault(final Fault fault)
+    default void onFault(final ChaosFault fault)
     {
     }
 

@@ -3,7 +3,7 @@ package io.lockstep.deploy.chaos.topology;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.Json;
-import io.lockstep.deploy.parts.NodeStatus;
+import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.StatusPageClient;
 
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.Set;
 public abstract class Topology implements AutoCloseable
 {
     public static final List<Integer> NODES = List.of(0, 1, 2);
-    public static final int NO_LEADER = NodeStatus.NO_LEADER;
+    public static final int NO_LEADER = NodeStatusClient.NO_LEADER;
 
     private final Set<Integer> nodesWithoutPower = new HashSet<>();
 

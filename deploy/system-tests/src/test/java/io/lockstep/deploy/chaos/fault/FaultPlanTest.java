@@ -17,7 +17,8 @@ class FaultPlanTest
     void shouldTakeTheCheckedClientsThroughEveryKindOfOutageEvenInAShortRun()
     {
         assertTrue(FaultPlan.of(FaultPlan.Column.CLIENTS, true).numbers().keySet().containsAll(List.of(
-            Fault.LEADER_CUT_OFF, Fault.LEADER_UNHEARD, Fault.FOLLOWER_LAGS, Fault.DISK_FULL, Fault.POWER_CUT)));
+            ChaosFault.LEADER_CUT_OFF, ChaosFault.LEADER_UNHEARD, ChaosFault.FOLLOWER_LAGS, ChaosFault.DISK_FULL,
+            ChaosFault.POWER_CUT)));
     }
 
     @ParameterizedTest
@@ -30,7 +31,7 @@ class FaultPlanTest
     @Test
     void shouldSelectFaultsByNameInAnyCase()
     {
-        assertEquals(Map.of(Fault.LEADER_HOST_LOST, 5), FaultPlan.only(Map.of("Leader-Host-Lost", 5)).numbers());
+        assertEquals(Map.of(ChaosFault.LEADER_HOST_LOST, 5), FaultPlan.only(Map.of("Leader-Host-Lost", 5)).numbers());
     }
 
     @ParameterizedTest

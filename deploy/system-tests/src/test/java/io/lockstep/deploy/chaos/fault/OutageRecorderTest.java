@@ -12,9 +12,9 @@ class OutageRecorderTest
         final OutageRecorder outages = new OutageRecorder();
         for (long i = 200; i > 0; i--)
         {
-            outages.add(Fault.LEADER_KILLED, i);
+            outages.add(ChaosFault.LEADER_KILLED, i);
         }
-        outages.add(Fault.LEADER_ASLEEP, 7);
+        outages.add(ChaosFault.LEADER_ASLEEP, 7);
 
         assertEquals("leader killed 100, 198, 200; leader asleep 7, 7, 7", outages.toString());
     }

@@ -26,7 +26,7 @@ class ReplicaFaultInjectorTest
 
     private static final class Run
     {
-        final List<Fault> done = new ArrayList<>();
+        final List<ChaosFault> done = new ArrayList<>();
         final OutageRecorder failovers = new OutageRecorder();
         final SimulatedExchange exchange;
         final SimulatedReplicas brokers;
@@ -66,7 +66,7 @@ class ReplicaFaultInjectorTest
             return exchange.isWhole() && brokers.isInSync() && cqlNodes.isInSync();
         }
 
-        int count(final Fault fault)
+        int count(final ChaosFault fault)
         {
             return Collections.frequency(done, fault);
         }
@@ -86,7 +86,7 @@ class ReplicaFaultInjectorTest
             assertEquals(60 + 60 + 10, run.done.size(), "seed " + seed);
             assertEquals(1, run.brokers.mostOutOfSync, "seed " + seed);
             assertEquals(1, run.cqlNodes.mostOutOfSync, "seed " + seed);
-            assertEquals(run.count(Fault.LEADERSHIP_MOVED), run.brokers.moves, "seed " + seed);
+            assertEquals(run.count(ChaosFault.LEADERSHIP_MOVED), run.brokers.moves, "seed " + seed);
             assertTrue(run.isWhole(), "seed " + seed);
         }
     }
@@ -95,15 +95,16 @@ class ReplicaFaultInjectorTest
     void shouldHaveEachKindOnceInAShortRunAndLeaveASingleServerAlone()
     {
         final Run brokers = new Run(BROKERS, SettlementFaultPlan.oneOfEach(BROKERS), 1).toEnd();
-        assertEquals(EnumSet.of(Fault.BROKER_KILLED, Fault.BROKER_PAUSED, Fault.BROKER_SLOW, Fault.LEADERSHIP_MOVED,
-            Fault.BROKERS_RESTARTED, Fault.BRIDGE_DEAD_AT_POINT), EnumSet.copyOf(brokers.done));
+        assertEquals(EnumSet.of(ChaosFault.BROKER_KILLED, ChaosFault.BROKER_PAUSED, ChaosFault.BROKER_SLOW,
+            ChaosFault.LEADERSHIP_MOVED,
+            ChaosFault.BROKERS_RESTARTED, ChaosFault.BRIDGE_DEAD_AT_POINT), EnumSet.copyOf(brokers.done));
         assertEquals(1 + 1 + 3, brokers.failovers.count(), "killed, paused, and each of the rolling restart");
         assertEquals(Set.copyOf(BROKERS.processes(Instance.KAFKA)), Set.copyOf(brokers.brokers.lost));
         assertEquals(List.of(), brokers.cqlNodes.lost);
 
         final Run nodes = new Run(CQL_NODES, SettlementFaultPlan.oneOfEach(CQL_NODES), 1).toEnd();
-        assertEquals(EnumSet.of(Fault.CQL_NODE_KILLED, Fault.CQL_NODE_PAUSED, Fault.CQL_NODE_SLOW,
-            Fault.CQL_NODES_RESTARTED, Fault.BRIDGE_DEAD_AT_POINT), EnumSet.copyOf(nodes.done));
+        assertEquals(EnumSet.of(ChaosFault.CQL_NODE_KILLED, ChaosFault.CQL_NODE_PAUSED, ChaosFault.CQL_NODE_SLOW,
+            ChaosFault.CQL_NODES_RESTARTED, ChaosFault.BRIDGE_DEAD_AT_POINT), EnumSet.copyOf(nodes.done));
         assertEquals(1 + 1 + 1 + 3, nodes.failovers.count(), "the slow node too");
         assertEquals(List.of(), nodes.brokers.lost);
     }
@@ -130,7 +131,7 @@ class ReplicaFaultInjectorTest
     @Test
     void shouldSpreadTheKillsOfTheBridgeOverTheRun()
     {
-        final List<Fault> done = tenRounds(CQL_NODES, 2).toEnd().done;
+        final List<ChaosFault> done = tenRounds(CQL_NODES, 2).toEnd().done;
         final long early = done.subList(0, done.size() / 2).stream()
             .filter((fault) -> fault.name().startsWith("BRIDGE")).count();
         assertTrue(early >= 4 && early <= 6, early + " of 10 in the first half");

@@ -16,12 +16,12 @@ class SettlementFaultPlanTest
     void shouldHaveAllThatTenRoundsPromise()
     {
         assertEquals(new SettlementFaultPlan(200, 30, 30, 10, 3), NUMBERS);
-        final List<Fault> bridge = NUMBERS.bridge(new Random(7));
-        assertEquals(100, Collections.frequency(bridge, Fault.BRIDGE_DEAD_AT_POINT));
-        assertEquals(100, Collections.frequency(bridge, Fault.BRIDGE_KILLED));
-        assertEquals(3, Collections.frequency(bridge, Fault.JOURNAL_WIPED));
-        assertEquals(3, Collections.frequency(NUMBERS.stored(), Fault.TOPICS_WIPED));
-        assertEquals(3, Collections.frequency(NUMBERS.stored(), Fault.KEYSPACE_WIPED));
+        final List<ChaosFault> bridge = NUMBERS.bridge(new Random(7));
+        assertEquals(100, Collections.frequency(bridge, ChaosFault.BRIDGE_DEAD_AT_POINT));
+        assertEquals(100, Collections.frequency(bridge, ChaosFault.BRIDGE_KILLED));
+        assertEquals(3, Collections.frequency(bridge, ChaosFault.JOURNAL_WIPED));
+        assertEquals(3, Collections.frequency(NUMBERS.stored(), ChaosFault.TOPICS_WIPED));
+        assertEquals(3, Collections.frequency(NUMBERS.stored(), ChaosFault.KEYSPACE_WIPED));
     }
 
     @Test

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** A violated guarantee, with the requests, responses and events that prove the violation. */
-record Finding(Rule rule, String subject, List<String> evidence)
+record Violation(Rule rule, String subject, List<String> evidence)
 {
     enum Rule
     {

@@ -6,7 +6,7 @@ package io.lockstep.preflight;
  * @param topic what was checked, such as {@code names}.
  * @param text one line: the cause, and after a semicolon the cure.
  */
-record Finding(Level level, String topic, String text)
+record CheckResult(Level level, String topic, String text)
 {
     enum Level
     {
@@ -26,9 +26,9 @@ record Finding(Level level, String topic, String text)
             this.label = label;
         }
 
-        Finding of(final String topic, final String text)
+        CheckResult of(final String topic, final String text)
         {
-            return new Finding(this, topic, text);
+            return new CheckResult(this, topic, text);
         }
     }
 

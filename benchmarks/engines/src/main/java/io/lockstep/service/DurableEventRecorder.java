@@ -21,7 +21,7 @@ import java.nio.file.Path;
  * Records events as a node with the {@code durable} profile does, without the node: an Aeron archive writes each block
  * with a CRC, and an {@link EventFsyncWorker} fsyncs the files. Single-threaded.
  */
-final class EventArchive implements AutoCloseable
+final class DurableEventRecorder implements AutoCloseable
 {
     private static final String LOCAL = CommonContext.IPC_CHANNEL;
     private static final int FORCE_DATA = 1;
@@ -32,7 +32,7 @@ final class EventArchive implements AutoCloseable
     private final EventRecording recording;
 
     /** The folder must be new or empty. */
-    EventArchive(final Path folder)
+    DurableEventRecorder(final Path folder)
     {
         final String aeronDirectory = CommonContext.generateRandomDirName();
         final Archive.Context archive = new Archive.Context()

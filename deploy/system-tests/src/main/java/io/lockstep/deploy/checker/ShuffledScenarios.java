@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The scenarios that one client plays, shuffled by the seed. Single-threaded. */
-final class ScenarioPlayer
+final class ShuffledScenarios
 {
     private static final long MID_PRICE = 100;
     private static final long WEALTH = 1_000_000_000;
@@ -45,7 +45,7 @@ final class ScenarioPlayer
      */
     private long scarceAmount;
 
-    ScenarioPlayer(final AccountClient trader, final Markets markets, final int client, final Random random)
+    ShuffledScenarios(final AccountClient trader, final Markets markets, final int client, final Random random)
     {
         this.trader = trader;
         this.markets = markets;

@@ -5,7 +5,7 @@ import io.lockstep.deploy.chaos.topology.Facility;
 import java.util.Locale;
 
 /** Every fault of the harness. */
-public enum Fault
+public enum ChaosFault
 {
     /** The bridge halts at a named fail point. */
     BRIDGE_DEAD_AT_POINT,
@@ -109,12 +109,12 @@ public enum Fault
 
     private final Facility facility;
 
-    Fault()
+    ChaosFault()
     {
         this(Facility.PROCESSES);
     }
 
-    Fault(final Facility facility)
+    ChaosFault(final Facility facility)
     {
         this.facility = facility;
     }

@@ -7,14 +7,14 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** Reads the {@code /status} pages of an instance's nodes. Not thread-safe. */
-public final class NodeStatus
+public final class NodeStatusClient
 {
     /** Sentinel node id: no node reports the leader role. */
     public static final int NO_LEADER = -1;
 
     private final Instance instance;
 
-    public NodeStatus(final Instance instance)
+    public NodeStatusClient(final Instance instance)
     {
         this.instance = instance;
     }
