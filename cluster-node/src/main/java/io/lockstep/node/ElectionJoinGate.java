@@ -1,17 +1,16 @@
 package io.lockstep.node;
 
-import com.sun.net.httpserver.HttpServer;
 import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.net.StatusServer;
 import io.lockstep.node.storage.StorageContext;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+
+import static io.lockstep.net.StatusServer.TEXT;
 
 /**
  * Delays a starting node until a peer is leader. A crashed leader may hold uncommitted log entries, and {@link
@@ -38,8 +37,6 @@ final class ElectionJoinGate
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final int OK = 200;
-    private static final int UNAVAILABLE = 503;
 
     private ElectionJoinGate()
     {
@@ -61,9 +58,10 @@ final class ElectionJoinGate
         }
         final String waiting =
             "waits until " + required + " other nodes run and one of them leads (start.requires.peers)";
-        final HttpServer server = serve(configuration, waiting);
-        try
+        try (StatusServer server =
+            new StatusServer(configuration.httpHost(), configuration.httpPort(), TEXT, () -> waiting))
         {
+            server.page(PAGE, TEXT, () -> STARTS + "\n").start();
             NodeLog.LOG.info("node {} {}", configuration.nodeId(), waiting);
             final long beginNs = System.nanoTime();
             long reportNs = beginNs;
@@ -91,10 +89,6 @@ final class ElectionJoinGate
                 LockSupport.parkNanos(POLL_INTERVAL_NS);
             }
             return false;
-        }
-        finally
-        {
-            server.stop(0);
         }
     }
 
@@ -137,26 +131,5 @@ final class ElectionJoinGate
         final String standing = PeerHttpClient.get(member, PAGE).trim();
         // Older releases do not serve this page.
         return standing.isEmpty() && !PeerHttpClient.get(member, "/livez").isEmpty() ? STARTS : standing;
-    }
-
-    private static HttpServer serve(final NodeConfiguration configuration, final String waiting)
-    {
-        try
-        {
-            final HttpServer server = HttpServer.create(
-                new InetSocketAddress(configuration.httpHost(), configuration.httpPort()), 0);
-            server.createContext("/livez", (exchange) -> StatusServer.respond(exchange, OK, "text/plain", "alive\n"));
-            server.createContext(PAGE,
-                (exchange) -> StatusServer.respond(exchange, OK, "text/plain", STARTS + "\n"));
-            server.createContext("/readyz",
-                (exchange) -> StatusServer.respond(exchange, UNAVAILABLE, "text/plain", waiting + "\n"));
-            server.start();
-            return server;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(
-                "http.port: cannot listen on " + configuration.httpHost() + ":" + configuration.httpPort(), ex);
-        }
     }
 }

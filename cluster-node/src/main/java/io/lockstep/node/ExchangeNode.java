@@ -78,7 +78,7 @@ public final class ExchangeNode implements AutoCloseable
     private ClusteredServiceContainer container;
     private EventFsyncWorker eventDisk;
     private NodeCounters counters;
-    private StatusServer statusServer;
+    private NodeStatusPages statusPages;
     private SnapshotProcessRunner backgroundSnapshot;
     private SnapshotScheduler snapshotSchedule;
     private DiskPurger diskPurge;
@@ -112,7 +112,7 @@ public final class ExchangeNode implements AutoCloseable
             counters = new NodeCounters(mediaDriver);
             final LatestSnapshotTracker snapshots =
                 new LatestSnapshotTracker(contexts.clusterDir(), counters::snapshotCount);
-            statusServer = new StatusServer(
+            statusPages = new NodeStatusPages(
                 configuration, status, counters, snapshots, contexts.clusterDir(), divergenceMonitor::agreedEventSeq,
                 archiveStatus);
             NodeRebuilder.discardIncomplete(configuration.dataDir());
@@ -138,7 +138,7 @@ public final class ExchangeNode implements AutoCloseable
         {
             isClosing = true;
             closeBackgroundTasks();
-            CloseHelper.quietCloseAll(container, consensusModule, eventDisk, archive, statusServer, mediaDriver, lock);
+            CloseHelper.quietCloseAll(container, consensusModule, eventDisk, archive, statusPages, mediaDriver, lock);
             throw ex;
         }
     }
@@ -290,7 +290,7 @@ public final class ExchangeNode implements AutoCloseable
         }
         leaderMover = new LeaderMover(
             configuration, counters, consensus, (OrderedNominationDelay)consensusModule.context().random());
-        leaderMover.start(statusServer);
+        leaderMover.start(statusPages.server());
     }
 
     private void abandon(final ConsensusInternals consensus, final ConsensusInternals.Leader leader, final String why)
@@ -383,7 +383,7 @@ public final class ExchangeNode implements AutoCloseable
 
     public int httpPort()
     {
-        return statusServer.port();
+        return statusPages.server().port();
     }
 
     public NodeConfiguration configuration()
@@ -406,10 +406,10 @@ public final class ExchangeNode implements AutoCloseable
         isClosing = true;
         final boolean isLeader = !hasFailed() && Cluster.Role.LEADER == role();
         wakeupGroup.startPolling();
-        statusServer.onStopping();
+        statusPages.onStopping();
         closeBackgroundTasks();
         CloseHelper.quietClose(consensusModule);
-        statusServer.onRetired();
+        statusPages.onRetired();
         if (isLeader)
         {
             linger(LINGER_NS);
@@ -419,7 +419,7 @@ public final class ExchangeNode implements AutoCloseable
         {
             linger(SHOW_DIFFERENCE_NS);
         }
-        CloseHelper.quietCloseAll(statusServer, mediaDriver, lock);
+        CloseHelper.quietCloseAll(statusPages, mediaDriver, lock);
     }
 
     private void closeBackgroundTasks()
@@ -443,11 +443,11 @@ public final class ExchangeNode implements AutoCloseable
     {
         isClosing = true;
         wakeupGroup.startPolling();
-        statusServer.onStopping();
+        statusPages.onStopping();
         closeBackgroundTasks();
         CloseHelper.quietClose(eventDisk);
         // Close the HTTP port right after the driver, as happens when a process is killed.
-        CloseHelper.quietCloseAll(mediaDriver, statusServer, archive, container, consensusModule, lock);
+        CloseHelper.quietCloseAll(mediaDriver, statusPages, archive, container, consensusModule, lock);
     }
 
     /** Blocks until an agent has failed, or the thread is interrupted. */

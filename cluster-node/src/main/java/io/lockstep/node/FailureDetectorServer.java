@@ -1,11 +1,14 @@
 package io.lockstep.node;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.lockstep.net.StatusServer;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
+
+import static io.lockstep.net.StatusServer.TEXT;
 
 /**
  * Holds HTTP connections from peers open for the life of this process. The operating system closes them when the
@@ -26,7 +29,7 @@ final class FailureDetectorServer
         open.removeIf((other) -> !canWrite(other, ALIVE));
         if (MAX_COUNT == open.size())
         {
-            StatusServer.respond(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "text/plain", "too many peers\n");
+            StatusServer.respond(exchange, HttpURLConnection.HTTP_UNAVAILABLE, TEXT, "too many peers\n");
             return;
         }
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
+import io.lockstep.net.StatusServer;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -11,6 +12,8 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+
+import static io.lockstep.net.StatusServer.TEXT;
 
 /**
  * Moves the leadership to node N when an operator creates the file {@code move-leader-to-N} in any node's data
@@ -60,9 +63,7 @@ final class LeaderMover implements AutoCloseable
         {
             takeFile(target);
         }
-        server.addPage(NOTIFY_PAGE, this::enqueue);
-        server.addPage(REQUEST_PAGE, (exchange) ->
-            StatusServer.respond(exchange, HttpURLConnection.HTTP_OK, "text/plain", PeerHttpClient.text(request)));
+        server.handle(NOTIFY_PAGE, this::enqueue).page(REQUEST_PAGE, TEXT, () -> PeerHttpClient.text(request));
         thread.start();
     }
 
@@ -71,7 +72,7 @@ final class LeaderMover implements AutoCloseable
     {
         if (!notifications.offer(exchange))
         {
-            StatusServer.respond(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "text/plain", "busy\n");
+            StatusServer.respond(exchange, HttpURLConnection.HTTP_UNAVAILABLE, TEXT, "busy\n");
         }
     }
 
@@ -165,7 +166,7 @@ final class LeaderMover implements AutoCloseable
                 }
             }
             StatusServer.respond(exchange, isAccepted ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_CONFLICT,
-                "text/plain", isAccepted ? ACCEPTED : "no node has a request for this term\n");
+                TEXT, isAccepted ? ACCEPTED : "no node has a request for this term\n");
         }
     }
 

@@ -17,7 +17,7 @@ public final class PeerHttpClient
     {
     }
 
-    /** Returns the body of a {@link StatusServer} page; empty if the node does not answer or has no such page. */
+    /** Returns the body of a {@link NodeStatusPages} page; empty if the node does not answer or has no such page. */
     public static String get(final NodeConfiguration.Member member, final String path)
     {
         try (InputStream body = open(member, path))

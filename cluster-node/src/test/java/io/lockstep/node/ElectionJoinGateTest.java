@@ -2,6 +2,7 @@ package io.lockstep.node;
 
 import com.sun.net.httpserver.HttpServer;
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.net.StatusServer;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;

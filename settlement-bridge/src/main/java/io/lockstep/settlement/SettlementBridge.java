@@ -2,6 +2,8 @@ package io.lockstep.settlement;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.metrics.Scrape;
+import io.lockstep.net.StatusServer;
 import io.lockstep.preflight.Preflight;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settlement.cql.CqlSink;
@@ -31,6 +33,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+
+import static io.lockstep.net.StatusServer.JSON;
 
 /**
  * The bridge process. One thread tails the cluster into the journal, one thread runs each sink, and one thread sends
@@ -88,9 +92,13 @@ public final class SettlementBridge implements AutoCloseable
                 status, configuration));
         }
         operations = null == configuration.operationsKeyFile() ? null : new OperationsAgent(configuration);
-        statusServer = new StatusServer(
-            configuration.httpHost(), configuration.httpPort(), tail, runners, acks, operations,
-            new BridgeMetrics(configuration.journalDir(), driver, tail, runners, acks, operations));
+        final BridgeStatusPages pages = new BridgeStatusPages(tail, runners, acks, operations);
+        final BridgeMetrics metrics =
+            new BridgeMetrics(configuration.journalDir(), driver, tail, runners, acks, operations);
+        statusServer = new StatusServer(configuration.httpHost(), configuration.httpPort(), JSON, pages::notReady)
+            .page("/status", JSON, pages::status)
+            .page("/metrics", Scrape.CONTENT_TYPE, () -> metrics.text(null == pages.notReady()))
+            .start();
         runners.forEach(SinkRunner::start);
         tail.start();
         acks.start();

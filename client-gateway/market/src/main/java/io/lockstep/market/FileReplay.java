@@ -5,7 +5,7 @@ import io.lockstep.market.file.ReadOptions;
 import io.lockstep.market.file.SymbolHistory;
 import io.lockstep.tools.ToolException;
 
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ public final class FileReplay
         {
             throw new ToolException("the replay was stopped", ex);
         }
-        catch (final IOException ex)
+        catch (final UncheckedIOException ex)
         {
             throw new ToolException("cannot start the replay: " + ex.getMessage(), ex);
         }

@@ -4,7 +4,6 @@ import ch.qos.logback.classic.LoggerContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -70,14 +69,14 @@ public final class LiveMarket
             System.err.println("configuration: " + ex.getMessage());
             return 2;
         }
-        catch (final IOException | RuntimeException ex)
+        catch (final RuntimeException ex)
         {
             logger().error("market failed: {}", ex.getMessage(), ex);
             return 1;
         }
     }
 
-    private static void serve(final MarketConfiguration configuration) throws IOException
+    private static void serve(final MarketConfiguration configuration)
     {
         final CountDownLatch closed = new CountDownLatch(1);
         final MarketMaker maker = new MarketMaker(configuration);

@@ -1,11 +1,13 @@
 package io.lockstep.market;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.StatusServer;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.ToolException;
 import org.agrona.CloseHelper;
@@ -13,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,11 +24,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import static io.lockstep.net.StatusServer.JSON;
+
 /**
  * Waits for the exchange, creates the missing markets and accounts, and trades until stopped. One thread runs it;
  * another serves the status pages.
  */
-final class MarketMaker implements AutoCloseable, StatusServer.Source
+final class MarketMaker implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(MarketMaker.class);
     /** Step interval while no other client trades. A step is four or five orders and cancels in one market. */
@@ -45,12 +50,8 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
     private volatile List<Market> markets = List.of();
     private volatile TradingLoop trading;
 
-    /**
-     * Begins to connect, and starts the status server. {@link #run()} does the rest.
-     *
-     * @throws IOException if the HTTP port is taken.
-     */
-    MarketMaker(final MarketConfiguration configuration) throws IOException
+    /** Begins to connect, and starts the status server. {@link #run()} does the rest. */
+    MarketMaker(final MarketConfiguration configuration)
     {
         this.configuration = configuration;
         gateway = new GatewayClient(configuration.gatewayUrl(), ApiKey.read(configuration.adminKeyFile()));
@@ -72,9 +73,11 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
                     .errorHandler(MarketMaker::onError),
                 wakeups, this::mustAbortWait);
             session = opened;
-            statusServer = new StatusServer(configuration.httpPort(), this);
+            statusServer = new StatusServer("127.0.0.1", configuration.httpPort(), JSON, this::notReady)
+                .page("/status", JSON, this::status)
+                .start();
         }
-        catch (final IOException | RuntimeException ex)
+        catch (final RuntimeException ex)
         {
             CloseHelper.quietCloseAll(opened, driver);
             throw ex;
@@ -262,8 +265,8 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         }
     }
 
-    @Override
-    public String notReady()
+    /** Returns null once the market is ready. */
+    String notReady()
     {
         if (null != waitingFor)
         {
@@ -272,8 +275,25 @@ final class MarketMaker implements AutoCloseable, StatusServer.Source
         return session.isConnected() ? null : "no session with the exchange";
     }
 
-    @Override
-    public void describe(final JsonGenerator generator) throws IOException
+    private String status() throws IOException
+    {
+        final StringWriter text = new StringWriter();
+        try (JsonGenerator generator = new JsonFactory().createGenerator(text))
+        {
+            generator.writeStartObject();
+            final String reason = notReady();
+            generator.writeBooleanField("ready", null == reason);
+            if (null != reason)
+            {
+                generator.writeStringField("reason", reason);
+            }
+            describe(generator);
+            generator.writeEndObject();
+        }
+        return text.toString();
+    }
+
+    private void describe(final JsonGenerator generator) throws IOException
     {
         generator.writeNumberField("seed", configuration.seed());
         generator.writeArrayFieldStart("markets");

@@ -1,6 +1,8 @@
 package io.lockstep.node.standby;
 
 import io.aeron.Aeron;
+import io.lockstep.metrics.Scrape;
+import io.lockstep.net.StatusServer;
 import io.lockstep.node.storage.DataDirLock;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+
+import static io.lockstep.net.StatusServer.TEXT;
 
 /**
  * A standby: follows the cluster until it is promoted, and fences that cluster from then on. One thread does the
@@ -32,7 +36,7 @@ public final class Standby implements AutoCloseable
     private final LagTracker lag;
     private final SiteMonitor site;
     private final SiteFence fence;
-    private StandbyStatusServer statusServer;
+    private StatusServer statusServer;
     private ReplicaFollower follower;
     private boolean isSeeding;
     /** Whether the last leader that answered had another history than the copy. */
@@ -60,7 +64,12 @@ public final class Standby implements AutoCloseable
         {
             folder.recover();
             isSeeding = !folder.hasReplica();
-            statusServer = new StandbyStatusServer(configuration, this::status);
+            final StandbyMetrics metrics = new StandbyMetrics(configuration);
+            statusServer = new StatusServer(
+                configuration.httpHost(), configuration.httpPort(), TEXT, () -> status().notReadyReason())
+                .page("/status", StatusServer.JSON, () -> status().json())
+                .page("/metrics", Scrape.CONTENT_TYPE, () -> metrics.text(status()))
+                .start();
         }
         catch (final IOException | RuntimeException ex)
         {

@@ -1,7 +1,7 @@
 package io.lockstep.node.standby;
 
-import io.lockstep.node.ProcessBootstrap;
 import io.lockstep.node.ConfigurationException;
+import io.lockstep.node.ProcessBootstrap;
 import io.lockstep.preflight.Preflight;
 import io.lockstep.settings.SettingsException;
 import org.slf4j.Logger;
@@ -43,7 +43,7 @@ public final class StandbyProcess
         }
         if (List.of("--help", "-h", "--metrics").contains(args[0]))
         {
-            System.out.println("--metrics".equals(args[0]) ? StandbyStatusServer.METRICS.help() : usage());
+            System.out.println("--metrics".equals(args[0]) ? StandbyMetrics.METRICS.help() : usage());
             return 0;
         }
         if (Preflight.isAsked(args))

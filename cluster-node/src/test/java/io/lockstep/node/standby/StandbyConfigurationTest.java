@@ -21,7 +21,7 @@ class StandbyConfigurationTest
     void shouldBeOnThePagesOfAllKeysAndMetrics() throws IOException
     {
         ConfigurationPage.assertShows("standby", StandbyConfiguration.KEYS);
-        Scraped.assertOnPage("standby", StandbyStatusServer.METRICS);
+        Scraped.assertOnPage("standby", StandbyMetrics.METRICS);
     }
 
     @Test

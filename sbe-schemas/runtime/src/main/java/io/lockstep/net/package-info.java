@@ -1,2 +1,2 @@
-/** The UDP ports and the datagram length of a process's media driver. Not part of the client's API. */
+/** A process's media driver, its UDP ports and its status server. Not part of the client's API. */
 package io.lockstep.net;

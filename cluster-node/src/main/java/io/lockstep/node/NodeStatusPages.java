@@ -1,11 +1,10 @@
 package io.lockstep.node;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.net.StatusServer;
 import io.lockstep.node.storage.EventArchiveStatus;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.RestoreGuard;
@@ -13,30 +12,16 @@ import io.lockstep.service.status.ServiceStatus;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
 
-/**
- * Serves {@code /livez}, {@code /readyz}, {@code /status}, {@code /metrics} and the pages for peers, on its own thread.
- */
-public final class StatusServer implements AutoCloseable
-{
-    private static final int OK = 200;
-    private static final int BAD_REQUEST = 400;
-    private static final int UNAVAILABLE = 503;
+import static io.lockstep.net.StatusServer.TEXT;
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_OK;
 
-    private final ExecutorService executor = Executors.newSingleThreadExecutor((task) ->
-    {
-        final Thread thread = new Thread(task, "status-server");
-        thread.setDaemon(true);
-        return thread;
-    });
+/** A node's status server: {@code /status}, {@code /metrics} and the pages for peers. */
+final class NodeStatusPages implements AutoCloseable
+{
     private final int nodeId;
     private final Path dataDir;
     private final ServiceStatus status;
@@ -45,10 +30,10 @@ public final class StatusServer implements AutoCloseable
     private final LongSupplier agreedEventSeq;
     private final NodeMetrics metrics;
     private final FailureDetectorServer lifelines = new FailureDetectorServer();
-    private final HttpServer server;
+    private final StatusServer server;
     private boolean isClosed;
 
-    StatusServer(
+    NodeStatusPages(
         final NodeConfiguration configuration,
         final ServiceStatus status,
         final NodeCounters counters,
@@ -64,42 +49,20 @@ public final class StatusServer implements AutoCloseable
         this.snapshots = snapshots;
         this.agreedEventSeq = agreedEventSeq;
         this.metrics = new NodeMetrics(configuration, status, counters, snapshots, archiveStatus);
-        try
-        {
-            server = HttpServer.create(
-                new InetSocketAddress(configuration.httpHost(), configuration.httpPort()), 0);
-        }
-        catch (final IOException ex)
-        {
-            executor.shutdown();
-            throw new UncheckedIOException(
-                "http.port: cannot listen on " + configuration.httpHost() + ":" + configuration.httpPort(), ex);
-        }
-        server.setExecutor(executor);
-        server.createContext("/livez", (exchange) -> respond(exchange, OK, "text/plain", "alive\n"));
-        server.createContext("/readyz", this::onReady);
-        server.createContext("/status", this::onStatus);
-        server.createContext("/chain", this::onChain);
-        server.createContext("/terms", (exchange) ->
-            respond(exchange, OK, "text/plain", PeerHttpClient.text(UncommittedLogTruncator.terms(clusterDir))));
-        server.createContext(ElectionJoinGate.PAGE, (exchange) ->
-            respond(exchange, OK, "text/plain", standing() + "\n"));
-        server.createContext(RestoreGuard.PAGE, (exchange) ->
-            respond(exchange, OK, "text/plain", RestoreGuard.page(dataDir)));
-        server.createContext("/lifeline", lifelines::add);
-        server.createContext("/metrics", this::onMetrics);
-        server.start();
+        server = new StatusServer(configuration.httpHost(), configuration.httpPort(), TEXT, this::notReadyReason)
+            .page("/status", StatusServer.JSON, this::statusJson)
+            .page("/metrics", Scrape.CONTENT_TYPE, this::metricsText)
+            .page("/terms", TEXT, () -> PeerHttpClient.text(UncommittedLogTruncator.terms(clusterDir)))
+            .page(ElectionJoinGate.PAGE, TEXT, () -> standing() + "\n")
+            .page(RestoreGuard.PAGE, TEXT, () -> RestoreGuard.page(dataDir))
+            .handle("/chain", this::onChain)
+            .handle("/lifeline", lifelines::add)
+            .start();
     }
 
-    /** Adds a page of a component that starts after this server. */
-    void addPage(final String path, final HttpHandler handler)
+    StatusServer server()
     {
-        server.createContext(path, handler);
-    }
-
-    int port()
-    {
-        return server.getAddress().getPort();
+        return server;
     }
 
     private synchronized String notReadyReason()
@@ -124,35 +87,18 @@ public final class StatusServer implements AutoCloseable
         return Cluster.Role.LEADER == counters.role() ? ElectionJoinGate.LEADS : ElectionJoinGate.RUNS;
     }
 
-    private void onReady(final HttpExchange exchange) throws IOException
-    {
-        final String reason = notReadyReason();
-        respond(exchange, null == reason ? OK : UNAVAILABLE, "text/plain", (null == reason ? "ready" : reason) + "\n");
-    }
-
-    private void onStatus(final HttpExchange exchange) throws IOException
-    {
-        respond(exchange, OK, "application/json", statusJson());
-    }
-
     /** Serves peers this node's log position, followed by its event chain hashes, one per line. */
     private void onChain(final HttpExchange exchange) throws IOException
     {
         final String query = exchange.getRequestURI().getQuery();
         if (null == query || !query.matches("after=\\d{1,18}"))
         {
-            respond(exchange, BAD_REQUEST, "text/plain", "after: must be an event sequence number\n");
+            StatusServer.respond(exchange, HTTP_BAD_REQUEST, TEXT, "after: must be an event sequence number\n");
             return;
         }
         final long after = Long.parseLong(query.substring(query.indexOf('=') + 1));
-        respond(exchange, OK, "text/plain",
+        StatusServer.respond(exchange, HTTP_OK, TEXT,
             status.logPosition() + "\n" + PeerHttpClient.text(status.chainMarks().after(after)));
-    }
-
-    private void onMetrics(final HttpExchange exchange) throws IOException
-    {
-        final String text = metricsText();
-        respond(exchange, null == text ? UNAVAILABLE : OK, Scrape.CONTENT_TYPE, null == text ? "" : text);
     }
 
     /** Returns null during shutdown, when the counters may be unmapped. */
@@ -186,22 +132,6 @@ public final class StatusServer implements AutoCloseable
             ",\"errors\":" + status.errorCount() + "}\n";
     }
 
-    /** Sends a whole response, and closes the exchange. */
-    public static void respond(
-        final HttpExchange exchange, final int code, final String type, final String text) throws IOException
-    {
-        try (exchange)
-        {
-            final byte[] body = text.getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", type);
-            exchange.sendResponseHeaders(code, body.length);
-            try (OutputStream stream = exchange.getResponseBody())
-            {
-                stream.write(body);
-            }
-        }
-    }
-
     /** Reports the node as not ready, and stops reading counters. */
     synchronized void onStopping()
     {
@@ -218,7 +148,6 @@ public final class StatusServer implements AutoCloseable
     public void close()
     {
         onStopping();
-        server.stop(0);
-        executor.shutdownNow();
+        server.close();
     }
 }

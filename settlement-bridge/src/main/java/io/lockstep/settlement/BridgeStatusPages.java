@@ -2,73 +2,34 @@ package io.lockstep.settlement;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.lockstep.metrics.Scrape;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkRunner;
 import io.lockstep.settlement.sink.SinkStatus;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.StringWriter;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Serves /livez, /readyz, /status and /metrics. Handlers run on the server's thread and read only volatile fields. */
-final class StatusServer implements AutoCloseable
+/** The bridge's readiness and {@code /status}. The status server's thread reads only volatile fields. */
+final class BridgeStatusPages
 {
-    private static final int OK = 200;
-    private static final int UNAVAILABLE = 503;
-    private static final String JSON = "application/json";
-
     private final JsonFactory json = new JsonFactory();
-    private final HttpServer server;
     private final JournalingAgent tail;
     private final List<SinkRunner> sinks;
     private final AckSender acks;
     private final OperationsAgent operations;
 
-    /**
-     * @param operations null when the bridge does not consume balance.operations.
-     * @throws IOException when the port is in use.
-     */
-    StatusServer(
-        final String host,
-        final int port,
+    /** @param operations null when the bridge does not consume balance.operations. */
+    BridgeStatusPages(
         final JournalingAgent tail,
         final List<SinkRunner> sinks,
         final AckSender acks,
-        final OperationsAgent operations,
-        final BridgeMetrics metrics) throws IOException
+        final OperationsAgent operations)
     {
         this.tail = tail;
         this.sinks = sinks;
         this.acks = acks;
         this.operations = operations;
-        server = HttpServer.create(new InetSocketAddress(host, port), 16);
-        server.createContext("/livez", (exchange) -> reply(exchange, OK, JSON, "{\"alive\":true}"));
-        server.createContext("/readyz", (exchange) ->
-        {
-            final String reason = notReady();
-            reply(exchange, null == reason ? OK : UNAVAILABLE, JSON, readiness(reason));
-        });
-        server.createContext("/status", (exchange) -> reply(exchange, OK, JSON, status()));
-        server.createContext("/metrics", (exchange) ->
-            reply(exchange, OK, Scrape.CONTENT_TYPE, metrics.text(null == notReady())));
-        server.start();
-    }
-
-    int port()
-    {
-        return server.getAddress().getPort();
-    }
-
-    @Override
-    public void close()
-    {
-        server.stop(0);
     }
 
     /** Returns the reason why the bridge is not ready, or null if it is ready. */
@@ -102,23 +63,7 @@ final class StatusServer implements AutoCloseable
         return null;
     }
 
-    private String readiness(final String reason) throws IOException
-    {
-        final StringWriter out = new StringWriter();
-        try (JsonGenerator generator = json.createGenerator(out))
-        {
-            generator.writeStartObject();
-            generator.writeBooleanField("ready", null == reason);
-            if (null != reason)
-            {
-                generator.writeStringField("reason", reason);
-            }
-            generator.writeEndObject();
-        }
-        return out.toString();
-    }
-
-    private String status() throws IOException
+    String status() throws IOException
     {
         final StringWriter out = new StringWriter();
         final SinkPosition position = tail.position();
@@ -179,17 +124,5 @@ final class StatusServer implements AutoCloseable
             return 0;
         }
         return 0 == sink.eventTimeMs() ? -1 : Math.max(0, System.currentTimeMillis() - sink.eventTimeMs());
-    }
-
-    private static void reply(
-        final HttpExchange exchange, final int code, final String contentType, final String body) throws IOException
-    {
-        final byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", contentType);
-        exchange.sendResponseHeaders(code, bytes.length);
-        try (OutputStream out = exchange.getResponseBody())
-        {
-            out.write(bytes);
-        }
     }
 }

@@ -1,27 +1,18 @@
 package io.lockstep.node.standby;
 
-import com.sun.net.httpserver.HttpServer;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
-import io.lockstep.node.StatusServer;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Supplier;
 
-/** Serves a standby's {@code /livez}, {@code /readyz}, {@code /status} and {@code /metrics}. */
-final class StandbyStatusServer implements AutoCloseable
+/** A standby's {@code /metrics}. */
+final class StandbyMetrics
 {
     /** All metrics of a standby. */
     static final MetricList METRICS = new MetricList();
 
-    private static final int OK = 200;
-    private static final int UNAVAILABLE = 503;
     private static final Metric STATE = METRICS.gauge("lockstep_standby_state",
         "1 for the current state: SEEDING, FOLLOWING, CUT_OFF, DIVERGED or PROMOTED.", "state");
     private static final Metric LAG_SECONDS = METRICS.gauge("lockstep_standby_lag_seconds",
@@ -40,35 +31,13 @@ final class StandbyStatusServer implements AutoCloseable
     }
 
     private final ProcessMetrics process;
-    private final HttpServer server;
 
-    StandbyStatusServer(final StandbyConfiguration configuration, final Supplier<StandbyStatus> status)
+    StandbyMetrics(final StandbyConfiguration configuration)
     {
         process = new ProcessMetrics(Map.of("data.dir", configuration.dataDir()));
-        try
-        {
-            server = HttpServer.create(new InetSocketAddress(configuration.httpHost(), configuration.httpPort()), 0);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(
-                "http.port: cannot listen on " + configuration.httpHost() + ":" + configuration.httpPort(), ex);
-        }
-        server.createContext("/livez", (exchange) -> StatusServer.respond(exchange, OK, "text/plain", "alive\n"));
-        server.createContext("/readyz", (exchange) ->
-        {
-            final String reason = status.get().notReadyReason();
-            StatusServer.respond(
-                exchange, null == reason ? OK : UNAVAILABLE, "text/plain", Objects.toString(reason, "ready") + "\n");
-        });
-        server.createContext("/status", (exchange) ->
-            StatusServer.respond(exchange, OK, "application/json", status.get().json()));
-        server.createContext("/metrics", (exchange) ->
-            StatusServer.respond(exchange, OK, Scrape.CONTENT_TYPE, metrics(status.get())));
-        server.start();
     }
 
-    private String metrics(final StandbyStatus status)
+    String text(final StandbyStatus status)
     {
         final Scrape scrape = new Scrape(METRICS);
         for (final StandbyState state : StandbyState.values())
@@ -88,16 +57,5 @@ final class StandbyStatusServer implements AutoCloseable
         }
         process.addTo(scrape);
         return scrape.text();
-    }
-
-    int port()
-    {
-        return server.getAddress().getPort();
-    }
-
-    @Override
-    public void close()
-    {
-        server.stop(0);
     }
 }
