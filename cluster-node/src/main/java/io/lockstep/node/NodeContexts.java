@@ -26,6 +26,7 @@ import io.lockstep.aeronpatch.SetupFrameResender;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.node.security.ArchiveAuthorisation;
 import io.lockstep.node.security.ChallengeAuthenticator;
 import io.lockstep.node.security.ClusterAuthorisation;
@@ -149,7 +150,8 @@ final class NodeContexts implements StorageContext
 
     MediaDriver.Context mediaDriver()
     {
-        final MediaDriver.Context context = configuration.udp().configure(new MediaDriver.Context())
+        final String directory = configuration.aeronDirectoryName();
+        final MediaDriver.Context context = configuration.udp().configure(MediaDrivers.context(directory))
             .threadingMode(isDedicated() ? ThreadingMode.DEDICATED : ThreadingMode.SHARED)
             .sharedThreadFactory(watch.threadFactory("media-driver"))
             .conductorThreadFactory(watch.threadFactory("media-driver"))
@@ -159,9 +161,6 @@ final class NodeContexts implements StorageContext
         final IdleStrategy idleStrategy =
             configuration.idleMode().strategy(() -> wakeupGroup.configure(context).sharedIdleStrategy());
         return context
-            .aeronDirectoryName(configuration.aeronDirectoryName())
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
             .epochClock(SlewedClock.INSTANCE)
             .sharedIdleStrategy(setupResender.runWith(idleStrategy))
             // Dedicated threads can share one strategy, because all but backoff are stateless.

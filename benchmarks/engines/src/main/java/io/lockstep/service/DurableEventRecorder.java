@@ -7,8 +7,7 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.ArchivingMediaDriver;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.service.events.EventFsyncWorker;
 import io.lockstep.service.events.EventRecording;
 import org.agrona.CloseHelper;
@@ -47,11 +46,7 @@ final class DurableEventRecorder implements AutoCloseable
             .recordChecksum(Checksums.crc32c())
             .recordingEventsEnabled(false);
         driver = ArchivingMediaDriver.launch(
-            new MediaDriver.Context()
-                .aeronDirectoryName(aeronDirectory)
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
-                .termBufferSparseFile(true),
+            MediaDrivers.context(aeronDirectory).dirDeleteOnStart(false).termBufferSparseFile(true),
             archive);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
         disk =

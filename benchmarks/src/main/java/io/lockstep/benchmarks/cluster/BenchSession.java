@@ -1,7 +1,6 @@
 package io.lockstep.benchmarks.cluster;
 
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.lockstep.benchmarks.load.LoadPlan;
 import io.lockstep.benchmarks.load.LoadResult;
 import io.lockstep.benchmarks.load.LoadRun;
@@ -10,6 +9,7 @@ import io.lockstep.benchmarks.load.OrderTransport;
 import io.lockstep.benchmarks.load.SbeSetup;
 import io.lockstep.benchmarks.load.SbeTransport;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.net.MediaDrivers;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -54,10 +54,8 @@ final class BenchSession implements AutoCloseable
 
     private void connect()
     {
-        driver = MediaDriver.launch(new MediaDriver.Context()
-            .aeronDirectoryName(cluster.clientDriver().toString())
-            .dirDeleteOnShutdown(true)
-            .threadingMode(ThreadingMode.SHARED)
+        driver = MediaDriver.launch(MediaDrivers.context(cluster.clientDriver().toString())
+            .dirDeleteOnStart(false)
             .sharedIdleStrategy(settings.newIdleStrategy())
             .mtuLength(settings.datagramBytes()));
         try (SbeSetup setup = new SbeSetup(context(), FIRST_ACCOUNT_ID, ACCOUNTS))

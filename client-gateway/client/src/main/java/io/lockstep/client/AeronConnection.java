@@ -1,11 +1,10 @@
 package io.lockstep.client;
 
 import io.aeron.Aeron;
-import io.aeron.CommonContext;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.driver.MediaDriver;
-import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.MediaDrivers;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.IoUtil;
@@ -102,12 +101,7 @@ final class AeronConnection implements AutoCloseable
         String directoryName = aeronDirectoryName;
         if (null == directoryName)
         {
-            mediaDriver = MediaDriver.launch(new WakeupGroup().configure(new MediaDriver.Context())
-                .aeronDirectoryName(CommonContext.generateRandomDirName())
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
-                .epochClock(SlewedClock.INSTANCE)
-                .errorHandler(errorHandler));
+            mediaDriver = MediaDriver.launch(MediaDrivers.context(null, new WakeupGroup(), errorHandler));
             directoryName = mediaDriver.aeronDirectoryName();
             removeAtExit(new File(directoryName));
         }

@@ -2,11 +2,11 @@ package io.lockstep.market;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.net.StatusServer;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.ToolException;
@@ -56,11 +56,7 @@ final class MarketMaker implements AutoCloseable
         this.configuration = configuration;
         gateway = new GatewayClient(configuration.gatewayUrl(), ApiKey.read(configuration.adminKeyFile()));
         final WakeupGroup wakeups = new WakeupGroup();
-        driver = MediaDriver.launch(wakeups.configure(new MediaDriver.Context())
-            .aeronDirectoryName(configuration.aeronDirectory().isEmpty() ?
-                CommonContext.generateRandomDirName() : configuration.aeronDirectory())
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
+        driver = MediaDriver.launch(wakeups.configure(MediaDrivers.context(configuration.aeronDirectory()))
             .errorHandler(MarketMaker::onError));
         ExchangeSession opened = null;
         try

@@ -3,7 +3,7 @@ package io.lockstep.node.standby;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
@@ -125,11 +125,8 @@ final class SiteFence implements AutoCloseable
             }
         };
         final UdpSettings udp = configuration.asMember(configuration.dataDir()).udp();
-        try (MediaDriver driver = MediaDriver.launch(udp.configure(new MediaDriver.Context())
-            .aeronDirectoryName(configuration.aeronDirectoryName() + "-fence")
-            .threadingMode(ThreadingMode.SHARED)
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true));
+        try (MediaDriver driver =
+            MediaDriver.launch(udp.configure(MediaDrivers.context(configuration.aeronDirectoryName() + "-fence")));
             AeronCluster cluster = AeronCluster.connect(new AeronCluster.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .ingressChannel("aeron:udp?term-length=128k")

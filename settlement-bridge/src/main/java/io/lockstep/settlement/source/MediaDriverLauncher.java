@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.DriverTimeoutException;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.net.UdpSettings;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -88,10 +89,7 @@ public final class MediaDriverLauncher
 
     private static MediaDriver launch(final String aeronDir, final UdpSettings udp)
     {
-        return MediaDriver.launch(new WakeupGroup().configure(udp.configure(new MediaDriver.Context()))
-            .aeronDirectoryName(aeronDir)
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
+        return MediaDriver.launch(new WakeupGroup().configure(udp.configure(MediaDrivers.context(aeronDir)))
             .spiesSimulateConnection(false));
     }
 

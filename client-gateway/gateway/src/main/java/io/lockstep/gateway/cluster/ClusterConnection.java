@@ -1,14 +1,13 @@
 package io.lockstep.gateway.cluster;
 
-import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
-import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.net.UdpSettings;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -44,13 +43,8 @@ public final class ClusterConnection implements AutoCloseable
         final ErrorHandler errorHandler = (throwable) -> LOGGER.warn("cluster connection: {}", throwable.toString());
         final PrincipalKey key = PrincipalKey.read(settings.keyFile());
         final WakeupGroup wakeups = new WakeupGroup();
-        driver = MediaDriver.launch(wakeups.configure(settings.udp().configure(new MediaDriver.Context()))
-            .aeronDirectoryName(settings.aeronDirectory().isEmpty() ?
-                CommonContext.generateRandomDirName() : settings.aeronDirectory())
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
-            .epochClock(SlewedClock.INSTANCE)
-            .errorHandler(errorHandler));
+        driver = MediaDriver.launch(
+            settings.udp().configure(MediaDrivers.context(settings.aeronDirectory(), wakeups, errorHandler)));
         counters = new CountersReader(
             driver.context().countersMetaDataBuffer(), driver.context().countersValuesBuffer());
         ExchangeClient client = null;

@@ -2,12 +2,10 @@ package io.lockstep.gateway.feed;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.aeron.Aeron;
-import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
-import io.lockstep.clock.SlewedClock;
 import io.lockstep.gateway.cluster.SnapshotFetcher;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
@@ -15,6 +13,7 @@ import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.idle.AgentIdleStrategy;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.preflight.Preflight;
 import io.lockstep.projection.feed.PacketSink;
 import io.netty.handler.ssl.SslContext;
@@ -34,6 +33,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -132,13 +132,8 @@ public final class FeedServer implements AutoCloseable
 
     private MediaDriver launchDriver(final FeedConfiguration configuration)
     {
-        return MediaDriver.launch(wakeups.configure(configuration.udp().configure(new MediaDriver.Context()))
-            .aeronDirectoryName(null == configuration.aeronDir() ?
-                CommonContext.generateRandomDirName() : configuration.aeronDir().toString())
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
-            .epochClock(SlewedClock.INSTANCE)
-            .errorHandler(errorHandler));
+        return MediaDriver.launch(configuration.udp().configure(
+            MediaDrivers.context(Objects.toString(configuration.aeronDir(), null), wakeups, errorHandler)));
     }
 
     private FeedSource newSource(

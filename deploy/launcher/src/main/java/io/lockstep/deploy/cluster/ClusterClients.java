@@ -2,13 +2,13 @@ package io.lockstep.deploy.cluster;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.tools.BlockingClient;
 import org.agrona.CloseHelper;
@@ -66,11 +66,7 @@ public final class ClusterClients
         MediaDriver startedDriver = null;
         try
         {
-            final MediaDriver driver = MediaDriver.launch(udp.configure(new MediaDriver.Context())
-                .aeronDirectoryName(aeronDir.toString())
-                .threadingMode(ThreadingMode.SHARED)
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true));
+            final MediaDriver driver = MediaDriver.launch(udp.configure(MediaDrivers.context(aeronDir.toString())));
             startedDriver = driver;
             final ExchangeClient.Context context = new ExchangeClient.Context()
                 .ingressEndpoints(ingress)

@@ -1,7 +1,6 @@
 package io.lockstep.deploy.chaos;
 
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.client.OrderRequest;
@@ -13,6 +12,7 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
@@ -88,11 +88,7 @@ final class TrafficGenerator implements AutoCloseable
         this.isOrdersOnly = isOrdersOnly;
         intervalNs = TimeUnit.SECONDS.toNanos(SESSIONS) / commandsPerSecond;
         aeronDir = endpoints.instance().aeronDir("traffic");
-        driver = MediaDriver.launch(new MediaDriver.Context()
-            .aeronDirectoryName(aeronDir.toString())
-            .threadingMode(ThreadingMode.SHARED)
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true));
+        driver = MediaDriver.launch(MediaDrivers.context(aeronDir.toString()));
         try
         {
             for (int i = 0; i < SESSIONS; i++)

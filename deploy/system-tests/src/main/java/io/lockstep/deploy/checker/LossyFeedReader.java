@@ -2,7 +2,6 @@ package io.lockstep.deploy.checker;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.client.FeedReader;
@@ -12,6 +11,7 @@ import io.lockstep.client.feed.BookOrder;
 import io.lockstep.client.feed.FeedListener;
 import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.feed.FeedOrderExecutedDecoder;
 import org.agrona.CloseHelper;
@@ -56,11 +56,7 @@ final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
     {
         this.name = isReliable ? "feed-reader-reliable" : "feed-reader-unreliable";
         this.history = history;
-        driver = MediaDriver.launch(new MediaDriver.Context()
-            .aeronDirectoryName(endpoints.instance().aeronDir(name).toString())
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
-            .threadingMode(ThreadingMode.SHARED)
+        driver = MediaDriver.launch(MediaDrivers.context(endpoints.instance().aeronDir(name).toString())
             .sharedIdleStrategy(new SleepingMillisIdleStrategy(IDLE_MS))
             .reliableStream(isReliable)
             .receiveChannelEndpointSupplier(lossyEndpoints(new Random(seed))));

@@ -1,13 +1,13 @@
 package io.lockstep.deploy.checker;
 
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
@@ -54,12 +54,8 @@ final class SbeTransport implements Transport, AutoCloseable
     SbeTransport(final Endpoints endpoints, final ClientHistory history)
     {
         aeronDir = endpoints.instance().aeronDir("tool-checker-" + ProcessHandle.current().pid());
-        driver = MediaDriver.launch(new MediaDriver.Context()
-            .aeronDirectoryName(aeronDir.toString())
-            .threadingMode(ThreadingMode.SHARED)
-            .sharedIdleStrategy(new SleepingMillisIdleStrategy(1))
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true));
+        driver = MediaDriver.launch(
+            MediaDrivers.context(aeronDir.toString()).sharedIdleStrategy(new SleepingMillisIdleStrategy(1)));
         try
         {
             for (final long errorMs : AccountClient.CLOCK_ERRORS_MS)

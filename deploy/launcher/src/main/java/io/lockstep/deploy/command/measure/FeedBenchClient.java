@@ -12,6 +12,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
@@ -72,10 +73,8 @@ final class FeedBenchClient implements ExchangeListener, FeedListener, AutoClose
         createMarket(instance);
         ports = instance.settings().ports();
         final WakeupGroup wakeups = new WakeupGroup();
-        driver = MediaDriver.launch(wakeups.configure(new MediaDriver.Context())
-            .aeronDirectoryName(ClusterClients.aeronDir(instance, "bench").toString())
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true));
+        driver = MediaDriver.launch(
+            wakeups.configure(MediaDrivers.context(ClusterClients.aeronDir(instance, "bench").toString())));
         idleStrategy = wakeups.newAgent((streamId) -> true);
         try
         {
