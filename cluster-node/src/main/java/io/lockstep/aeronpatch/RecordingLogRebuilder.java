@@ -9,6 +9,7 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEventDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
+import io.lockstep.restore.DurableFiles;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -16,7 +17,6 @@ import org.agrona.concurrent.IdleStrategy;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -72,8 +72,8 @@ public final class RecordingLogRebuilder
                 entry.termBaseLogPosition, entry.logPosition, entry.timestamp, entry.serviceId));
             rebuilt.force(SYNC_METADATA);
         }
-        Files.move(scratch.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
-            clusterDir.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(scratch.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
+            clusterDir.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
         Files.delete(scratch.toPath());
         return archive.getStopPosition(recordingId);
     }

@@ -6,8 +6,6 @@ import io.lockstep.node.standby.StandbyState;
 import io.lockstep.node.standby.StandbyStatus;
 import org.agrona.CloseHelper;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.Predicate;
@@ -43,14 +41,7 @@ public final class TestStandby implements AutoCloseable
 
     public void start()
     {
-        try
-        {
-            standby = new Standby(configuration);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        standby = new Standby(configuration);
     }
 
     public StandbyConfiguration configuration()

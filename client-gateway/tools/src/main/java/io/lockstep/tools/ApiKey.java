@@ -1,16 +1,12 @@
 package io.lockstep.tools;
 
+import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.SettingsException;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * An HMAC API key of the gateway. Its file has one line, {@code name:secret}. Immutable.
@@ -40,24 +36,7 @@ public record ApiKey(String name, String secret)
     /** Creates or replaces a key file atomically, readable only by its owner. */
     public void write(final Path file)
     {
-        final FileAttribute<?>[] ownerOnly =
-            FileSystems.getDefault().supportedFileAttributeViews().contains("posix") ?
-            new FileAttribute<?>[]{
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))} :
-            new FileAttribute<?>[0];
-        final Path unfinished = file.resolveSibling(file.getFileName() + ".new");
-        try
-        {
-            Files.createDirectories(file.getParent());
-            Files.deleteIfExists(unfinished);
-            Files.createFile(unfinished, ownerOnly);
-            Files.writeString(unfinished, name + ":" + secret + "\n");
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException("cannot write the API key to " + file, ex);
-        }
+        DurableFiles.writeSecret(file, (name + ":" + secret + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Omits the secret. */

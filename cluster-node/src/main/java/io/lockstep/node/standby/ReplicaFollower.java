@@ -12,6 +12,7 @@ import io.lockstep.node.storage.EventRecordings;
 import io.lockstep.node.storage.LogPurger;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
 import io.lockstep.node.storage.StorageContext;
+import io.lockstep.restore.DurableFiles;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -136,7 +137,7 @@ final class ReplicaFollower implements AutoCloseable
 
     private void setHistory(final String id) throws IOException
     {
-        StandbyFolder.write(folder.resolve(HISTORY_FILE), id);
+        DurableFiles.write(folder.resolve(HISTORY_FILE), id);
         restoreId = id;
     }
 

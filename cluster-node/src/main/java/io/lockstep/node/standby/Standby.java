@@ -51,7 +51,7 @@ public final class Standby implements AutoCloseable
      *
      * @throws IllegalStateException if another one runs on the same data directory.
      */
-    public Standby(final StandbyConfiguration configuration) throws IOException
+    public Standby(final StandbyConfiguration configuration)
     {
         this.configuration = configuration;
         folder = new StandbyFolder(configuration.dataDir());
@@ -71,7 +71,7 @@ public final class Standby implements AutoCloseable
                 .page("/metrics", Scrape.CONTENT_TYPE, () -> metrics.text(status()))
                 .start();
         }
-        catch (final IOException | RuntimeException ex)
+        catch (final RuntimeException ex)
         {
             close();
             throw ex;

@@ -6,10 +6,8 @@ import org.agrona.IoUtil;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
@@ -37,21 +35,20 @@ record StandbyFolder(Path dir)
     }
 
     /** Makes the seed the replica. */
-    void adoptSeed() throws IOException
+    void adoptSeed()
     {
         // The profile fast has fsynced nothing of it, and the old replica is deleted below.
         DurableFiles.syncTree(seed());
         if (hasReplica())
         {
-            Files.move(replica(), replaced(), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(replica(), replaced());
         }
-        Files.move(seed(), replica(), StandardCopyOption.ATOMIC_MOVE);
-        force(dir);
+        DurableFiles.move(seed(), replica());
         IoUtil.delete(replaced().toFile(), false);
     }
 
     /** Completes an {@link #adoptSeed} that was interrupted. */
-    void recover() throws IOException
+    void recover()
     {
         if (Files.exists(replaced()) && !hasReplica())
         {
@@ -74,9 +71,9 @@ record StandbyFolder(Path dir)
             .orElse(System.currentTimeMillis());
     }
 
-    void requestPromotion() throws IOException
+    void requestPromotion()
     {
-        write(dir.resolve("promote"), "");
+        DurableFiles.write(dir.resolve("promote"), "");
     }
 
     boolean isPromotionRequested()
@@ -85,9 +82,9 @@ record StandbyFolder(Path dir)
     }
 
     /** Notes that the replica is final. */
-    void markPromoted(final String summary) throws IOException
+    void markPromoted(final String summary)
     {
-        write(dir.resolve("promoted"), summary);
+        DurableFiles.write(dir.resolve("promoted"), summary);
     }
 
     /** What the promotion found; null until the replica is final. */
@@ -97,9 +94,9 @@ record StandbyFolder(Path dir)
     }
 
     /** Notes the restore id of the cluster that starts from the replica. */
-    void markSuccessor(final String restoreId) throws IOException
+    void markSuccessor(final String restoreId)
     {
-        write(dir.resolve("successor"), restoreId);
+        DurableFiles.write(dir.resolve("successor"), restoreId);
     }
 
     /** Null until {@link #markSuccessor}. */
@@ -112,22 +109,5 @@ record StandbyFolder(Path dir)
     static String read(final Path file) throws IOException
     {
         return Files.exists(file) ? Files.readString(file) : null;
-    }
-
-    /** Writes a file atomically and durably. */
-    static void write(final Path file, final String text) throws IOException
-    {
-        final Path part = Files.writeString(file.resolveSibling(file.getFileName() + ".part"), text);
-        force(part);
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        force(file.getParent());
-    }
-
-    private static void force(final Path path) throws IOException
-    {
-        try (FileChannel channel = FileChannel.open(path))
-        {
-            channel.force(true);
-        }
     }
 }

@@ -1,9 +1,9 @@
 package io.lockstep.metrics;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.lockstep.restore.DurableFiles;
+
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -123,10 +123,8 @@ public final class Scrape
     }
 
     /** Atomically replaces a file with the text, for a collector that reads files. */
-    public void write(final Path file) throws IOException
+    public void write(final Path file)
     {
-        final Path part = file.resolveSibling(file.getFileName() + ".part");
-        Files.writeString(part, text());
-        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.writeWithoutFsync(file, text().getBytes(StandardCharsets.UTF_8));
     }
 }

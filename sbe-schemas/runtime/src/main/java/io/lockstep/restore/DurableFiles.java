@@ -1,14 +1,20 @@
 package io.lockstep.restore;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** File operations that a crash or a power loss leaves either done or not done. */
@@ -27,22 +33,85 @@ public final class DurableFiles
         return path.resolveSibling(path.getFileName() + UNFINISHED);
     }
 
+    /** Creates or replaces a file, and creates its folder if needed. */
     public static void write(final Path file, final String text)
     {
+        commit(create(unfinishedInFolder(file), text.getBytes(StandardCharsets.UTF_8)), file);
+    }
+
+    /** Like {@link #write}, for a file that only its owner may ever read. */
+    public static void writeSecret(final Path file, final byte[] content)
+    {
+        writeSecret(unfinishedInFolder(file), file, content);
+    }
+
+    /** @param unfinished the temporary name, in the same folder, which must exist. A remnant is deleted. */
+    public static void writeSecret(final Path unfinished, final Path file, final byte[] content)
+    {
+        commit(create(
+            unfinished, content, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
+            file);
+    }
+
+    /** Like {@link #write}, for a file that a reader must see whole, but that need not survive a power loss. */
+    public static void writeWithoutFsync(final Path file, final byte[] content)
+    {
+        rename(create(unfinishedInFolder(file), content), file);
+    }
+
+    private static Path unfinishedInFolder(final Path file)
+    {
+        final Path folder = file.toAbsolutePath().getParent();
         try
         {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            sync(Files.writeString(unfinished(file), text));
+            // Some JDKs reject a symbolic link to a folder here.
+            if (!Files.isDirectory(folder))
+            {
+                Files.createDirectories(folder);
+            }
+            return unfinished(file);
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
         }
-        move(unfinished(file), file);
+    }
+
+    private static Path create(final Path path, final byte[] content, final FileAttribute<?>... attributes)
+    {
+        try
+        {
+            // A remnant could have a wider mode, or be a link.
+            Files.deleteIfExists(path);
+            try (OutputStream out = Channels.newOutputStream(Files.newByteChannel(
+                path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)))
+            {
+                out.write(content);
+            }
+            return path;
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Fsyncs a finished file or folder, and gives it its name. */
+    public static void commit(final Path unfinished, final Path to)
+    {
+        syncTree(unfinished);
+        move(unfinished, to);
     }
 
     /** Renames within one file system, and fsyncs both directories. */
     public static void move(final Path from, final Path to)
+    {
+        rename(from, to);
+        Stream.of(to, from).map((path) -> path.toAbsolutePath().getParent()).distinct().forEach(DurableFiles::sync);
+    }
+
+    /** Renames within one file system, and replaces a file of that name. A power loss may undo it. */
+    public static void rename(final Path from, final Path to)
     {
         try
         {
@@ -52,8 +121,6 @@ public final class DurableFiles
         {
             throw new UncheckedIOException(ex);
         }
-        sync(to.toAbsolutePath().getParent());
-        sync(from.toAbsolutePath().getParent());
     }
 
     /** Fsyncs a folder and everything in it. */

@@ -1,2 +1,2 @@
-/** The files of a restore, which the node writes and the launcher installs. */
+/** Atomic file operations, and the files of a restore, which the node writes and the launcher installs. */
 package io.lockstep.restore;

@@ -1,9 +1,8 @@
 package io.lockstep.settlement.checkpoint;
 
 import io.lockstep.client.Checkpoint;
+import io.lockstep.restore.DurableFiles;
 
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -14,7 +13,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -25,6 +23,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The checkpoints of one tool. A checkpoint holds the tool's whole state after an event. It is used only if this build
@@ -203,7 +203,7 @@ public final class CheckpointFolder
             {
                 Files.write(temporary, mac(in, Files.size(temporary)), StandardOpenOption.APPEND);
             }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(temporary, file);
             System.err.println("wrote " + file);
         }
         catch (final ReflectiveOperationException ex)

@@ -1,10 +1,11 @@
 package io.lockstep.settlement.export;
 
+import io.lockstep.restore.DurableFiles;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -102,7 +103,7 @@ final class DailyFileWriter implements AutoCloseable
         out.close();
         final boolean hasOrders = DailyExporter.Kind.ORDER_RECORDS == kind || DailyExporter.Kind.ORDER_BOOK == kind;
         final String digest = HexFormat.of().formatHex(out.getMessageDigest().digest());
-        Files.move(file(".part"), file(""), StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.rename(file(".part"), file(""));
         Files.writeString(file(".proof"), """
             file=%s
             sha256=%s

@@ -1,5 +1,7 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.restore.DurableFiles;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -158,12 +160,12 @@ final class CorrectionLog
     {
         if (Files.exists(file))
         {
-            RecordFiles.force(file);
+            DurableFiles.sync(file);
         }
         if (open.isEmpty())
         {
             Files.deleteIfExists(record.folder().resolve(LossRecord.OPEN));
         }
-        RecordFiles.force(record.folder());
+        DurableFiles.sync(record.folder());
     }
 }

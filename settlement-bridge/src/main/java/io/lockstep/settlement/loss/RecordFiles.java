@@ -1,16 +1,15 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.restore.DurableFiles;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,7 +17,6 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * Writes the files of a record into a temporary folder. The folder gets its name only when all of them are on disk,
@@ -73,24 +71,7 @@ final class RecordFiles implements AutoCloseable
         {
             Files.createFile(unfinished.resolve(LossRecord.OPEN));
         }
-        try (Stream<Path> written = Files.list(unfinished))
-        {
-            for (final Path file : written.toList())
-            {
-                force(file);
-            }
-        }
-        force(unfinished);
-        Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
-        force(folder.getParent());
-    }
-
-    static void force(final Path path) throws IOException
-    {
-        try (FileChannel channel = FileChannel.open(path))
-        {
-            channel.force(true);
-        }
+        DurableFiles.commit(unfinished, folder);
     }
 
     static MessageDigest sha256()

@@ -1,14 +1,15 @@
 package io.lockstep.settlement.sink;
 
+import io.lockstep.restore.DurableFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Locale;
 
 /**
@@ -57,11 +58,9 @@ public final class SinkCommands
         return directory.resolve(sink + "." + command.name().toLowerCase(Locale.ROOT));
     }
 
-    public void issue(final Command command, final String text) throws IOException
+    public void issue(final Command command, final String text)
     {
-        final Path unfinished = directory.resolve(sink + ".order");
-        Files.writeString(unfinished, text);
-        Files.move(unfinished, file(command), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.writeWithoutFsync(file(command), text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the command's argument, or null if the command is not pending. A malformed command is deleted. */

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -113,18 +112,14 @@ final class CheckpointStore implements AutoCloseable
 
     private void write(final byte[] bytes, final long eventSeq)
     {
-        final Path unfinished = DurableFiles.unfinished(folder.resolve("checkpoint"));
         try
         {
             // Names must ascend, even if the clock steps back.
             final long timeMs =
                 Math.max(clock.time(), newestFirst().stream().mapToLong(CheckpointStore::timeMs).max().orElse(0) + 1);
-            Files.deleteIfExists(unfinished);
             // The state has account ids and hidden quantities.
-            Files.createFile(
-                unfinished, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            DurableFiles.syncTree(Files.write(unfinished, bytes));
-            DurableFiles.move(unfinished, folder.resolve("feed-" + timeMs + ".checkpoint"));
+            DurableFiles.writeSecret(DurableFiles.unfinished(folder.resolve("checkpoint")),
+                folder.resolve("feed-" + timeMs + ".checkpoint"), bytes);
             prune();
             savedEventSeq = eventSeq;
             isFailing = false;

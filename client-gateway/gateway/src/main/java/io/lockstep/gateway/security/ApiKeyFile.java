@@ -1,6 +1,7 @@
 package io.lockstep.gateway.security;
 
 import io.lockstep.gateway.model.keys.KeyDigest;
+import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.SettingsException;
@@ -9,14 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
@@ -359,24 +357,13 @@ public final class ApiKeyFile
     private void write(final byte[] content, final String temporarySuffix) throws IOException
     {
         final Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
-        final Path directory = target.getParent();
-        final Path temporary = directory.resolve(target.getFileName() + temporarySuffix);
-        Files.deleteIfExists(temporary);
-        final Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        try (FileChannel channel =
-            FileChannel.open(temporary, options, PosixFilePermissions.asFileAttribute(OWNER_ONLY)))
+        try
         {
-            final ByteBuffer bytes = ByteBuffer.wrap(content);
-            while (bytes.hasRemaining())
-            {
-                channel.write(bytes);
-            }
-            channel.force(true);
+            DurableFiles.writeSecret(target.resolveSibling(target.getFileName() + temporarySuffix), target, content);
         }
-        Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ))
+        catch (final UncheckedIOException ex)
         {
-            channel.force(true);
+            throw ex.getCause();
         }
     }
 

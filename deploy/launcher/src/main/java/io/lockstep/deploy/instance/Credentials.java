@@ -4,6 +4,7 @@ import io.lockstep.restore.DurableFiles;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -131,10 +132,10 @@ public final class Credentials
 
     private void add(final Instance instance, final Principal principal)
     {
-        final Path unfinished = DurableFiles.unfinished(instance.principalsFile());
-        replace(unfinished, principals(instance).stripTrailing() + "\n" + createKey(instance, principal));
-        DurableFiles.syncTree(unfinished.getParent());
-        DurableFiles.move(unfinished, instance.principalsFile());
+        final String lines = principals(instance).stripTrailing() + "\n" + createKey(instance, principal);
+        // The new key must be on disk before the principal is.
+        DurableFiles.syncTree(instance.principalsFile().getParent());
+        DurableFiles.writeSecret(instance.principalsFile(), lines.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String principals(final Instance instance)

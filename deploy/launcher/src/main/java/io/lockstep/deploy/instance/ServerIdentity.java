@@ -2,6 +2,8 @@ package io.lockstep.deploy.instance;
 
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.JavaHomes;
+import io.lockstep.restore.DurableFiles;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +11,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -134,7 +135,7 @@ public final class ServerIdentity
             {
                 store.store(out, PASSWORD.toCharArray());
             }
-            Files.move(result, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(result, file);
         }
         finally
         {

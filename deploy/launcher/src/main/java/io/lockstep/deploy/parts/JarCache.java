@@ -1,5 +1,7 @@
 package io.lockstep.deploy.parts;
 
+import io.lockstep.restore.DurableFiles;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,7 +46,7 @@ final class JarCache
                 Files.createDirectories(copy.getParent());
                 final Path temporary = Files.createTempFile(cache, name, ".new");
                 Files.copy(jar, temporary, StandardCopyOption.REPLACE_EXISTING);
-                Files.move(temporary, copy, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.rename(temporary, copy);
             }
             return copy;
         }

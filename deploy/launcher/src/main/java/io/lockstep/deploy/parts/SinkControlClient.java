@@ -2,11 +2,11 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
-import java.io.IOException;
+import io.lockstep.restore.DurableFiles;
+
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /** Sends operator requests to one of the bridge's sinks, as control files in the journal directory. Not thread-safe. */
 public final class SinkControlClient
@@ -29,18 +29,7 @@ public final class SinkControlClient
      */
     public void give(final String sink, final String order, final String text)
     {
-        final Path unfinished = journal.resolve(sink + ".order");
-        try
-        {
-            Files.createDirectories(journal);
-            Files.writeString(unfinished, text);
-            Files.move(unfinished, file(sink, order),
-                StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        }
-        catch (final IOException ex)
-        {
-            throw new CommandFailure("cannot write " + file(sink, order) + ": " + ex.getMessage(), ex);
-        }
+        DurableFiles.writeWithoutFsync(file(sink, order), text.getBytes(StandardCharsets.UTF_8));
     }
 
     private Path file(final String sink, final String order)

@@ -1,11 +1,13 @@
 package io.lockstep.deploy.process;
 
+import io.lockstep.restore.DurableFiles;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -25,17 +27,7 @@ public final class PidFile
     public void write(final long pid)
     {
         final String identity = ProcessIdentity.of(pid).orElse("gone");
-        try
-        {
-            Files.createDirectories(path.getParent());
-            final Path temporary = path.resolveSibling(path.getFileName() + ".new");
-            Files.writeString(temporary, pid + "\n" + identity + "\n");
-            Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        DurableFiles.writeWithoutFsync(path, (pid + "\n" + identity + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** The pid, if the recorded process is still running and the pid has not been reused. */

@@ -2,13 +2,14 @@ package io.lockstep.deploy.sandbox;
 
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.instance.ServerIdentity;
+import io.lockstep.restore.DurableFiles;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.util.stream.Collectors;
@@ -46,7 +47,7 @@ record SandboxFiles(Path dir)
             lock.lock();
             final ServerIdentity identity = ServerIdentity.readOrIssue(identity(), BinanceHosts.NAMES);
             replace(ca(), identity.caPem());
-            replace(javaTrustStore(), identity.javaTrustStore());
+            DurableFiles.writeWithoutFsync(javaTrustStore(), identity.javaTrustStore());
             replace(pythonPath().resolve("certifi/__init__.py"), resource("certifi.py"));
             replace(dir.resolve("hosts"), hosts());
             replace(dir.resolve("nsswitch.conf"), nameServiceSwitch());
@@ -83,13 +84,7 @@ record SandboxFiles(Path dir)
     {
         if (!Files.exists(file) || !Files.readString(file).equals(text))
         {
-            replace(file, text.getBytes(StandardCharsets.UTF_8));
+            DurableFiles.writeWithoutFsync(file, text.getBytes(StandardCharsets.UTF_8));
         }
-    }
-
-    private static void replace(final Path file, final byte[] content) throws IOException
-    {
-        final Path draft = Files.write(file.resolveSibling(file.getFileName() + ".new"), content);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 /** Sets the wall clock of local nodes, through libfaketime. Stateless. */
 public final class TestClocks
 {
@@ -50,8 +52,6 @@ public final class TestClocks
     public static void set(final int node, final int offsetSeconds)
     {
         // Replace the file atomically, so that libfaketime never reads a partial one.
-        final Path next = file(node).resolveSibling("next.clock");
-        Topology.write(next, String.format("%+d\n", offsetSeconds));
-        DurableFiles.move(next, file(node));
+        DurableFiles.writeWithoutFsync(file(node), String.format("%+d\n", offsetSeconds).getBytes(US_ASCII));
     }
 }
