@@ -6,12 +6,15 @@ import io.aeron.exceptions.AeronException;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.ToolCommandLine;
 import io.lockstep.settlement.source.MediaDriverLauncher;
 import io.lockstep.settlement.verify.NodeArchiveReader;
 import org.agrona.CloseHelper;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,15 +24,12 @@ import java.util.concurrent.TimeUnit;
  * The main class of {@code archive check}. It only reads. Exit codes: 0 when the archive is whole, 1 when a file is
  * missing, truncated, changed or foreign, 2 when it could not check everything.
  */
+@Command(name = "ArchiveTool", mixinStandardHelpOptions = true, scope = ScopeType.INHERIT)
 public final class ArchiveTool
 {
     private static final int EXIT_FAULT = 1;
     private static final int EXIT_INCOMPLETE = 2;
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final String LOG_CONFIGURATION = "logback.configurationFile";
-    private static final String USAGE = """
-        Usage: ArchiveTool check CONFIG.properties
-                 check every file of the event archive, and that the files lead from event 1 to the nodes' events""";
 
     private long printedNs = System.nanoTime();
 
@@ -39,33 +39,30 @@ public final class ArchiveTool
 
     public static void main(final String[] args)
     {
-        System.getProperties().putIfAbsent(LOG_CONFIGURATION, "logback-verify.xml");
-        int exitCode = EXIT_INCOMPLETE;
-        try
-        {
-            if (2 != args.length || !"check".equals(args[0]))
-            {
-                throw new ConfigurationException(USAGE);
-            }
-            exitCode = new ArchiveTool().check(SettlementConfiguration.load(Path.of(args[1])));
-        }
-        catch (final ConfigurationException ex)
-        {
-            System.err.println(ex.getMessage());
-        }
-        catch (final IOException | RuntimeException ex)
-        {
-            System.out.println("FAIL  archive readable: " + ex);
-        }
-        System.exit(exitCode);
+        System.exit(ToolCommandLine.of(new ArchiveTool(), Exception::toString).execute(args));
     }
 
-    private int check(final SettlementConfiguration configuration) throws IOException
+    @Command(name = "check",
+        description = "Check every file of the archive, and that the files lead from event 1 to the nodes' events.")
+    int run(@Parameters(paramLabel = ToolCommandLine.CONFIG) final SettlementConfiguration configuration)
     {
         if (null == configuration.eventArchive())
         {
             throw new ConfigurationException("events.archive.dir: is not set, so there is no archive to check");
         }
+        try
+        {
+            return check(configuration);
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            System.out.println("FAIL  archive readable: " + ex);
+            return EXIT_INCOMPLETE;
+        }
+    }
+
+    private int check(final SettlementConfiguration configuration) throws IOException
+    {
         final ArchiveCheck check = new ArchiveCheck(new EventArchive(configuration.eventArchive()));
         check.checkFiles(this::printProgress);
         final String unreadable = checkHistory(check, configuration);

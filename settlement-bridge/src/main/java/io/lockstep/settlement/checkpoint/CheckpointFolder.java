@@ -36,8 +36,8 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class CheckpointFolder
 {
-    /** The command-line option that names the folder. */
-    public static final String OPTION = "--checkpoints";
+    /** Describes the option that names the folder. */
+    public static final String HELP = "Begin at the newest checkpoint in DIR, and leave one there.";
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final int MAC_LENGTH = 32;

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 /** Replays the recorded events from the event archive and the nodes, verifying the hash chain. Single-threaded. */
 public final class EventReplayer implements AutoCloseable
 {
-    private static final String LOG_CONFIGURATION = "logback.configurationFile";
     private static final int FRAGMENT_LIMIT = 256;
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(15);
@@ -68,19 +67,9 @@ public final class EventReplayer implements AutoCloseable
     public EventReplayer(final SettlementConfiguration configuration)
     {
         this.configuration = configuration;
-        keepLogOffOutput();
         // Use a private media driver, because the bridge's may stop at any time.
         this.aeronDir = configuration.aeronDir() + "-history-" + ProcessHandle.current().pid();
         this.driver = MediaDriverLauncher.launchUnlessRunning(aeronDir, configuration.udp());
-    }
-
-    /** The bridge logs to standard output, which would garble a tool's output. Call this before the first log line. */
-    public static void keepLogOffOutput()
-    {
-        if (null == System.getProperty(LOG_CONFIGURATION))
-        {
-            System.setProperty(LOG_CONFIGURATION, "logback-verify.xml");
-        }
     }
 
     /**

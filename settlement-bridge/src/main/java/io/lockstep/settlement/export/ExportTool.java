@@ -3,33 +3,62 @@ package io.lockstep.settlement.export;
 import io.lockstep.settlement.checkpoint.CheckpointFolder;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.ToolCommandLine;
+import org.agrona.IoUtil;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.Callable;
 
 /**
  * The main class of export: writes daily record files, and verifies such files against the recorded events. Exit codes:
  * 0 on success, 1 when a file differs or the nodes cannot be read, 2 for an invalid command line.
  */
-public final class ExportTool
+@Command(name = "ExportTool", mixinStandardHelpOptions = true,
+    customSynopsis = {
+        "ExportTool [--checkpoints DIR] trades|order-records|order-book|changes",
+        "           CONFIG.properties DIR FROM TO [MIC [LEI [CODE=DTI,...]]]",
+        "       ExportTool [--checkpoints DIR] check CONFIG.properties FILE.proof"},
+    description = "Write a file for each UTC day from FROM to TO, such as 2026-12-31. With check, regenerate a file " +
+        "from the recorded events, and compare it.")
+public final class ExportTool implements Callable<Integer>
 {
-    private static final int EXIT_FAILED = 1;
-    private static final int EXIT_USAGE = 2;
-    private static final String USAGE = """
-        Usage: ExportTool [--checkpoints DIR] trades|order-records|order-book|changes CONFIG.properties DIR FROM TO
-                   [MIC [LEI [CODE=DTI,...]]]
-                 write a file for each day from FROM to TO, such as 2026-12-31; days are in UTC
-               ExportTool [--checkpoints DIR] check CONFIG.properties FILE.proof
-                 regenerate the file from the recorded events, and compare""";
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--checkpoints", paramLabel = "DIR", description = CheckpointFolder.HELP)
+    private Path checkpointDir;
+
+    @Parameters(index = "0", paramLabel = "WHAT", hidden = true)
+    private String what;
+
+    @Parameters(index = "1", paramLabel = ToolCommandLine.CONFIG, hidden = true)
+    private SettlementConfiguration configuration;
+
+    @Parameters(index = "2", paramLabel = "DIR|FILE.proof", hidden = true)
+    private Path path;
+
+    /** FROM, TO, MIC, LEI and the DTIs. */
+    @Parameters(index = "3..7", hidden = true)
+    private List<String> rest = new ArrayList<>();
 
     private ExportTool()
     {
@@ -37,69 +66,39 @@ public final class ExportTool
 
     public static void main(final String[] args)
     {
-        int exitCode = EXIT_FAILED;
-        try
-        {
-            exitCode = run(args);
-        }
-        catch (final ConfigurationException ex)
-        {
-            System.err.println(ex.getMessage());
-            exitCode = EXIT_USAGE;
-        }
-        catch (final NoSuchFileException ex)
-        {
-            System.err.println("no such file: " + ex.getFile());
-        }
-        catch (final Exception ex)
-        {
-            System.err.println("export: " + ex);
-        }
-        System.exit(exitCode);
+        System.exit(commandLine().execute(args));
     }
 
-    private static int run(final String... args) throws Exception
+    static CommandLine commandLine()
     {
-        return args.length > 2 && CheckpointFolder.OPTION.equals(args[0]) ?
-            run(Path.of(args[1]), Arrays.copyOfRange(args, 2, args.length)) : run(null, args);
+        return ToolCommandLine.of(new ExportTool(), (failure) -> "export: " + failure);
     }
 
-    /** @param checkpointDir null for none. */
-    private static int run(final Path checkpointDir, final String[] args) throws Exception
+    @Override
+    public Integer call() throws Exception
     {
-        final DailyExporter.Kind kind = 0 == args.length ? null : kind(args[0]);
-        if (null != kind && args.length >= 5 && args.length <= 8)
+        if ("check".equals(what) && rest.isEmpty())
         {
-            final SettlementConfiguration configuration = SettlementConfiguration.load(Path.of(args[1]));
-            final LocalDate from = day("FROM", args[3]);
-            final LocalDate to = day("TO", args[4]);
-            if (to.isBefore(from))
-            {
-                throw new ConfigurationException("TO: must not be before " + from + ", but is " + to);
-            }
-            final LocalDate today = LocalDate.now(ZoneOffset.UTC);
-            if (from.isAfter(today))
-            {
-                throw new ConfigurationException("FROM: must not be after today, " + today + ", but is " + from);
-            }
-            final ExportOptions options = ExportOptions.of(args.length > 5 ? mic(args[5]) : "XXXX",
-                args.length > 6 ? args[6] : "", args.length > 7 ? args[7] : "", ExportOptions.FORMAT);
-            export(configuration, checkpointDir,
-                new DailyExporter(kind, Path.of(args[2]), options, from, to, Long.MAX_VALUE));
-            return 0;
+            return check(path);
         }
-        if (3 == args.length && "check".equals(args[0]))
+        final DailyExporter.Kind kind = Arrays.stream(DailyExporter.Kind.values())
+            .filter((each) -> each.word.equals(what) && rest.size() >= 2).findFirst()
+            .orElseThrow(() -> new ParameterException(spec.commandLine(), "The arguments fit neither form."));
+        final LocalDate from = day("FROM", rest.get(0));
+        final LocalDate to = day("TO", rest.get(1));
+        if (to.isBefore(from))
         {
-            return check(SettlementConfiguration.load(Path.of(args[1])), checkpointDir, Path.of(args[2]));
+            throw new ConfigurationException("TO: must not be before " + from + ", but is " + to);
         }
-        System.err.println(USAGE);
-        return EXIT_USAGE;
-    }
-
-    private static DailyExporter.Kind kind(final String word)
-    {
-        return Arrays.stream(DailyExporter.Kind.values()).filter((kind) -> kind.word.equals(word)).findFirst()
-            .orElse(null);
+        final LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        if (from.isAfter(today))
+        {
+            throw new ConfigurationException("FROM: must not be after today, " + today + ", but is " + from);
+        }
+        final ExportOptions options = ExportOptions.of(rest.size() > 2 ? mic(rest.get(2)) : "XXXX",
+            rest.size() > 3 ? rest.get(3) : "", rest.size() > 4 ? rest.get(4) : "", ExportOptions.FORMAT);
+        export(new DailyExporter(kind, path, options, from, to, Long.MAX_VALUE));
+        return ExitCode.OK;
     }
 
     private static LocalDate day(final String name, final String text)
@@ -123,9 +122,7 @@ public final class ExportTool
         return text;
     }
 
-    private static void export(
-        final SettlementConfiguration configuration, final Path checkpointDir, final DailyExporter export)
-        throws Exception
+    private void export(final DailyExporter export) throws Exception
     {
         try (export; EventReplayer history = new EventReplayer(configuration))
         {
@@ -134,8 +131,7 @@ public final class ExportTool
         }
     }
 
-    private static int check(final SettlementConfiguration configuration, final Path checkpointDir, final Path proof)
-        throws Exception
+    private int check(final Path proof) throws Exception
     {
         final Properties stated = read(proof);
         final String name = stated.getProperty("file", "");
@@ -147,14 +143,14 @@ public final class ExportTool
         final Path again = Files.createTempDirectory("lockstep-export-");
         try
         {
-            export(configuration, checkpointDir, new DailyExporter(
+            export(new DailyExporter(
                 kind, again, ExportOptions.of(stated), day, day, Long.parseLong(stated.getProperty("events.last"))));
             return compare(proof, again.resolve(proof.getFileName())) &
-                compare(proof.resolveSibling(name), again.resolve(name)) ? 0 : EXIT_FAILED;
+                compare(proof.resolveSibling(name), again.resolve(name)) ? ExitCode.OK : ExitCode.SOFTWARE;
         }
         finally
         {
-            delete(again);
+            IoUtil.delete(again.toFile(), false);
         }
     }
 
@@ -189,17 +185,5 @@ public final class ExportTool
         System.out.println(difference < 0 ? "ok    " + file + " matches the recorded events" :
             "FAIL  " + file + " differs from the recorded events at byte " + difference);
         return difference < 0;
-    }
-
-    private static void delete(final Path directory) throws IOException
-    {
-        try (var files = Files.list(directory))
-        {
-            for (final Path file : files.toList())
-            {
-                Files.delete(file);
-            }
-        }
-        Files.delete(directory);
     }
 }

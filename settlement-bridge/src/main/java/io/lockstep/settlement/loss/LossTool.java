@@ -2,16 +2,21 @@ package io.lockstep.settlement.loss;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.settlement.export.EventReplayer;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkCommands;
+import io.lockstep.settlement.sink.ToolCommandLine;
 import io.lockstep.settlement.source.MediaDriverLauncher;
 import org.agrona.CloseHelper;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,104 +32,95 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
+import static io.lockstep.settlement.sink.ToolCommandLine.CONFIG;
+
 /**
  * The main class of {@code lockstep loss}. Exit codes: 0 on success, 1 on a failure, 2 for an invalid command line, 3
  * while corrections are open, 4 when there is no record.
  */
+@Command(name = "LossTool", mixinStandardHelpOptions = true, scope = ScopeType.INHERIT)
 public final class LossTool
 {
-    private static final int EXIT_FAILED = 1;
-    private static final int EXIT_USAGE = 2;
     private static final int EXIT_OPEN = 3;
     private static final int EXIT_NO_RECORD = 4;
     private static final int MAX_LINES = 50;
-    private static final String USAGE = """
-        Usage: LossTool record CONFIG.properties [--shared-seq N] [--sources journal,kafka,cql,archive]
-                                                 [--journal DIR,...]
-                 record what the sources hold beyond the restored cluster's history
-               LossTool status CONFIG.properties [--shared-seq N]
-                 list the open corrections
-               LossTool apply CONFIG.properties ADMIN.key --by NAME
-                 apply the open corrections to the closed exchange
-               LossTool waive CONFIG.properties --by NAME --reason TEXT all|ID...
-                 close corrections without applying them
-               LossTool realign CONFIG.properties
-                 have the bridge rebuild its journal and both stores""";
 
-    private final SettlementConfiguration configuration;
-    private final LossRecords records;
     private final PrintStream out;
+    private SettlementConfiguration configuration;
+    private LossRecords records;
+    private FileChannel lock;
 
-    private LossTool(final SettlementConfiguration configuration, final PrintStream out)
+    private LossTool(final PrintStream out)
     {
-        this.configuration = configuration;
         this.out = out;
-        records = new LossRecords(configuration.lossDir());
     }
 
     public static void main(final String[] args)
     {
-        EventReplayer.keepLogOffOutput();
         System.exit(run(System.out, System.err, args));
     }
 
     static int run(final PrintStream out, final PrintStream err, final String... args)
     {
+        final LossTool tool = new LossTool(out);
         try
         {
-            if (args.length < 2 || !args[0].matches("record|status|apply|waive|realign"))
-            {
-                throw new ConfigurationException(USAGE);
-            }
-            return new LossTool(SettlementConfiguration.load(Path.of(args[1])), out)
-                .run(args[0], List.of(args).subList(2, args.length));
+            return ToolCommandLine.of(tool, (ex) -> "loss: " + (ex instanceof LossException ? ex.getMessage() : ex))
+                .setErr(new PrintWriter(err, true)).execute(args);
         }
-        catch (final ConfigurationException ex)
+        finally
         {
-            err.println(ex.getMessage());
-            return EXIT_USAGE;
-        }
-        catch (final Exception ex)
-        {
-            err.println("loss: " + (ex instanceof LossException ? ex.getMessage() : ex.toString()));
-            return EXIT_FAILED;
+            CloseHelper.quietClose(tool.lock);
         }
     }
 
-    private int run(final String verb, final List<String> rest) throws Exception
+    private void open(final SettlementConfiguration bridge)
     {
-        if ("status".equals(verb))
+        configuration = bridge;
+        records = new LossRecords(bridge.lossDir());
+    }
+
+    private void openLocked(final SettlementConfiguration bridge) throws IOException
+    {
+        open(bridge);
+        lock = FileChannel.open(Files.createDirectories(records.directory()).resolve("lock"),
+            StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (null == lock.tryLock())
         {
-            return status(new LossArguments(rest, "--shared-seq").sharedSeq());
-        }
-        try (FileChannel lock = FileChannel.open(Files.createDirectories(records.directory()).resolve("lock"),
-            StandardOpenOption.CREATE, StandardOpenOption.WRITE))
-        {
-            if (null == lock.tryLock())
-            {
-                throw new LossException("another loss command is running on " + records.directory());
-            }
-            return switch (verb)
-            {
-                case "record" -> record(new LossArguments(rest, "--shared-seq", "--sources", "--journal"));
-                case "apply" -> apply(new LossArguments(rest, "--by"));
-                case "waive" -> waive(new LossArguments(rest, "--by", "--reason"));
-                default -> realign();
-            };
+            throw new LossException("another loss command is running on " + records.directory());
         }
     }
 
-    private int record(final LossArguments arguments) throws Exception
+    private static void require(final String option, final String value, final String pattern, final String rule)
     {
-        final long sharedSeq = arguments.sharedSeq();
-        final String wanted = arguments.option("--sources", "journal,kafka,cql,archive",
-            "(journal|kafka|cql|archive)(,(journal|kafka|cql|archive))*",
+        if (!value.matches(pattern))
+        {
+            throw new ConfigurationException(option + ": must be " + rule + ", not " + value);
+        }
+    }
+
+    private static void requireName(final String name)
+    {
+        require("--by", name, "[!-~&&[^,\"=+@-]][ -~&&[^,\"]]{0,63}",
+            "a name of 1 to 64 ASCII characters, without commas and quotes");
+    }
+
+    @Command(name = "record", description = "Record what the sources hold beyond the restored cluster's history.")
+    int record(
+        @Parameters(paramLabel = CONFIG) final SettlementConfiguration bridge,
+        @Option(names = "--shared-seq", paramLabel = "N") final Long sharedSeq,
+        @Option(names = "--sources", paramLabel = "LIST", defaultValue = "journal,kafka,cql,archive")
+        final String wanted,
+        @Option(names = "--journal", paramLabel = "DIR,...", defaultValue = "") final String others) throws IOException
+    {
+        openLocked(bridge);
+        require("--sources", wanted, "(journal|kafka|cql|archive)(,(journal|kafka|cql|archive))*",
             "journal, kafka, cql or archive, separated by commas");
         if ("archive".equals(wanted) && null == configuration.eventArchive())
         {
             throw new ConfigurationException("--sources: cannot be archive, because events.archive.dir is not set");
         }
-        final List<Path> journals = journals(arguments.option("--journal", "", ".+", "folders"), wanted);
+        final List<Path> journals = journals(others, wanted);
         try (LossSources sources = new LossSources())
         {
             // The sources are opened first: a running bridge adds to them what the cluster has by then.
@@ -141,7 +137,7 @@ public final class LossTool
             {
                 sources.openArchive(configuration.eventArchive());
             }
-            record(sources, sharedSeq);
+            record(sources, null == sharedSeq ? LossRecorder.UNKNOWN : sharedSeq);
         }
         status(LossRecorder.UNKNOWN);
         final List<LossRecord> all = records.all();
@@ -188,6 +184,15 @@ public final class LossTool
         return journals;
     }
 
+    @Command(name = "status", description = "List the open corrections.")
+    int status(
+        @Parameters(paramLabel = CONFIG) final SettlementConfiguration bridge,
+        @Option(names = "--shared-seq", paramLabel = "N") final Long sharedSeq) throws IOException
+    {
+        open(bridge);
+        return status(null == sharedSeq ? LossRecorder.UNKNOWN : sharedSeq);
+    }
+
     private int status(final long sharedSeq) throws IOException
     {
         if (records.all().stream().noneMatch((record) -> record.sharedSeq() >= sharedSeq))
@@ -230,19 +235,20 @@ public final class LossTool
         return EXIT_NO_RECORD;
     }
 
-    private int apply(final LossArguments arguments) throws Exception
+    @Command(name = "apply", description = "Apply the open corrections to the closed exchange.")
+    int apply(
+        @Parameters(paramLabel = CONFIG) final SettlementConfiguration bridge,
+        @Parameters(paramLabel = "ADMIN.key") final Path keyFile,
+        @Option(names = "--by", paramLabel = "NAME", required = true) final String requestedBy) throws IOException
     {
-        final String requestedBy = arguments.requestedBy();
-        if (1 != arguments.words().size())
-        {
-            throw new ConfigurationException(USAGE);
-        }
+        openLocked(bridge);
+        requireName(requestedBy);
         if (records.hasOpenCorrections())
         {
             try (ClusterHistorySource cluster = new ClusterHistorySource(configuration);
                 RestoredHistory restored = RestoredHistory.read(records.directory(), cluster, Long.MAX_VALUE))
             {
-                apply(restored, Path.of(arguments.words().get(0)), requestedBy);
+                apply(restored, keyFile, requestedBy);
             }
         }
         return status(LossRecorder.UNKNOWN);
@@ -282,20 +288,25 @@ public final class LossTool
         }
     }
 
-    private int waive(final LossArguments arguments) throws IOException
+    @Command(name = "waive", description = "Close corrections without applying them.")
+    int waive(
+        @Parameters(index = "0", paramLabel = CONFIG) final SettlementConfiguration bridge,
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "all|ID") final List<String> named,
+        @Option(names = "--by", paramLabel = "NAME", required = true) final String requestedBy,
+        @Option(names = "--reason", paramLabel = "TEXT", required = true) final String reason) throws IOException
     {
-        final String requestedBy = arguments.requestedBy();
-        final String reason = arguments.option("--reason", null, ".*\\S.*", "one line of text");
+        openLocked(bridge);
+        requireName(requestedBy);
+        require("--reason", reason, ".*\\S.*", "one line of text");
         final Map<String, CorrectionLog> open = new LinkedHashMap<>();
         for (final LossRecord record : records.all())
         {
             final CorrectionLog log = new CorrectionLog(record);
             log.openIds().forEach((id) -> open.put(id, log));
         }
-        final Set<String> ids =
-            List.of("all").equals(arguments.words()) ? open.keySet() : new LinkedHashSet<>(arguments.words());
+        final Set<String> ids = List.of("all").equals(named) ? open.keySet() : new LinkedHashSet<>(named);
         final List<String> unknown = ids.stream().filter((id) -> !open.containsKey(id)).toList();
-        if (arguments.words().isEmpty() || !unknown.isEmpty())
+        if (!unknown.isEmpty())
         {
             throw new ConfigurationException("ID: must be all, or the ids of open corrections, not " + unknown);
         }
@@ -312,8 +323,10 @@ public final class LossTool
         return 0;
     }
 
-    private int realign() throws IOException
+    @Command(name = "realign", description = "Have the bridge rebuild its journal and both stores.")
+    int realign(@Parameters(paramLabel = CONFIG) final SettlementConfiguration bridge) throws IOException
     {
+        openLocked(bridge);
         final List<LossRecord> all = records.all();
         if (all.isEmpty())
         {

@@ -4,6 +4,7 @@ import io.aeron.driver.MediaDriver;
 import io.lockstep.settlement.checkpoint.CheckpointFolder;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.ToolCommandLine;
 import io.lockstep.settlement.source.MediaDriverLauncher;
 import org.agrona.CloseHelper;
 
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,11 +23,10 @@ import java.util.concurrent.TimeUnit;
 public final class Verify
 {
     private static final long NODE_SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final String LOG_CONFIGURATION = "logback.configurationFile";
-
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final VerifyCommandLine commandLine;
+    private final Set<Integer> leftOut;
     private final NodesCheck nodes;
     private final VerifyResult result = new VerifyResult();
     private final StoreVerifier stores;
@@ -36,17 +37,18 @@ public final class Verify
     private long firstSeq;
     private Boolean hasLaterEvents;
 
-    private Verify(final VerifyCommandLine commandLine, final String aeronDir)
+    private Verify(final VerifyCommandLine commandLine, final Set<Integer> leftOut, final String aeronDir)
     {
         this.commandLine = commandLine;
-        final SettlementConfiguration configuration = commandLine.configuration();
+        this.leftOut = leftOut;
+        final SettlementConfiguration configuration = commandLine.configuration;
         stores = new StoreVerifier(configuration, result);
         nodes = new NodesCheck(Arrays.stream(configuration.clusterArchives().split(","))
             .map((archive) -> new NodeArchiveReader(
                 archive.strip(), configuration.eventArchive(), configuration.clusterEgressHost(),
                 configuration.clusterKeyFile(), aeronDir)).toList(),
-            commandLine.leftOut(), NODE_SILENCE_NS, EventRangeSizer.rangeBytes(Runtime.getRuntime().maxMemory()),
-            commandLine.lastSeq(), this::printProgress);
+            leftOut, NODE_SILENCE_NS, EventRangeSizer.rangeBytes(Runtime.getRuntime().maxMemory()),
+            commandLine.lastSeq, this::printProgress);
     }
 
     /** Prints progress at most every ten seconds. */
@@ -61,20 +63,20 @@ public final class Verify
 
     public static void main(final String[] args)
     {
-        if (null == System.getProperty(LOG_CONFIGURATION))
-        {
-            // The bridge logs to standard output, which would garble the report.
-            System.setProperty(LOG_CONFIGURATION, "logback-verify.xml");
-        }
-        final VerifyCommandLine commandLine = VerifyCommandLine.read(args);
+        System.exit(ToolCommandLine.of(new VerifyCommandLine(), Exception::toString).execute(args));
+    }
+
+    /** @param leftOut ids of the nodes to exclude. */
+    static int execute(final VerifyCommandLine commandLine, final Set<Integer> leftOut)
+    {
         // Use a private media driver, because the bridge's may stop at any time.
-        final String aeronDir = commandLine.configuration().aeronDir() + "-verify-" + ProcessHandle.current().pid();
+        final String aeronDir = commandLine.configuration.aeronDir() + "-verify-" + ProcessHandle.current().pid();
         int exitCode = VerifyResult.EXIT_INCOMPLETE;
         MediaDriver driver = null;
         try
         {
-            driver = MediaDriverLauncher.launchUnlessRunning(aeronDir, commandLine.configuration().udp());
-            final Verify verify = new Verify(commandLine, aeronDir);
+            driver = MediaDriverLauncher.launchUnlessRunning(aeronDir, commandLine.configuration.udp());
+            final Verify verify = new Verify(commandLine, leftOut, aeronDir);
             verify.run();
             exitCode = verify.report();
         }
@@ -90,7 +92,7 @@ public final class Verify
         {
             CloseHelper.quietClose(driver);
         }
-        System.exit(exitCode);
+        return exitCode;
     }
 
     private int report() throws IOException
@@ -101,9 +103,9 @@ public final class Verify
             nodes.model().events() + " events" + (firstSeq > 1 ? ", stores from event " + firstSeq + " on" : "") +
             ", " + tookMs + " ms (" + stageMs.toString().replace("=", " ").replaceAll("[{}]", "") + ")" +
             nodes.notChecked() + result.notCompared());
-        if (null != commandLine.metricsFile())
+        if (null != commandLine.metricsFile)
         {
-            result.write(commandLine.metricsFile(), firstSeq, nodes.model().events(), tookMs);
+            result.write(commandLine.metricsFile, firstSeq, nodes.model().events(), tookMs);
         }
         return result.exitCode();
     }
@@ -122,10 +124,10 @@ public final class Verify
 
     private void run() throws IOException
     {
-        if (null != commandLine.checkpointDir())
+        if (null != commandLine.checkpointDir)
         {
-            nodes.useCheckpoints(new CheckpointFolder(commandLine.checkpointDir(), "verify",
-                commandLine.configuration().clusterKeyFile()), commandLine.checkpointBeforeSeq());
+            nodes.useCheckpoints(new CheckpointFolder(commandLine.checkpointDir, "verify",
+                commandLine.configuration.clusterKeyFile()), commandLine.checkpointBeforeSeq());
         }
         boolean hasMore = true;
         while (hasMore)
@@ -164,7 +166,7 @@ public final class Verify
             result.add(List.of(phantoms));
         }
         // A later run skips these events, so each of them must have been compared.
-        if (result.isOk() && firstSeq == nodes.firstSeq() && commandLine.leftOut().isEmpty())
+        if (result.isOk() && firstSeq == nodes.firstSeq() && leftOut.isEmpty())
         {
             nodes.saveCheckpoint();
         }

@@ -2,110 +2,65 @@ package io.lockstep.settlement.verify;
 
 import io.lockstep.settlement.checkpoint.CheckpointFolder;
 import io.lockstep.settlement.sink.ConfigurationException;
-import io.lockstep.settlement.sink.ConfigurationLoader;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.ToolCommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 
-/**
- * The parsed arguments of verify.
- *
- * @param leftOut ids of the nodes to exclude.
- * @param firstSeq first event to compare with the stores.
- * @param lastSeq reading stops at the end of this event's command.
- * @param metricsFile where to write the result, or null.
- * @param checkpointDir where checkpoints are read and written, or null.
- * @param checkpointBeforeSeq only a checkpoint before this event may be used.
- */
-record VerifyCommandLine(
-    SettlementConfiguration configuration,
-    Set<Integer> leftOut,
-    long firstSeq,
-    long lastSeq,
-    Path metricsFile,
-    Path checkpointDir,
-    long checkpointBeforeSeq)
+/** The command line of verify. */
+@Command(name = "Verify", mixinStandardHelpOptions = true, sortOptions = false,
+    description = "Compare the recorded events of all nodes, Kafka and the CQL store. Exit code 1 on a difference, " +
+        "and when a node cannot be read or has not recorded as much as the others. Exit code 2 when a store or all " +
+        "nodes cannot be read.")
+final class VerifyCommandLine implements Callable<Integer>
 {
     private static final String WITHOUT_NODE = "--without-node";
-    private static final String FROM_EVENT = "--from-event";
-    private static final String TO_EVENT = "--to-event";
-    private static final String METRICS_FILE = "--metrics-file";
-    private static final List<String> OPTIONS =
-        List.of(WITHOUT_NODE, FROM_EVENT, TO_EVENT, METRICS_FILE, CheckpointFolder.OPTION);
-    static final int EXIT_USAGE = 2;
 
-    /** Parses the arguments. Exits the process after --help or a usage error. */
-    static VerifyCommandLine read(final String[] args)
+    @Parameters(paramLabel = ToolCommandLine.CONFIG)
+    SettlementConfiguration configuration;
+
+    @Option(names = WITHOUT_NODE, paramLabel = "ID[,ID...]", description = "Exclude these nodes, and report it.")
+    private String leftOut;
+
+    @Option(names = "--from-event", paramLabel = "N", description = "Compare the stores only from event N on.")
+    private Long firstSeq;
+
+    @Option(names = "--to-event", paramLabel = "N", description = "Stop after the command of event N.")
+    long lastSeq = Long.MAX_VALUE;
+
+    @Option(names = "--checkpoints", paramLabel = "DIR", description = CheckpointFolder.HELP)
+    Path checkpointDir;
+
+    @Option(names = "--metrics-file", paramLabel = "FILE", description = "Write the result for Prometheus.")
+    Path metricsFile;
+
+    @Override
+    public Integer call()
     {
-        final Map<String, String> options = new HashMap<>();
-        int next = 0;
-        while (next + 1 < args.length && OPTIONS.contains(args[next]))
+        if (lastSeq < firstSeq())
         {
-            options.put(args[next], args[next + 1]);
-            next += 2;
+            throw new ConfigurationException("--to-event: must be at least " + firstSeq + ", not " + lastSeq);
         }
-        final SettlementConfiguration configuration = ConfigurationLoader.load(
-            "Verify [OPTIONS]",
-            """
-            Compares the recorded events of all nodes, Kafka and the CQL store; exits 1 on a difference, and when a node
-            cannot be read or has not recorded as much as the others. Exits 2 when a store or all nodes cannot be read.
-              --without-node ID[,ID...]   exclude these nodes; the report names them
-              --from-event N              compare the stores only from event N on
-              --to-event N                stop after event N
-              --checkpoints DIR           begin at the newest checkpoint in DIR, and leave one there
-              --metrics-file FILE         write the result in the Prometheus text format""",
-            List.of(args).subList(next, args.length).toArray(String[]::new));
-        try
-        {
-            return of(configuration, options);
-        }
-        catch (final ConfigurationException ex)
-        {
-            System.err.println(ex.getMessage());
-            System.exit(EXIT_USAGE);
-            throw ex;
-        }
+        return Verify.execute(this,
+            null == leftOut ? Set.of() : nodes(leftOut, configuration.clusterArchives().split(",").length));
     }
 
-    private static VerifyCommandLine of(final SettlementConfiguration configuration, final Map<String, String> options)
+    /** The first event to compare with the stores. */
+    long firstSeq()
     {
-        final String leftOut = options.get(WITHOUT_NODE);
-        final String metricsFile = options.get(METRICS_FILE);
-        final String checkpointDir = options.get(CheckpointFolder.OPTION);
-        final long firstSeq = event(FROM_EVENT, options.getOrDefault(FROM_EVENT, "1"));
-        final long lastSeq = event(TO_EVENT, options.getOrDefault(TO_EVENT, Long.toString(Long.MAX_VALUE)));
-        if (lastSeq < firstSeq)
-        {
-            throw new ConfigurationException(TO_EVENT + ": must be at least " + firstSeq + ", not " + lastSeq);
-        }
-        return new VerifyCommandLine(configuration,
-            null == leftOut ? Set.of() : nodes(leftOut, configuration.clusterArchives().split(",").length),
-            firstSeq, lastSeq, null == metricsFile ? null : Path.of(metricsFile),
-            null == checkpointDir ? null : Path.of(checkpointDir),
-            options.containsKey(FROM_EVENT) ? firstSeq : lastSeq);
+        return null == firstSeq ? 1 : firstSeq;
     }
 
-    /** Parses an option's value as an eventSeq. */
-    static long event(final String option, final String text)
+    /** Only a checkpoint before this event may be used. */
+    long checkpointBeforeSeq()
     {
-        try
-        {
-            final long eventSeq = Long.parseLong(text);
-            if (eventSeq >= 1)
-            {
-                return eventSeq;
-            }
-        }
-        catch (final NumberFormatException ignore)
-        {
-            // Reported below.
-        }
-        throw new ConfigurationException(option + ": must be a whole number, at least 1, not " + text);
+        return null == firstSeq ? lastSeq : firstSeq;
     }
 
     /**

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,9 +59,9 @@ class LiabilityProofTest
         for (final long accountId : accounts())
         {
             final Path file = directory.resolve("balance.json");
-            assertEquals(0, LiabilityTool.run("balance", directory.toString(), "" + accountId, file.toString()));
+            assertEquals(0, run("balance", directory.toString(), "" + accountId, file.toString()));
             final BalanceProof proof = LiabilityFiles.readProof(file);
-            assertEquals(0, LiabilityTool.run("verify", file.toString(), "--root", proof.liabilities().root()));
+            assertEquals(0, run("verify", file.toString(), "--root", proof.liabilities().root()));
             for (final BalanceProof.AssetProof asset : proof.assets())
             {
                 assertEquals(book.balances().get(asset.assetId()).get(accountId),
@@ -109,7 +110,7 @@ class LiabilityProofTest
                 Files.writeString(file, json.substring(0, i) + other + json.substring(i + 1));
                 final String around = json.substring(Math.max(0, i - 30), i + 1);
                 assertThrows(IllegalArgumentException.class, () ->
-                    LiabilityTool.run("verify", file.toString(), "--root", root), around);
+                    run("verify", file.toString(), "--root", root), around);
                 changes++;
             }
         }
@@ -162,9 +163,9 @@ class LiabilityProofTest
         LiabilityTool.publish(book, directory);
         assertNotEquals(root, LiabilityFiles.read(directory).liabilities().root());
         final Path file = directory.resolve("balance.json");
-        assertEquals(0, LiabilityTool.run("balance", directory.resolve(root).toString(),
+        assertEquals(0, run("balance", directory.resolve(root).toString(),
             "" + accounts().iterator().next(), file.toString()));
-        assertEquals(0, LiabilityTool.run("verify", file.toString(), "--root", root));
+        assertEquals(0, run("verify", file.toString(), "--root", root));
     }
 
     @ParameterizedTest
@@ -173,7 +174,7 @@ class LiabilityProofTest
     {
         final Path file = Files.writeString(directory.resolve("balance.json"), text);
         final String message = assertThrows(
-            IllegalArgumentException.class, () -> LiabilityTool.run("verify", file.toString())).getMessage();
+            IllegalArgumentException.class, () -> run("verify", file.toString())).getMessage();
         assertTrue(message.startsWith(file + " is not a balance proof: "), message);
     }
 
@@ -189,7 +190,7 @@ class LiabilityProofTest
             final Path file = directory.resolve("balance.json");
             LiabilityFiles.write(file, new BalanceProof(proof.accountId(), assets, proof.liabilities()));
             assertThrows(IllegalArgumentException.class, () ->
-                LiabilityTool.run("verify", file.toString(), "--root", proof.liabilities().root()));
+                run("verify", file.toString(), "--root", proof.liabilities().root()));
         }
     }
 
@@ -208,7 +209,7 @@ class LiabilityProofTest
         final Path file = directory.resolve(LiabilityFiles.PRIVATE);
         Files.writeString(file, Files.readString(file) + "1,2\n");
         final String message = assertThrows(IllegalArgumentException.class, () ->
-            LiabilityTool.run("balance", directory.toString(), "1", "unused")).getMessage();
+            run("balance", directory.toString(), "1", "unused")).getMessage();
         assertTrue(message.startsWith(LiabilityFiles.PRIVATE + " was changed: "), message);
     }
 
@@ -219,7 +220,21 @@ class LiabilityProofTest
         {
             final Path file = directory.resolve("balance.json");
             LiabilityFiles.write(file, LiabilityFiles.read(directory).of(accounts().iterator().next()));
-            LiabilityTool.run("verify", file.toString(), "--root", "00");
+            run("verify", file.toString(), "--root", "00");
         }).getMessage().substring(0, 30));
+    }
+
+    /** Runs the tool, and throws what it would report. */
+    private static int run(final String... args)
+    {
+        final CommandLine line = LiabilityTool.commandLine();
+        try
+        {
+            return line.getExecutionStrategy().execute(line.parseArgs(args));
+        }
+        catch (final CommandLine.ExecutionException ex)
+        {
+            throw (RuntimeException)ex.getCause();
+        }
     }
 }
