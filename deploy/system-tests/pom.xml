@@ -6,7 +6,7 @@
   <parent><groupId>io.lockstep</groupId><artifactId>deploy</artifactId><version>0.7.0</version></parent>
   <artifactId>system-tests</artifactId>
   <name>Lockstep :: Deploy :: System tests</name>
-  <description>Chaos and soak runs, which the launcher loads by class name; tests of the pages, the alert rules and the Helm chart</description>
+  <description>Chaos and soak runs and benchmarks, which the launcher loads by class name; tests of the pages, the alert rules and the Helm chart</description>
   <properties>
     <!-- Two JVMs could pick the same port range for their instances. -->
     <test.forks>1</test.forks>

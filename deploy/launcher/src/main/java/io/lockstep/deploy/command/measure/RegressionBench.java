@@ -10,12 +10,11 @@ import picocli.CommandLine.Parameters;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** Runs the headline benchmarks with a baseline, and fails if one of them does. */
 @Command(
-    name = "bench regression",
+    name = "regression",
     description = "Compare this checkout with another, such as the last release, in interleaved rounds: the core's " +
         "throughput, then the cluster with durable and backoff, and with fast and yield. The exit code is 1 if a " +
         "headline figure is over 10 %% worse, beyond the noise. It takes 15 to 30 minutes.")
@@ -31,19 +30,10 @@ final class RegressionBench implements Callable<Integer>
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean isHelp;
 
-    private final SourceTree sources;
-    private final ToIntFunction<List<String>> runner;
-
-    /** @param runner runs a command line, and returns its exit code. */
-    RegressionBench(final SourceTree sources, final ToIntFunction<List<String>> runner)
-    {
-        this.sources = sources;
-        this.runner = runner;
-    }
-
     @Override
     public Integer call()
     {
+        final SourceTree sources = SourceTree.find();
         // A folder of its own keeps these rounds out of the results that bench core --publish writes.
         final String work = "--work=" + sources.benchFolder().resolve("regression");
         int worst = 0;
@@ -55,7 +45,7 @@ final class RegressionBench implements Callable<Integer>
             // A regression does not hide the later benchmarks, but a usage error would only repeat.
             if (worst < CommandLine.ExitCode.USAGE)
             {
-                worst = Math.max(worst, runner.applyAsInt(command));
+                worst = Math.max(worst, BenchCommand.run(command));
             }
         }
         return worst;

@@ -1,10 +1,11 @@
-package io.lockstep.deploy.command.measure;
+package io.lockstep.deploy.bench;
 
 import io.lockstep.client.ApiKeyRequest;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.command.TemporaryExchange;
+import io.lockstep.deploy.command.measure.BenchCommand.KeysOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
@@ -16,30 +17,20 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
+import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 
 /** Measures how the time to make an API key depends on the number of keys that exist. */
-@Command(
-    name = "bench keys",
-    mixinStandardHelpOptions = true,
-    description = "Start a temporary exchange, and time the creation of API keys over HTTP, one after another, at " +
-        "each number of keys. The keys in between are stored over SBE, with random bytes as long as a sealed key. " +
-        "A million keys take 8 GB of disk.")
-final class KeysBench implements Callable<Integer>
+public final class KeysBench implements IntSupplier
 {
     private static final int MAX_KEYS = 2_000_000;
     private static final int BATCH_KEYS = 5_000;
@@ -47,33 +38,25 @@ final class KeysBench implements Callable<Integer>
     /** The length of a sealed HMAC key. */
     private static final int SEALED_LENGTH = 167;
 
-    @Spec
-    private CommandSpec spec;
-
-    @Option(names = "--keys", paramLabel = "N", split = ",", defaultValue = "1000,1000000",
-        description = "The numbers of keys at which to measure. Default: ${DEFAULT-VALUE}")
-    private List<Integer> sizes;
-
-    @Option(names = "--samples", paramLabel = "N", defaultValue = "500",
-        description = "Keys to create for each measurement, and for the warm-up. Default: ${DEFAULT-VALUE}")
-    private int samples;
-
-    private final SourceTree sources;
+    private final CommandSpec spec;
+    private final KeysOptions options;
+    private final SourceTree sources = SourceTree.find();
     private final Instance instance;
     private final Random random = new Random(1);
     private int count;
 
-    KeysBench(final SourceTree sources)
+    public KeysBench(final CommandSpec spec, final KeysOptions options)
     {
-        this.sources = sources;
+        this.spec = spec;
+        this.options = options;
         this.instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-keys"));
     }
 
     @Override
-    public Integer call()
+    public int getAsInt()
     {
-        sizes.forEach((size) -> requireRange("--keys", size));
-        requireRange("--samples", samples);
+        options.sizes().forEach((size) -> requireRange("--keys", size));
+        requireRange("--samples", options.samples());
         new TemporaryExchange(sources, instance).use(
             InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), this::run);
         return 0;
@@ -92,7 +75,7 @@ final class KeysBench implements Callable<Integer>
         exchange.up(Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY));
         final GatewayJsonClient http = new GatewayJsonClient(instance.settings().ports().gateway());
         create(http);
-        for (final int size : new TreeSet<>(sizes))
+        for (final int size : new TreeSet<>(options.sizes()))
         {
             final long eventSeq = fill(size);
             if (!Await.until(Await.TIMEOUT_MS, () -> isAt(http, eventSeq)))
@@ -103,8 +86,8 @@ final class KeysBench implements Callable<Integer>
             final long[] durationsNs = create(http);
             spec.commandLine().getOut().println(String.format(
                 Locale.ROOT, "with %,d keys, a new key takes %.2f ms at the median, %.2f ms at p99, %.2f ms at most",
-                before, durationsNs[samples / 2] / 1e6, durationsNs[(int)(samples * 0.99)] / 1e6,
-                durationsNs[samples - 1] / 1e6));
+                before, durationsNs[options.samples() / 2] / 1e6, durationsNs[(int)(options.samples() * 0.99)] / 1e6,
+                durationsNs[options.samples() - 1] / 1e6));
         }
         return true;
     }
@@ -120,8 +103,8 @@ final class KeysBench implements Callable<Integer>
     private long[] create(final GatewayJsonClient http)
     {
         final ApiKey admin = ApiKey.read(instance.apiKeyFile("ADMIN"));
-        final long[] durationsNs = new long[samples];
-        for (int i = 0; i < samples; i++)
+        final long[] durationsNs = new long[options.samples()];
+        for (int i = 0; i < options.samples(); i++)
         {
             final long beginNs = System.nanoTime();
             // The reason keeps two requests of one millisecond from being copies.

@@ -1,6 +1,7 @@
-package io.lockstep.deploy.command.measure;
+package io.lockstep.deploy.bench;
 
 import io.lockstep.deploy.command.TextTable;
+import io.lockstep.deploy.command.measure.BenchCommand.IdleOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
@@ -9,15 +10,13 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -25,21 +24,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /** Measures the CPU time of a running exchange, idle and under load. The exchange may be of any release. */
-@Command(
-    name = "bench idle",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description = "Print the CPU time of each process of the running exchange, idle and under load, and the latency " +
-        "at one order per second, when idle threads are parked. It sends real orders, as load does. With --dir it " +
-        "can measure an exchange started from another checkout.")
-final class IdleBench implements Callable<Integer>
+public final class IdleBench implements IntSupplier
 {
     private static final int WARM_UP_S = 10;
     /** The load client exits within this many seconds of its last order. */
@@ -47,17 +39,8 @@ final class IdleBench implements Callable<Integer>
     private static final int MIN_DURATION_S = 5;
     private static final int MAX_DURATION_S = 3_600;
 
-    @Spec
-    private CommandSpec spec;
-
-    @Option(names = "--duration", paramLabel = "S", defaultValue = "30",
-        description = "Duration of each of the four phases, in seconds. Default: ${DEFAULT-VALUE}")
-    private int durationS;
-
-    @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
-        description = "Orders per second under load, over SBE. Default: ${DEFAULT-VALUE}")
-    private int rate;
-
+    private final CommandSpec spec;
+    private final IdleOptions options;
     private final Instance instance;
     private final ExchangeParts parts;
     private final Progress progress = new Progress(System.err);
@@ -72,28 +55,42 @@ final class IdleBench implements Callable<Integer>
         }
     }
 
-    IdleBench(final SourceTree sources, final Instance instance)
+    public IdleBench(final CommandSpec spec, final IdleOptions options)
     {
-        this.instance = instance;
-        parts = new ExchangeParts(sources, instance);
+        this.spec = spec;
+        this.options = options;
+        instance = options.instance();
+        parts = new ExchangeParts(SourceTree.find(), instance);
     }
 
     @Override
-    public Integer call() throws IOException
+    public int getAsInt()
     {
-        if (durationS < MIN_DURATION_S || durationS > MAX_DURATION_S)
+        try
+        {
+            return measure();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private int measure() throws IOException
+    {
+        if (options.durationS() < MIN_DURATION_S || options.durationS() > MAX_DURATION_S)
         {
             throw new ParameterException(spec.commandLine(),
-                "--duration must be " + MIN_DURATION_S + " to " + MAX_DURATION_S + ", not " + durationS);
+                "--duration must be " + MIN_DURATION_S + " to " + MAX_DURATION_S + ", not " + options.durationS());
         }
-        if (rate < 1)
+        if (options.rate() < 1)
         {
-            throw new ParameterException(spec.commandLine(), "--rate must be 1 or more, not " + rate);
+            throw new ParameterException(spec.commandLine(), "--rate must be 1 or more, not " + options.rate());
         }
         findProcesses();
-        progress.say("no orders for " + durationS + " s");
+        progress.say("no orders for " + options.durationS() + " s");
         final Sample quietBegin = sample();
-        Await.until(TimeUnit.SECONDS.toMillis(durationS), () -> false);
+        Await.until(TimeUnit.SECONDS.toMillis(options.durationS()), () -> false);
         final Sample quietEnd = sample();
 
         final TextTable latencies = new TextTable(List.of("report, ms", "median", "p99"));
@@ -141,7 +138,7 @@ final class IdleBench implements Callable<Integer>
         try
         {
             timer.scheduleAtFixedRate(() -> samples.add(sample()), 0, 1, TimeUnit.SECONDS);
-            load("sbe", rate, WARM_UP_S, latencies);
+            load("sbe", options.rate(), WARM_UP_S, latencies);
         }
         finally
         {
@@ -150,25 +147,25 @@ final class IdleBench implements Callable<Integer>
         // Throws if a process has exited, in which case the timer has stopped sampling too.
         sample();
         final List<Sample> taken = List.copyOf(samples);
-        return taken.subList(taken.size() - durationS - EXIT_S - 1, taken.size() - EXIT_S);
+        return taken.subList(taken.size() - options.durationS() - EXIT_S - 1, taken.size() - EXIT_S);
     }
 
     private void load(final String transport, final int ordersPerS, final int warmUpS, final TextTable latencies)
         throws IOException
     {
         final String name = ordersPerS + " orders/s over " + transport;
-        progress.say(name + " for " + (warmUpS + durationS) + " s");
+        progress.say(name + " for " + (warmUpS + options.durationS()) + " s");
         final Path result = Files.createTempFile("bench-idle", ".properties");
         final Path log = instance.log("bench-idle");
         final Properties figures = new Properties();
         try
         {
             final List<String> command = parts.loadCommand(List.of(
-                "--transport", transport, "--rate", "" + ordersPerS, "--duration", "" + durationS,
+                "--transport", transport, "--rate", "" + ordersPerS, "--duration", "" + options.durationS(),
                 "--warm-up", "" + warmUpS, "--accounts", "100", "--connections", "1"));
             final int code = Foreground.run("load",
                 new ProcessBuilder(command).redirectOutput(result.toFile()).redirectError(log.toFile()),
-                TimeUnit.SECONDS.toMillis(durationS) + Await.TIMEOUT_MS);
+                TimeUnit.SECONDS.toMillis(options.durationS()) + Await.TIMEOUT_MS);
             try (Reader reader = Files.newBufferedReader(result))
             {
                 figures.load(reader);
@@ -188,7 +185,7 @@ final class IdleBench implements Callable<Integer>
     private TextTable usage(
         final Sample quietBegin, final Sample quietEnd, final Sample loadBegin, final Sample loadEnd)
     {
-        final TextTable table = new TextTable(List.of("% of a core", "idle", rate + " orders/s"));
+        final TextTable table = new TextTable(List.of("% of a core", "idle", options.rate() + " orders/s"));
         double allQuiet = 0;
         double allLoaded = 0;
         for (final String name : processes.keySet())

@@ -1,4 +1,4 @@
-package io.lockstep.deploy.command.measure;
+package io.lockstep.deploy.bench;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.ExchangeClient;

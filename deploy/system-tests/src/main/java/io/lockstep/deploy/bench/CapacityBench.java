@@ -1,10 +1,11 @@
-package io.lockstep.deploy.command.measure;
+package io.lockstep.deploy.bench;
 
 import io.lockstep.client.InstrumentRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.command.TemporaryExchange;
+import io.lockstep.deploy.command.measure.BenchCommand.CapacityOptions;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
@@ -19,11 +20,8 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,26 +33,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Fills a temporary exchange with open orders, and checks that the gateway responds before and after restarts. */
-@Command(
-    name = "bench capacity",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description = "Start a temporary exchange and fill it with open orders over SBE. Then trade over HTTP while the " +
-        "gateway saves its read model, after a restart from that file, and after a restart from a node's snapshot. " +
-        "LOCKSTEP_NODE_HEAP and LOCKSTEP_GATEWAY_HEAP set the heap sizes.",
-    footer = {"", "Exit codes: 0 no order was unanswered or lost, 1 otherwise, 2 usage error."})
-final class CapacityBench implements Callable<Integer>
+public final class CapacityBench implements IntSupplier
 {
     private static final long FIRST_ACCOUNT_ID = 1_000;
     private static final int QUOTE_ASSET_ID = 1;
@@ -68,41 +58,26 @@ final class CapacityBench implements Callable<Integer>
     private static final String SYMBOL = "A0_USD";
     private static final Pattern MODEL_SOURCE = Pattern.compile("the read model begins with ([^\"]*)");
 
-    @Spec
-    private CommandSpec spec;
-
-    @Option(names = "--orders", paramLabel = "N", defaultValue = "1000000",
-        description = "Open orders. Default: ${DEFAULT-VALUE}")
-    private int orders;
-
-    @Option(names = "--accounts", paramLabel = "N", defaultValue = "100000",
-        description = "Accounts that own the orders, each with one balance and one market. Default: ${DEFAULT-VALUE}")
-    private int accounts;
-
-    @Option(names = "--markets", paramLabel = "N", defaultValue = "20",
-        description = "Markets, each with up to 1,000 price levels. Default: ${DEFAULT-VALUE}")
-    private int markets;
-
-    @Option(names = "--no-snapshot", description = "Skip the nodes' snapshots and the gateway's restart from one.")
-    private boolean isWithoutSnapshot;
-
-    private final SourceTree sources;
+    private final CommandSpec spec;
+    private final CapacityOptions options;
+    private final SourceTree sources = SourceTree.find();
     private final Instance instance;
     private GatewayJsonClient http;
     private ApiKey trader;
 
-    CapacityBench(final SourceTree sources)
+    public CapacityBench(final CommandSpec spec, final CapacityOptions options)
     {
-        this.sources = sources;
+        this.spec = spec;
+        this.options = options;
         this.instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-capacity"));
     }
 
     @Override
-    public Integer call()
+    public int getAsInt()
     {
-        requireRange("--orders", orders, 1, 11_999_000);
-        requireRange("--accounts", accounts, 1, 3_999_000);
-        requireRange("--markets", markets, 1, 4_095);
+        requireRange("--orders", options.orders(), 1, 11_999_000);
+        requireRange("--accounts", options.accounts(), 1, 3_999_000);
+        requireRange("--markets", options.markets(), 1, 4_095);
         new TemporaryExchange(sources, instance).use(
             InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), this::run);
         return 0;
@@ -124,7 +99,7 @@ final class CapacityBench implements Callable<Integer>
         final long beginNs = System.nanoTime();
         final long filledEventSeq = fill();
         say("%,d open orders of %,d accounts in %,d markets, placed in %.0f s",
-            orders, accounts, markets, secondsSince(beginNs));
+            options.orders(), options.accounts(), options.markets(), secondsSince(beginNs));
         require(Await.until(Await.TIMEOUT_MS, () -> metric("lockstep_gateway_event_seq") >= filledEventSeq),
             "timed out waiting for the gateway to catch up");
         final Map<String, Object> key = answer(http.signed(
@@ -144,7 +119,7 @@ final class CapacityBench implements Callable<Integer>
         exchange.supervisor().kill(Instance.GATEWAY);
         restart(exchange);
 
-        if (!isWithoutSnapshot)
+        if (!options.isWithoutSnapshot())
         {
             exchange.supervisor().kill(Instance.GATEWAY);
             new SnapshotRequester(instance).take(Await.TIMEOUT_MS);
@@ -161,7 +136,7 @@ final class CapacityBench implements Callable<Integer>
         {
             final MarketSetup setup = new MarketSetup(client);
             setup.createAsset(QUOTE_ASSET_ID, 2, "USD");
-            for (int i = 0; i < markets; i++)
+            for (int i = 0; i < options.markets(); i++)
             {
                 setup.createAsset(2 + i, 0, "A" + i);
                 setup.createInstrument(new InstrumentRequest()
@@ -169,10 +144,10 @@ final class CapacityBench implements Callable<Integer>
                     .priceScale(2).quantityScale(0).tickSize(1).minPrice(1).maxPrice(PRICE_LEVELS).lotSize(1)
                     .minQuantity(1).maxQuantity(1).minNotional(1).maxNotional(WEALTH).maxOpenOrders(10_000_000));
             }
-            inBatches(accounts, (first, size) -> setup.createAccounts(FIRST_ACCOUNT_ID + first, size));
-            inBatches(accounts, (first, size) -> setup.depositAll(size, (i) ->
+            inBatches(options.accounts(), (first, size) -> setup.createAccounts(FIRST_ACCOUNT_ID + first, size));
+            inBatches(options.accounts(), (first, size) -> setup.depositAll(size, (i) ->
                 new MarketSetup.Deposit(FIRST_ACCOUNT_ID + first + i, QUOTE_ASSET_ID, WEALTH, "wealth")));
-            inBatches(orders, (first, size) ->
+            inBatches(options.orders(), (first, size) ->
                 client.applyAll("order", size, (i) -> (exchange) -> exchange.newOrder(order(first + i))));
             return client.send((exchange) -> exchange.queryBalances(FIRST_ACCOUNT_ID)).eventSeq();
         }
@@ -180,14 +155,15 @@ final class CapacityBench implements Callable<Integer>
 
     private int marketOf(final int order)
     {
-        return order % accounts % markets;
+        return order % options.accounts() % options.markets();
     }
 
     private OrderRequest order(final int index)
     {
         return new OrderRequest()
-            .accountId(FIRST_ACCOUNT_ID + index % accounts).instrumentId(1 + marketOf(index)).side(Side.BUY)
-            .price(1 + index / markets % PRICE_LEVELS).quantity(1).clientOrderId(new UUID(0, index).toString());
+            .accountId(FIRST_ACCOUNT_ID + index % options.accounts()).instrumentId(1 + marketOf(index)).side(Side.BUY)
+            .price(1 + index / options.markets() % PRICE_LEVELS).quantity(1).clientOrderId(new UUID(0,
+                index).toString());
     }
 
     /** Calls the sender with the first index and the size of each batch, and prints the progress. */
@@ -247,7 +223,7 @@ final class CapacityBench implements Callable<Integer>
             durationsNs.add(System.nanoTime() - beginNs);
             LockSupport.parkNanos(PROBE_PAUSE_NS);
         }
-        final long expected = IntStream.range(0, orders).filter((i) -> 0 == marketOf(i)).count();
+        final long expected = IntStream.range(0, options.orders()).filter((i) -> 0 == marketOf(i)).count();
         final long inBook = ((List<?>)answer(http.open("/api/v3/depth", "symbol", SYMBOL, "limit", "5000")).json()
             .get("bids")).stream().mapToLong((level) -> Long.parseLong(((List<?>)level).get(1).toString())).sum();
         require(expected == inBook, SYMBOL + " shows " + inBook + " orders, expected " + expected);

@@ -1,65 +1,45 @@
-package io.lockstep.deploy.command.measure;
+package io.lockstep.deploy.bench;
 
 import io.lockstep.deploy.command.TemporaryExchange;
+import io.lockstep.deploy.command.measure.BenchCommand.FeedOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /** The {@code bench feed} command: runs a {@link FeedBenchClient} against a temporary exchange of each profile. */
-@Command(
-    name = "bench feed",
-    mixinStandardHelpOptions = true,
-    description = "Start three nodes and one feed. Time orders, one at a time, to their private report and to their " +
-        "public message. Then count the messages a second that all readers keep up with.")
-final class FeedBench implements Callable<Integer>
+public final class FeedBench implements IntSupplier
 {
     private static final int MAX_SECONDS = 600;
     private static final int MAX_READERS = 100;
 
-    @Spec
-    private CommandSpec spec;
-
-    @Option(names = "--seconds", paramLabel = "N", defaultValue = "10",
-        description = "Duration of each measurement, and of the warm-up. Default: ${DEFAULT-VALUE}")
-    private int seconds;
-
-    @Option(names = "--readers", paramLabel = "N", split = ",", defaultValue = "1,20",
-        description = "The numbers of readers at which to measure the rate. Default: ${DEFAULT-VALUE}")
-    private List<Integer> readerCounts;
-
-    @Option(names = "--profile", paramLabel = "durable|fast", split = ",", defaultValue = "durable,fast",
-        description = "The nodes' profiles. Default: both, in turn")
-    private List<Profile> profiles;
-
-    private final SourceTree sources;
+    private final CommandSpec spec;
+    private final FeedOptions options;
+    private final SourceTree sources = SourceTree.find();
     private final Instance instance;
 
-    FeedBench(final SourceTree sources)
+    public FeedBench(final CommandSpec spec, final FeedOptions options)
     {
-        this.sources = sources;
+        this.spec = spec;
+        this.options = options;
         this.instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-feed"));
     }
 
     @Override
-    public Integer call()
+    public int getAsInt()
     {
-        requireRange("--seconds", seconds, MAX_SECONDS);
-        readerCounts.forEach((count) -> requireRange("--readers", count, MAX_READERS));
-        for (final Profile profile : profiles)
+        requireRange("--seconds", options.seconds(), MAX_SECONDS);
+        options.readerCounts().forEach((count) -> requireRange("--readers", count, MAX_READERS));
+        for (final Profile profile : options.profiles())
         {
             print("profile %s", profile);
             new TemporaryExchange(sources, instance).use(InstanceSettings.create(Ports.pickFree(), profile), this::run);
@@ -79,7 +59,7 @@ final class FeedBench implements Callable<Integer>
     {
         exchange.setFeed(true);
         exchange.up(Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.FEEDS.get(0)));
-        final long durationNs = TimeUnit.SECONDS.toNanos(seconds);
+        final long durationNs = TimeUnit.SECONDS.toNanos(options.seconds());
         try (FeedBenchClient client = new FeedBenchClient(instance))
         {
             client.setReaderCount(1);
@@ -92,7 +72,7 @@ final class FeedBench implements Callable<Integer>
                 print("  p%d of %,d orders: private report %,.0f us, public message %,.0f us, %.2f times", percentile,
                     latencies.publicNs().length, privateUs, publicUs, publicUs / privateUs);
             }
-            for (final int count : readerCounts)
+            for (final int count : options.readerCounts())
             {
                 client.setReaderCount(count);
                 final int staleBefore = client.staleCount();
