@@ -2,7 +2,8 @@ package io.lockstep.benchmarks.soak;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lockstep.benchmarks.plot.TimePlot;
+import io.lockstep.benchmarks.plot.Plot;
+import io.lockstep.benchmarks.plot.Unit;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,17 +25,20 @@ record Dashboard(String title, List<Panel> panels)
     record Panel(String title, String unit, List<Map.Entry<String, String>> targets)
     {
         /** Runs the panel's queries, and returns the data to plot. */
-        TimePlot.Panel fill(final PrometheusClient figures) throws IOException, InterruptedException
+        Plot.Panel fill(final PrometheusClient figures) throws IOException, InterruptedException
         {
-            final List<TimePlot.Line> lines = new ArrayList<>();
+            final List<Plot.Line> lines = new ArrayList<>();
             for (final Map.Entry<String, String> target : targets)
             {
                 for (final PrometheusClient.Series series : figures.ask(target.getValue()))
                 {
-                    lines.add(new TimePlot.Line(legend(target.getKey(), series.labels()), series.values()));
+                    lines.add(Plot.Line.upTo(
+                        figures.minutes(), legend(target.getKey(), series.labels()), series.values()));
                 }
             }
-            return new TimePlot.Panel(title, unitOf(unit), lines);
+            return new Plot.Panel(title,
+                Plot.Axis.upTo(figures.minutes(), (minutes) -> Unit.NUMBER.text(minutes) + " min"),
+                Plot.Axis.above(lines, unitOf(unit)), lines);
         }
     }
 
@@ -59,16 +63,16 @@ record Dashboard(String title, List<Panel> panels)
             (match) -> Matcher.quoteReplacement(labels.getOrDefault(match.group(1), "")));
     }
 
-    private static TimePlot.Unit unitOf(final String unit)
+    private static Unit unitOf(final String unit)
     {
         return switch (unit)
         {
-            case "short" -> TimePlot.Unit.NUMBER;
-            case "ops", "reqps" -> TimePlot.Unit.RATE;
-            case "bytes", "Bps" -> TimePlot.Unit.BYTES;
-            case "s" -> TimePlot.Unit.SECONDS;
-            case "ns" -> TimePlot.Unit.NANOSECONDS;
-            case "percentunit" -> TimePlot.Unit.SHARE;
+            case "short" -> Unit.NUMBER;
+            case "ops", "reqps" -> Unit.RATE;
+            case "bytes", "Bps" -> Unit.BYTES;
+            case "s" -> Unit.SECONDS;
+            case "ns" -> Unit.NANOSECONDS;
+            case "percentunit" -> Unit.SHARE;
             default -> throw new IllegalArgumentException("unsupported Grafana unit: " + unit);
         };
     }

@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks.soak;
 
-import io.lockstep.benchmarks.plot.TimePlot;
+import io.lockstep.benchmarks.plot.Plot;
+import io.lockstep.benchmarks.plot.Unit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,22 +42,22 @@ public final class SoakReport implements Callable<Integer>
      * @param amount additional permitted growth, in the metric's unit.
      */
     private record Limit(
-        String name, String expression, String legend, TimePlot.Unit unit, double share, double amount)
+        String name, String expression, String legend, Unit unit, double share, double amount)
     {
     }
 
     private static final List<Limit> LIMITS = List.of(
         new Limit("heap after a collection", "min_over_time(jvm_memory_used_bytes{area=\"heap\"}[10m])",
-            "{{job}} {{instance}}", TimePlot.Unit.BYTES, 0.1, 16 * MEGABYTE),
+            "{{job}} {{instance}}", Unit.BYTES, 0.1, 16 * MEGABYTE),
         // Take the maximum over all nodes, because a new leader's memory grows to that of the previous leader, which is
         // not a leak.
         new Limit("memory", "max by (job) (process_resident_memory_bytes)",
-            "{{job}}", TimePlot.Unit.BYTES, 0.1, 32 * MEGABYTE),
-        new Limit("threads", "jvm_threads_current", "{{job}} {{instance}}", TimePlot.Unit.NUMBER, 0, 3),
-        new Limit("open files", "process_open_fds", "{{job}} {{instance}}", TimePlot.Unit.NUMBER, 0.05, 10),
+            "{{job}}", Unit.BYTES, 0.1, 32 * MEGABYTE),
+        new Limit("threads", "jvm_threads_current", "{{job}} {{instance}}", Unit.NUMBER, 0, 3),
+        new Limit("open files", "process_open_fds", "{{job}} {{instance}}", Unit.NUMBER, 0.05, 10),
         // The log and the event recording are purged in segments of 64 MB.
         new Limit("folder", "lockstep_folder_bytes{folder=~\"data.dir|journal.dir\"}",
-            "{{folder}} {{instance}}", TimePlot.Unit.BYTES, 0.1, 3 * 64 * MEGABYTE));
+            "{{folder}} {{instance}}", Unit.BYTES, 0.1, 3 * 64 * MEGABYTE));
 
     @Option(names = "--prometheus", required = true, paramLabel = "URL", description = "Prometheus server.")
     private URI prometheus;
@@ -92,28 +93,28 @@ public final class SoakReport implements Callable<Integer>
     {
         final long nowS = System.currentTimeMillis() / 1000;
         final PrometheusClient figures = new PrometheusClient(prometheus, nowS - minutes * 60, nowS);
-        final List<TimePlot.Panel> essential = new ArrayList<>();
+        final List<Plot.Panel> essential = new ArrayList<>();
         Files.createDirectories(out);
         for (final String name : DASHBOARDS)
         {
             final Dashboard dashboard = Dashboard.read(dashboards.resolve(name + ".json"));
-            final List<TimePlot.Panel> panels = new ArrayList<>();
+            final List<Plot.Panel> panels = new ArrayList<>();
             for (final Dashboard.Panel panel : dashboard.panels())
             {
                 panels.add(panel.fill(figures));
             }
             panels.stream().filter((panel) -> ESSENTIAL.contains(panel.title())).forEach(essential::add);
-            write(name, dashboard.title(), figures, panels);
+            write(name, dashboard.title(), panels);
         }
-        write("soak", "The exchange over " + minutes + " minutes", figures, essential);
+        write("soak", "The exchange over " + minutes + " minutes", essential);
         return isCalm(figures) & (isFlat(figures) | isSteady) ? 0 : 1;
     }
 
     private void write(
-        final String name, final String title, final PrometheusClient figures, final List<TimePlot.Panel> panels)
+        final String name, final String title, final List<Plot.Panel> panels)
         throws IOException
     {
-        Files.writeString(out.resolve(name + ".svg"), TimePlot.draw(title, figures.minutes(), panels));
+        Files.writeString(out.resolve(name + ".svg"), Plot.draw(title, panels));
         print.println("picture: " + out.resolve(name + ".svg"));
     }
 

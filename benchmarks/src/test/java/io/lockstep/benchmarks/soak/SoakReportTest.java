@@ -111,7 +111,7 @@ class SoakReportTest
         {
             assertTrue(Files.exists(folder.resolve(name + ".svg")), name);
         }
-        assertTrue(Files.readString(folder.resolve("soak.svg")).contains("<path "));
+        assertTrue(Files.readString(folder.resolve("soak.svg")).contains("<polyline "));
         assertTrue(Files.readString(folder.resolve("machine.svg")).contains("&lt;b&gt;"));
     }
 

@@ -1,6 +1,8 @@
 package io.lockstep.benchmarks.compare;
 
 import io.lockstep.benchmarks.compare.BenchCore.Part;
+import io.lockstep.benchmarks.plot.Plot;
+import io.lockstep.benchmarks.plot.Unit;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -166,32 +170,34 @@ final class Report
 
     private String plot()
     {
-        final SvgPlot plot = new SvgPlot("Processor time a command, ns");
+        final List<Plot.Panel> panels = new ArrayList<>();
         GROWTH.forEach((part, title) ->
         {
-            final List<SvgPlot.Line> lines = new ArrayList<>();
+            final NavigableMap<Double, String> sizes = new TreeMap<>();
+            final List<Plot.Line> lines = new ArrayList<>();
             for (final int java : results.javas())
             {
                 final String suffix = results.javas().size() > 1 ? ", Java " + java : "";
-                lines.add(line("our core" + suffix, java, part, Engine.CORE));
-                lines.add(line("exchange-core" + suffix, java, part, Engine.EXCHANGE_CORE));
+                lines.add(line("our core" + suffix, java, part, Engine.CORE, sizes));
+                lines.add(line("exchange-core" + suffix, java, part, Engine.EXCHANGE_CORE, sizes));
             }
-            lines.removeIf((line) -> line.points().isEmpty());
-            plot.add(title, lines);
+            lines.removeIf((line) -> 0 == line.y().length);
+            panels.add(new Plot.Panel(title, new Plot.Axis(sizes), Plot.Axis.above(lines, Unit.NUMBER), lines));
         });
-        return plot.toString();
+        return Plot.draw("Processor time a command, ns", panels);
     }
 
-    private SvgPlot.Line line(final String name, final int java, final Part part, final Engine engine)
+    /** Adds the sizes of the line's streams to the labels of the x axis, on which they are evenly spaced. */
+    private Plot.Line line(
+        final String name, final int java, final Part part, final Engine engine, final Map<Double, String> sizes)
     {
-        final Map<String, Double> points = new LinkedHashMap<>();
+        final List<Double> medians = new ArrayList<>();
         for (final String stream : results.streams(java, part.key()))
         {
-            final List<String> values = results.values(java, part.key(), stream, engine.key(), "cpu_ns");
-            final long number = Long.parseLong(stream.substring(stream.lastIndexOf('-') + 1));
-            points.put(number >= 1_000_000 ? number / 1_000_000 + "M" : number >= 1000 ? number / 1000 + "k" :
-                Long.toString(number), RoundValues.of(values).median());
+            sizes.put((double)medians.size(),
+                Unit.NUMBER.text(Long.parseLong(stream.substring(stream.lastIndexOf('-') + 1))));
+            medians.add(RoundValues.of(results.values(java, part.key(), stream, engine.key(), "cpu_ns")).median());
         }
-        return new SvgPlot.Line(name, points, !engine.isOurs);
+        return Plot.Line.upTo(medians.size() - 1, name, medians.stream().mapToDouble(Double::doubleValue).toArray());
     }
 }

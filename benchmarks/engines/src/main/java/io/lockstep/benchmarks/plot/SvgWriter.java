@@ -7,7 +7,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /** A streaming writer for one SVG document. Single-threaded. */
-public final class SvgWriter
+final class SvgWriter
 {
     private static final int TEXT_DROP = 4;
 
@@ -15,7 +15,7 @@ public final class SvgWriter
     private final XMLStreamWriter xml;
 
     /** Begins a document with a white background. Sizes are in pixels. */
-    public SvgWriter(final int width, final int height, final int fontSize)
+    SvgWriter(final int width, final int height, final int fontSize)
     {
         try
         {
@@ -32,7 +32,7 @@ public final class SvgWriter
     }
 
     /** Writes text that is vertically centred on {@code y}. {@code anchor} is start, middle or end. */
-    public void text(final double x, final double y, final String anchor, final String text)
+    void text(final double x, final double y, final String anchor, final String text)
     {
         try
         {
@@ -48,7 +48,7 @@ public final class SvgWriter
     }
 
     /** Writes an empty element. {@code namesAndValues} alternates attribute names and values. */
-    public void element(final String name, final Object... namesAndValues)
+    void element(final String name, final Object... namesAndValues)
     {
         try
         {
@@ -79,13 +79,13 @@ public final class SvgWriter
     }
 
     /** Formats a coordinate with one decimal. */
-    public static String decimal(final double value)
+    static String decimal(final double value)
     {
         return String.format(Locale.ROOT, "%.1f", value);
     }
 
     /** Ends the document and returns it. Nothing can be added afterwards. */
-    public String finish()
+    String finish()
     {
         try
         {

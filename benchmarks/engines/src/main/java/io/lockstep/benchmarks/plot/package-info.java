@@ -1,0 +1,2 @@
+/** Line charts as SVG images. */
+package io.lockstep.benchmarks.plot;

@@ -1,2 +1,0 @@
-/** Writes the benchmarks' plots as SVG. */
-package io.lockstep.benchmarks.plot;
