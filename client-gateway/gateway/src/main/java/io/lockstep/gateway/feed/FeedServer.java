@@ -162,11 +162,6 @@ public final class FeedServer implements AutoCloseable
             .errorHandler(errorHandler), snapshots, checkpoints, increments, System::nanoTime);
     }
 
-    public int statusPort()
-    {
-        return statusServer.port();
-    }
-
     /** Whether the feed has stopped for good. The log has the reason. */
     public boolean hasFailed()
     {

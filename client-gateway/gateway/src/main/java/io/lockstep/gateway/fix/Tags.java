@@ -6,7 +6,6 @@ public final class Tags
     public static final int BEGIN_SEQ_NO = 7;
     public static final int BEGIN_STRING = 8;
     public static final int BODY_LENGTH = 9;
-    public static final int CHECK_SUM = 10;
     public static final int END_SEQ_NO = 16;
     public static final int MSG_SEQ_NUM = 34;
     public static final int MSG_TYPE = 35;

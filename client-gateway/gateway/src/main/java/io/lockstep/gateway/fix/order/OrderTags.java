@@ -42,7 +42,6 @@ final class OrderTags
     static final int PEG_OFFSET_VALUE = 211;
     static final int REF_MSG_TYPE = 372;
     static final int EXEC_RESTATEMENT_REASON = 378;
-    static final int BUSINESS_REJECT_REF_ID = 379;
     static final int BUSINESS_REJECT_REASON = 380;
     static final int LIST_STATUS_TYPE = 429;
     static final int LIST_ORDER_STATUS = 431;

@@ -27,8 +27,6 @@ public final class LossCommand implements Runnable
 {
     /** The exit code while corrections are open. */
     public static final int OPEN = 3;
-    /** The exit code when no record exists. */
-    public static final int NO_RECORD = 4;
 
     /** Picocli mixin that selects a local exchange, or an installed bridge. */
     static final class BridgeOption
