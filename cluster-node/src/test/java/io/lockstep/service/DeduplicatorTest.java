@@ -380,7 +380,7 @@ class DeduplicatorTest
         {
             return hasIdentity(Arrays.copyOfRange(message, HEADER + kind.blockLength, message.length));
         }
-        final DeduplicationRule identity = DeduplicationRule.of(kind);
+        final DeduplicationRule identity = kind.deduplication;
         return DeduplicationRule.Scope.ADMINISTRATION == identity.scope() ||
             (DeduplicationRule.Scope.NONE != identity.scope() &&
             buffer.getLong(HEADER + identity.requestTimeOffset()) > 0);

@@ -7,7 +7,6 @@ import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
-import io.lockstep.service.ingress.CommandKind;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
@@ -124,7 +123,7 @@ class QuoteIngressTest
 
         final ServiceFixture old = new ServiceFixture().startEmpty();
         old.send(old.genesisAtFirstLevel());
-        old.send(old.setFeatureLevel(CommandKind.LEVEL_6));
+        old.send(old.setFeatureLevel(6));
         assertEquals(RejectCode.UNKNOWN_MESSAGE, code(old.send(old.asks(1001, NOW_NS, 1, 500))));
     }
 }

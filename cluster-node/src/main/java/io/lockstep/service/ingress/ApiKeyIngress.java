@@ -8,7 +8,6 @@ import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.Name;
 import io.lockstep.sbe.client.ChangeListenKeyDecoder;
 import io.lockstep.sbe.client.PutApiKeyDecoder;
-import io.lockstep.sbe.client.RevokeApiKeyDecoder;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
 import org.agrona.DirectBuffer;
@@ -16,9 +15,6 @@ import org.agrona.DirectBuffer;
 /** Decodes the commands of API keys and listen keys, and passes them to the core. Allocates nothing. */
 final class ApiKeyIngress
 {
-    private final PutApiKeyDecoder put = new PutApiKeyDecoder();
-    private final RevokeApiKeyDecoder revoke = new RevokeApiKeyDecoder();
-    private final ChangeListenKeyDecoder listen = new ChangeListenKeyDecoder();
     private final ApiKeyState key = new ApiKeyState();
     private final ExchangeStateMachine core;
 
@@ -27,20 +23,8 @@ final class ApiKeyIngress
         this.core = core;
     }
 
-    /** @param requestedBy empty unless the command is attributed. */
-    CommandOutcome apply(final CommandDecoder decoder, final DirectBuffer buffer, final Name requestedBy)
+    CommandOutcome changeListenKey(final ChangeListenKeyDecoder listen)
     {
-        if (CommandKind.PUT_API_KEY == decoder.kind())
-        {
-            return put(decoder, buffer, requestedBy);
-        }
-        if (CommandKind.REVOKE_API_KEY == decoder.kind())
-        {
-            revoke.wrap(buffer, decoder.body(), decoder.blockLength(), decoder.version());
-            return core.revokeApiKey(revoke.digestHigh(), revoke.digestLow());
-        }
-
-        listen.wrap(buffer, decoder.body(), decoder.blockLength(), decoder.version());
         key.reset(listen.digestHigh(), listen.digestLow());
         key.accountId = listen.accountId();
         key.version = listen.keyVersion();
@@ -48,10 +32,11 @@ final class ApiKeyIngress
         return core.changeListenKey(ListenKeyAction.of(listen.actionRaw()), key);
     }
 
-    private CommandOutcome put(final CommandDecoder decoder, final DirectBuffer buffer, final Name requestedBy)
+    /** @param requestedBy empty unless the command is attributed. */
+    CommandOutcome put(final PutApiKeyDecoder put, final Name requestedBy)
     {
-        final int body = decoder.body();
-        put.wrap(buffer, body, decoder.blockLength(), decoder.version());
+        final DirectBuffer buffer = put.buffer();
+        final int body = put.offset();
         final ApiKeyAction action = ApiKeyAction.of(put.actionRaw());
         key.reset(put.digestHigh(), put.digestLow());
         key.accountId = put.accountId();

@@ -7,6 +7,7 @@ import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.common.GroupSizeEncodingDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
 
 import java.nio.ByteOrder;
 
@@ -18,6 +19,7 @@ final class CommandDecoder
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
+    private DirectBuffer source;
     private CommandKind kind;
     private int templateId;
     private int blockLength;
@@ -59,6 +61,7 @@ final class CommandDecoder
         {
             return RejectCode.MALFORMED_MESSAGE;
         }
+        source = buffer;
         kind = known;
         body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         limit = offset + length;
@@ -96,6 +99,18 @@ final class CommandDecoder
     int bodyLength()
     {
         return limit - body;
+    }
+
+    /** Points a message's decoder at the command. Valid only after {@link #wrap} returned NONE. */
+    <M extends MessageDecoderFlyweight> M read(final M message)
+    {
+        message.wrap(source, body, blockLength, version);
+        return message;
+    }
+
+    DirectBuffer buffer()
+    {
+        return source;
     }
 
     /** Valid only after {@link #wrap} returned NONE. */

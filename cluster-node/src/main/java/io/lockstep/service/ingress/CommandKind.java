@@ -1,5 +1,8 @@
 package io.lockstep.service.ingress;
 
+import io.lockstep.core.types.ClosureReason;
+import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
@@ -9,18 +12,23 @@ import io.lockstep.sbe.client.CancelAllAfterDecoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.CancelOrderListDecoder;
 import io.lockstep.sbe.client.ChangeListenKeyDecoder;
+import io.lockstep.sbe.client.ChangeListenKeyEncoder;
 import io.lockstep.sbe.client.CloseExchangeDecoder;
+import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalDecoder;
 import io.lockstep.sbe.client.CreateAccountDecoder;
 import io.lockstep.sbe.client.CreateAssetDecoder;
 import io.lockstep.sbe.client.CreateInstrumentDecoder;
 import io.lockstep.sbe.client.DecideApprovalDecoder;
+import io.lockstep.sbe.client.DecideApprovalEncoder;
 import io.lockstep.sbe.client.DepositDecoder;
 import io.lockstep.sbe.client.GenesisAtLevelDecoder;
+import io.lockstep.sbe.client.GenesisAtLevelEncoder;
 import io.lockstep.sbe.client.GenesisDecoder;
 import io.lockstep.sbe.client.HaltTradingDecoder;
 import io.lockstep.sbe.client.HoldWithdrawalDecoder;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
+import io.lockstep.sbe.client.ListedOrderDecoder;
 import io.lockstep.sbe.client.MassCancelDecoder;
 import io.lockstep.sbe.client.MoveOrderDecoder;
 import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
@@ -32,151 +40,292 @@ import io.lockstep.sbe.client.OpenExchangeDecoder;
 import io.lockstep.sbe.client.OrderOptionsDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.sbe.client.PutApiKeyDecoder;
+import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.client.ResumeTradingDecoder;
 import io.lockstep.sbe.client.RevokeApiKeyDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleDecoder;
+import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
+import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
+import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsDecoder;
+import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
+import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashRequestDecoder;
 import io.lockstep.sbe.client.TransferDecoder;
 import io.lockstep.sbe.client.UpdateAccountDecoder;
+import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.UpdateInstrumentDecoder;
+import io.lockstep.sbe.client.UpdateInstrumentEncoder;
 import io.lockstep.sbe.client.WithdrawDecoder;
+import io.lockstep.sbe.common.AccountStatus;
+import io.lockstep.sbe.common.ApiKeyAction;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ListenKeyAction;
+import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.service.session.Principal;
-import io.lockstep.service.session.Role;
+import org.agrona.sbe.MessageDecoderFlyweight;
+
+import java.util.Objects;
+import java.util.function.Consumer;
+
+import static io.lockstep.service.ingress.AdminFields.instrumentIdOrAll;
+import static io.lockstep.service.ingress.AdminFields.isKnownFlag;
+import static io.lockstep.service.ingress.AdminFields.isTrue;
+import static io.lockstep.service.ingress.AdminFields.knownLevel;
+import static io.lockstep.service.ingress.CommandRow.administration;
+import static io.lockstep.service.ingress.CommandRow.command;
+import static io.lockstep.service.ingress.CommandRow.envelope;
+import static io.lockstep.service.ingress.CommandScript.FUNDS;
+import static io.lockstep.service.ingress.CommandScript.INSTRUMENT;
+import static io.lockstep.service.ingress.CommandScript.MAKER;
+import static io.lockstep.service.ingress.CommandScript.NULL;
+import static io.lockstep.service.ingress.CommandScript.PRICE;
+import static io.lockstep.service.ingress.CommandScript.QUOTE;
+import static io.lockstep.service.ingress.CommandScript.TAKER;
+import static io.lockstep.service.ingress.DeduplicationRule.ABSENT;
+import static io.lockstep.service.ingress.DeduplicationRule.Scope.CHANGE;
+import static io.lockstep.service.ingress.DeduplicationRule.Scope.COMPLETION;
+import static io.lockstep.service.ingress.DeduplicationRule.Scope.KEY;
+import static io.lockstep.service.ingress.DeduplicationRule.Scope.MONEY;
+import static io.lockstep.service.ingress.DeduplicationRule.Scope.MOVE;
+import static io.lockstep.service.ingress.DeduplicationRule.Scope.NONE;
+import static io.lockstep.service.ingress.DeduplicationRule.Scope.ORDER;
+import static io.lockstep.service.ingress.DeduplicationRule.Scope.QUOTES;
+import static io.lockstep.service.session.Role.ADMIN;
+import static io.lockstep.service.session.Role.BRIDGE;
+import static io.lockstep.service.session.Role.CASHIER;
+import static io.lockstep.service.session.Role.GATEWAY;
+import static io.lockstep.service.session.Role.TRADER;
 
 /**
- * The commands of the client protocol, each with its template id, block length, account id offset and permitted roles.
- * A TRADER may send a command only for its own accounts.
+ * The commands of the client protocol, one {@link CommandRow} each. The warm-up applies the samples in the order of the
+ * rows. A command without a sample depends on other commands, and is a step of {@link CommandScript}.
  */
 public enum CommandKind
 {
-    NEW_ORDER(NewOrderDecoder.TEMPLATE_ID, NewOrderDecoder.BLOCK_LENGTH,
-        NewOrderDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    NEW_ORDER_AGAIN(CommandKind.LEVEL_1, NewOrderAgainDecoder.TEMPLATE_ID, NewOrderAgainDecoder.BLOCK_LENGTH,
-        NewOrderAgainDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    CANCEL_ORDER(CancelOrderDecoder.TEMPLATE_ID, CancelOrderDecoder.BLOCK_LENGTH,
-        CancelOrderDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    REPLACE_ORDER(ReplaceOrderDecoder.TEMPLATE_ID, ReplaceOrderDecoder.BLOCK_LENGTH,
-        ReplaceOrderDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    AMEND_ORDER_QUANTITY(AmendOrderQuantityDecoder.TEMPLATE_ID, AmendOrderQuantityDecoder.BLOCK_LENGTH,
-        AmendOrderQuantityDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    AMEND_AND_RENAME_ORDER(CommandKind.LEVEL_1, AmendAndRenameOrderDecoder.TEMPLATE_ID,
-        AmendAndRenameOrderDecoder.BLOCK_LENGTH, AmendAndRenameOrderDecoder.accountIdEncodingOffset(),
-        Role.TRADER, Role.GATEWAY),
-    MOVE_ORDER(MoveOrderDecoder.TEMPLATE_ID, MoveOrderDecoder.BLOCK_LENGTH,
-        MoveOrderDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    REPLACE_QUOTES(CommandKind.LEVEL_7, ReplaceQuotesDecoder.TEMPLATE_ID, ReplaceQuotesDecoder.BLOCK_LENGTH,
-        ReplaceQuotesDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    MASS_CANCEL(MassCancelDecoder.TEMPLATE_ID, MassCancelDecoder.BLOCK_LENGTH,
-        MassCancelDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    NEW_ORDER_LIST(CommandKind.LEVEL_1, NewOrderListDecoder.TEMPLATE_ID, NewOrderListDecoder.BLOCK_LENGTH,
-        NewOrderListDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    NEW_LINKED_ORDERS(CommandKind.LEVEL_3, NewLinkedOrdersDecoder.TEMPLATE_ID, NewLinkedOrdersDecoder.BLOCK_LENGTH,
-        NewLinkedOrdersDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    CANCEL_ORDER_LIST(CommandKind.LEVEL_1, CancelOrderListDecoder.TEMPLATE_ID, CancelOrderListDecoder.BLOCK_LENGTH,
-        CancelOrderListDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    NEW_TRAILING_STOP(CommandKind.LEVEL_2, NewTrailingStopDecoder.TEMPLATE_ID, NewTrailingStopDecoder.BLOCK_LENGTH,
-        NewTrailingStopDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    CANCEL_ALL_AFTER(CommandKind.LEVEL_1, CancelAllAfterDecoder.TEMPLATE_ID, CancelAllAfterDecoder.BLOCK_LENGTH,
-        CancelAllAfterDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    ORDER_QUERY(OrderQueryDecoder.TEMPLATE_ID, OrderQueryDecoder.BLOCK_LENGTH,
-        OrderQueryDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY),
-    CREATE_ACCOUNT(CreateAccountDecoder.TEMPLATE_ID, CreateAccountDecoder.BLOCK_LENGTH,
-        CreateAccountDecoder.accountIdEncodingOffset(), Role.CASHIER, Role.ADMIN),
-    DEPOSIT(DepositDecoder.TEMPLATE_ID, DepositDecoder.BLOCK_LENGTH,
-        DepositDecoder.accountIdEncodingOffset(), Role.CASHIER),
-    WITHDRAW(WithdrawDecoder.TEMPLATE_ID, WithdrawDecoder.BLOCK_LENGTH,
-        WithdrawDecoder.accountIdEncodingOffset(), Role.CASHIER),
-    UPDATE_ACCOUNT(UpdateAccountDecoder.TEMPLATE_ID, UpdateAccountDecoder.BLOCK_LENGTH,
-        UpdateAccountDecoder.accountIdEncodingOffset(), Role.ADMIN),
-    TRANSFER(TransferDecoder.TEMPLATE_ID, TransferDecoder.BLOCK_LENGTH,
-        TransferDecoder.accountIdEncodingOffset(), Role.CASHIER),
-    HOLD_WITHDRAWAL(HoldWithdrawalDecoder.TEMPLATE_ID, HoldWithdrawalDecoder.BLOCK_LENGTH,
-        HoldWithdrawalDecoder.accountIdEncodingOffset(), Role.CASHIER),
-    COMPLETE_WITHDRAWAL(CompleteWithdrawalDecoder.TEMPLATE_ID, CompleteWithdrawalDecoder.BLOCK_LENGTH,
-        CompleteWithdrawalDecoder.accountIdEncodingOffset(), Role.CASHIER),
-    ADJUST_BALANCE(AdjustBalanceDecoder.TEMPLATE_ID, AdjustBalanceDecoder.BLOCK_LENGTH,
-        AdjustBalanceDecoder.accountIdEncodingOffset(), Role.ADMIN),
-    BALANCE_QUERY(BalanceQueryDecoder.TEMPLATE_ID, BalanceQueryDecoder.BLOCK_LENGTH,
-        BalanceQueryDecoder.accountIdEncodingOffset(), Role.TRADER, Role.GATEWAY, Role.CASHIER),
-    GENESIS(GenesisDecoder.TEMPLATE_ID, GenesisDecoder.BLOCK_LENGTH, CommandKind.NO_ACCOUNT, Role.ADMIN),
-    GENESIS_AT_LEVEL(GenesisAtLevelDecoder.TEMPLATE_ID, GenesisAtLevelDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    SET_FEATURE_LEVEL(SetFeatureLevelDecoder.TEMPLATE_ID, SetFeatureLevelDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    CREATE_ASSET(CreateAssetDecoder.TEMPLATE_ID, CreateAssetDecoder.BLOCK_LENGTH, CommandKind.NO_ACCOUNT, Role.ADMIN),
-    CREATE_INSTRUMENT(CreateInstrumentDecoder.TEMPLATE_ID, CreateInstrumentDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    SET_INSTRUMENT_STATUS(SetInstrumentStatusDecoder.TEMPLATE_ID, SetInstrumentStatusDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    HALT_TRADING(CommandKind.LEVEL_4, HaltTradingDecoder.TEMPLATE_ID, HaltTradingDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    RESUME_TRADING(CommandKind.LEVEL_7, ResumeTradingDecoder.TEMPLATE_ID, ResumeTradingDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    UPDATE_INSTRUMENT(CommandKind.LEVEL_7, UpdateInstrumentDecoder.TEMPLATE_ID, UpdateInstrumentDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    SET_FEES(SetFeesDecoder.TEMPLATE_ID, SetFeesDecoder.BLOCK_LENGTH, CommandKind.NO_ACCOUNT, Role.ADMIN),
-    SET_ORDER_RATES(CommandKind.LEVEL_1, SetOrderRatesDecoder.TEMPLATE_ID, SetOrderRatesDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    SET_ORDER_LIMITS(CommandKind.LEVEL_6, SetOrderLimitsDecoder.TEMPLATE_ID, SetOrderLimitsDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    CLOSE_EXCHANGE(CommandKind.LEVEL_7, CloseExchangeDecoder.TEMPLATE_ID, CloseExchangeDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    OPEN_EXCHANGE(CommandKind.LEVEL_7, OpenExchangeDecoder.TEMPLATE_ID, OpenExchangeDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    SET_APPROVAL_RULE(CommandKind.LEVEL_7, SetApprovalRuleDecoder.TEMPLATE_ID, SetApprovalRuleDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    DECIDE_APPROVAL(CommandKind.LEVEL_7, DecideApprovalDecoder.TEMPLATE_ID, DecideApprovalDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    /** An envelope. The sender needs the rights for the inner command. */
-    ORDER_OPTIONS(CommandKind.LEVEL_6, OrderOptionsDecoder.TEMPLATE_ID, OrderOptionsDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT),
-    /** An envelope. The sender needs the rights for the inner command. */
-    ATTRIBUTED_COMMAND(CommandKind.LEVEL_4, AttributedCommandDecoder.TEMPLATE_ID, AttributedCommandDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT),
-    /** An envelope. The sender needs one of these roles and the rights for the inner command. */
-    IDEMPOTENT_COMMAND(CommandKind.LEVEL_5, IdempotentCommandDecoder.TEMPLATE_ID, IdempotentCommandDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.GATEWAY, Role.CASHIER, Role.ADMIN),
-    REJECT_REQUEST(CommandKind.LEVEL_5, RejectRequestDecoder.TEMPLATE_ID, RejectRequestDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.GATEWAY),
-    PUT_API_KEY(CommandKind.LEVEL_7, PutApiKeyDecoder.TEMPLATE_ID, PutApiKeyDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.GATEWAY, Role.ADMIN),
-    REVOKE_API_KEY(CommandKind.LEVEL_7, RevokeApiKeyDecoder.TEMPLATE_ID, RevokeApiKeyDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.GATEWAY, Role.ADMIN),
-    CHANGE_LISTEN_KEY(CommandKind.LEVEL_7, ChangeListenKeyDecoder.TEMPLATE_ID, ChangeListenKeyDecoder.BLOCK_LENGTH,
-        ChangeListenKeyDecoder.accountIdEncodingOffset(), Role.GATEWAY),
-    STATE_HASH_REQUEST(StateHashRequestDecoder.TEMPLATE_ID, StateHashRequestDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.ADMIN),
-    SETTLEMENT_ACK(SettlementAckDecoder.TEMPLATE_ID, SettlementAckDecoder.BLOCK_LENGTH,
-        CommandKind.NO_ACCOUNT, Role.BRIDGE);
+    NEW_ORDER(command(NewOrderDecoder::new, TRADER, GATEWAY)
+        .account(NewOrderDecoder.accountIdEncodingOffset()).takesOptions()
+        .deduplicated(ORDER, NewOrderDecoder.requestTimeNsEncodingOffset(),
+            NewOrderDecoder.clientOrderIdEncodingOffset())
+        .handler((in) -> in.orders.newOrder())),
+    NEW_ORDER_AGAIN(command(NewOrderAgainDecoder::new, TRADER, GATEWAY).level(1)
+        .account(NewOrderAgainDecoder.accountIdEncodingOffset()).takesOptions()
+        .deduplicated(ORDER, NewOrderAgainDecoder.requestTimeNsEncodingOffset(),
+            NewOrderAgainDecoder.clientOrderIdEncodingOffset())
+        .handler((in) -> in.orders.newOrder())),
+    CANCEL_ORDER(command(CancelOrderDecoder::new, TRADER, GATEWAY)
+        .account(CancelOrderDecoder.accountIdEncodingOffset()).takesOptions()
+        .deduplicated(CHANGE, CancelOrderDecoder.requestTimeNsEncodingOffset(),
+            CancelOrderDecoder.origClientOrderIdEncodingOffset())
+        .handler((in) -> in.orders.cancelOrder())),
+    REPLACE_ORDER(command(ReplaceOrderDecoder::new, TRADER, GATEWAY)
+        .account(ReplaceOrderDecoder.accountIdEncodingOffset()).takesOptions()
+        .deduplicated(ORDER, ReplaceOrderDecoder.requestTimeNsEncodingOffset(),
+            ReplaceOrderDecoder.clientOrderIdEncodingOffset())
+        .handler((in) -> in.orders.replaceOrder())),
+    AMEND_ORDER_QUANTITY(command(AmendOrderQuantityDecoder::new, TRADER, GATEWAY)
+        .account(AmendOrderQuantityDecoder.accountIdEncodingOffset())
+        .deduplicated(CHANGE, AmendOrderQuantityDecoder.requestTimeNsEncodingOffset(),
+            AmendOrderQuantityDecoder.origClientOrderIdEncodingOffset())
+        .handler((in) -> in.orders.amendOrder())),
+    AMEND_AND_RENAME_ORDER(command(AmendAndRenameOrderDecoder::new, TRADER, GATEWAY).level(1)
+        .account(AmendAndRenameOrderDecoder.accountIdEncodingOffset())
+        .deduplicated(CHANGE, AmendAndRenameOrderDecoder.requestTimeNsEncodingOffset(),
+            AmendAndRenameOrderDecoder.origClientOrderIdEncodingOffset())
+        .handler((in) -> in.orders.amendOrder())),
+    MOVE_ORDER(command(MoveOrderDecoder::new, TRADER, GATEWAY)
+        .account(MoveOrderDecoder.accountIdEncodingOffset())
+        .deduplicated(MOVE, MoveOrderDecoder.requestTimeNsEncodingOffset(),
+            MoveOrderDecoder.origClientOrderIdEncodingOffset())
+        .handler((in) -> in.orders.moveOrder())),
+    REPLACE_QUOTES(command(ReplaceQuotesDecoder::new, TRADER, GATEWAY).level(7)
+        .account(ReplaceQuotesDecoder.accountIdEncodingOffset())
+        .deduplicated(QUOTES, ReplaceQuotesDecoder.requestTimeNsEncodingOffset(), ABSENT)
+        .handler((in) -> in.quotes.apply(in.decoder, in.decoder.buffer()))),
+    MASS_CANCEL(command(MassCancelDecoder::new, TRADER, GATEWAY)
+        .account(MassCancelDecoder.accountIdEncodingOffset())
+        .deduplicated(CHANGE, MassCancelDecoder.requestTimeNsEncodingOffset(), ABSENT)
+        .handler((in) -> in.answer(in.orders.massCancel()))),
+    NEW_ORDER_LIST(command(NewOrderListDecoder::new, TRADER, GATEWAY).level(1)
+        .account(NewOrderListDecoder.accountIdEncodingOffset()).takesOptions()
+        .deduplicated(ORDER, NewOrderListDecoder.requestTimeNsEncodingOffset(),
+            NewOrderListDecoder.clientListIdEncodingOffset())
+        .handler((in) -> in.orders.newOrderList())),
+    NEW_LINKED_ORDERS(command(NewLinkedOrdersDecoder::new, TRADER, GATEWAY).level(3)
+        .account(NewLinkedOrdersDecoder.accountIdEncodingOffset()).takesOptions()
+        .deduplicated(ORDER, NewLinkedOrdersDecoder.requestTimeNsEncodingOffset(),
+            NewLinkedOrdersDecoder.clientListIdEncodingOffset())
+        .handler((in) -> in.orders.newLinkedOrders())),
+    CANCEL_ORDER_LIST(command(CancelOrderListDecoder::new, TRADER, GATEWAY).level(1)
+        .account(CancelOrderListDecoder.accountIdEncodingOffset()).takesOptions()
+        .deduplicated(CHANGE, CancelOrderListDecoder.requestTimeNsEncodingOffset(),
+            CancelOrderListDecoder.clientListIdEncodingOffset())
+        .handler((in) -> in.orders.cancelOrderList())),
+    NEW_TRAILING_STOP(command(NewTrailingStopDecoder::new, TRADER, GATEWAY).level(2)
+        .account(NewTrailingStopDecoder.accountIdEncodingOffset()).takesOptions()
+        .deduplicated(ORDER, NewTrailingStopDecoder.requestTimeNsEncodingOffset(),
+            NewTrailingStopDecoder.orderEncodingOffset() + ListedOrderDecoder.clientOrderIdEncodingOffset())
+        .handler((in) -> in.orders.newTrailingStop())),
+    CANCEL_ALL_AFTER(command(CancelAllAfterDecoder::new, TRADER, GATEWAY).level(1)
+        .account(CancelAllAfterDecoder.accountIdEncodingOffset())
+        .deduplicated(CHANGE, CancelAllAfterDecoder.requestTimeNsEncodingOffset(), ABSENT)
+        .handler((in) -> in.answer(in.orders.cancelAllAfter()))),
+    ORDER_QUERY(command(OrderQueryDecoder::new, TRADER, GATEWAY)
+        .account(OrderQueryDecoder.accountIdEncodingOffset())
+        .deduplicated(NONE)
+        .handler((in) -> in.orders.query())),
+    CREATE_ACCOUNT(administration(CreateAccountDecoder::new).roles(CASHIER, ADMIN)
+        .account(CreateAccountDecoder.accountIdEncodingOffset())
+        .answered((core, message) -> core.createAccount(message.accountId(), message.feeGroupId()))),
+    DEPOSIT(command(DepositDecoder::new, CASHIER)
+        .account(DepositDecoder.accountIdEncodingOffset())
+        .deduplicated(MONEY, DepositDecoder.requestTimeNsEncodingOffset(), DepositDecoder.transferIdEncodingOffset())
+        .decoded((in, message) -> in.accounts.deposit(message))),
+    WITHDRAW(command(WithdrawDecoder::new, CASHIER)
+        .account(WithdrawDecoder.accountIdEncodingOffset())
+        .deduplicated(MONEY, WithdrawDecoder.requestTimeNsEncodingOffset(), WithdrawDecoder.transferIdEncodingOffset())
+        .decoded((in, message) -> in.accounts.withdraw(message))),
+    UPDATE_ACCOUNT(administration(UpdateAccountDecoder::new)
+        .account(UpdateAccountDecoder.accountIdEncodingOffset())
+        .decoded((in, message) -> in.answer(in.accounts.update(message)))
+        .sample((script) -> script.begin(new UpdateAccountEncoder())
+            .accountId(TAKER).feeGroupId(1).accountStatus(AccountStatus.NULL_VAL))),
+    TRANSFER(command(TransferDecoder::new, CASHIER)
+        .account(TransferDecoder.accountIdEncodingOffset())
+        .deduplicated(MONEY, TransferDecoder.requestTimeNsEncodingOffset(), TransferDecoder.transferIdEncodingOffset())
+        .decoded((in, message) -> in.accounts.transfer(message))),
+    HOLD_WITHDRAWAL(command(HoldWithdrawalDecoder::new, CASHIER)
+        .account(HoldWithdrawalDecoder.accountIdEncodingOffset())
+        .deduplicated(MONEY, HoldWithdrawalDecoder.requestTimeNsEncodingOffset(),
+            HoldWithdrawalDecoder.transferIdEncodingOffset())
+        .decoded((in, message) -> in.accounts.holdWithdrawal(message))),
+    COMPLETE_WITHDRAWAL(command(CompleteWithdrawalDecoder::new, CASHIER)
+        .account(CompleteWithdrawalDecoder.accountIdEncodingOffset())
+        .deduplicated(COMPLETION, CompleteWithdrawalDecoder.requestTimeNsEncodingOffset(),
+            CompleteWithdrawalDecoder.transferIdEncodingOffset())
+        .decoded((in, message) -> in.accounts.completeWithdrawal(message))),
+    ADJUST_BALANCE(command(AdjustBalanceDecoder::new, ADMIN)
+        .account(AdjustBalanceDecoder.accountIdEncodingOffset())
+        .deduplicated(MONEY, AdjustBalanceDecoder.requestTimeNsEncodingOffset(),
+            AdjustBalanceDecoder.transferIdEncodingOffset())
+        .decoded((in, message) -> in.accounts.adjustBalance(message))),
+    BALANCE_QUERY(command(BalanceQueryDecoder::new, TRADER, GATEWAY, CASHIER)
+        .account(BalanceQueryDecoder.accountIdEncodingOffset()).deduplicated(NONE)
+        .handler((in) -> in.accounts.queryBalances(in.decoder.accountId()))),
+    GENESIS(administration(GenesisDecoder::new)
+        .deduplicated(NONE)
+        .answered((core, message) -> core.genesis(message.chainId()))),
+    GENESIS_AT_LEVEL(administration(GenesisAtLevelDecoder::new)
+        .deduplicated(NONE)
+        .answered((core, message) -> core.genesis(message.chainId(), knownLevel(message.featureLevel())))
+        .sample((script) -> script.begin(new GenesisAtLevelEncoder()).chainId(1).featureLevel(FeatureLevel.LATEST))),
+    SET_FEATURE_LEVEL(administration(SetFeatureLevelDecoder::new)
+        .deduplicated(NONE)
+        .answered((core, message) -> core.setFeatureLevel(knownLevel(message.featureLevel())))),
+    CREATE_ASSET(administration(CreateAssetDecoder::new)
+        .answered((core, message) -> core.createAsset(AdminFields.asset(message)))),
+    CREATE_INSTRUMENT(administration(CreateInstrumentDecoder::new)
+        .answered((core, message) -> core.createInstrument(AdminFields.definition(message)))),
+    HALT_TRADING(administration(HaltTradingDecoder::new).level(4)
+        .answered((core, message) -> core.haltTrading())
+        .blankSample()),
+    UPDATE_INSTRUMENT(administration(UpdateInstrumentDecoder::new).level(7)
+        .answered((core, message) -> core.updateInstrument(AdminFields.update(message)))
+        .sample((script) -> script.begin(new UpdateInstrumentEncoder()).instrumentId(INSTRUMENT)
+            .tickSize(NULL).minPrice(NULL).maxPrice(3 * PRICE).lotSize(NULL).minQuantity(NULL).maxQuantity(NULL)
+            .maxNotional(NULL).maxOpenOrders(100).priceBandBps(5_000))),
+    RESUME_TRADING(administration(ResumeTradingDecoder::new).level(7)
+        .answered((core, message) -> core.resumeTrading())
+        .blankSample()),
+    SET_INSTRUMENT_STATUS(administration(SetInstrumentStatusDecoder::new)
+        .answered((core, message) ->
+            core.setInstrumentStatus(message.instrumentId(), InstrumentStatus.of(message.instrumentStatusRaw())))
+        .sample((script) -> script.begin(new SetInstrumentStatusEncoder())
+            .instrumentId(INSTRUMENT).instrumentStatus(io.lockstep.sbe.common.InstrumentStatus.TRADING))),
+    SET_FEES(administration(SetFeesDecoder::new)
+        .answered((core, message) -> core.setFees(message.feeGroupId(),
+            instrumentIdOrAll(message.instrumentId()), message.makerFeePpm(), message.takerFeePpm()))
+        .sample((script) -> script.begin(new SetFeesEncoder())
+            .feeGroupId(1).instrumentId(INSTRUMENT).makerFeePpm(500).takerFeePpm(1_500))),
+    SET_ORDER_RATES(administration(SetOrderRatesDecoder::new).level(1)
+        .answered((core, message) ->
+            core.setOrderRates(message.accountId(), message.ordersPer10Seconds(), message.ordersPerDay()))
+        .sample((script) -> script.begin(new SetOrderRatesEncoder())
+            .accountId(TAKER).ordersPer10Seconds(1_000).ordersPerDay(1_000_000))),
+    SET_ORDER_LIMITS(administration(SetOrderLimitsDecoder::new).level(6)
+        .answered((core, message) ->
+            core.setOrderLimits(instrumentIdOrAll(message.instrumentId()), AdminFields.limits(message)))
+        .sample((script) -> script.begin(new SetOrderLimitsEncoder())
+            .instrumentId(INSTRUMENT).maxAlgoOrders(10).maxAmendments(10))),
+    CLOSE_EXCHANGE(administration(CloseExchangeDecoder::new).level(7)
+        .answered((core, message) -> core.closeExchange(ClosureReason.of(message.reasonRaw()), message.idFloor()))
+        .sample((script) ->
+            script.begin(new CloseExchangeEncoder()).reason(io.lockstep.sbe.common.ClosureReason.OPERATOR))),
+    OPEN_EXCHANGE(administration(OpenExchangeDecoder::new).level(7)
+        .answered((core, message) -> core.openExchange())
+        .blankSample()),
+    SET_APPROVAL_RULE(administration(SetApprovalRuleDecoder::new).level(7)
+        .answered((core, message) ->
+            core.setApprovalRule(message.assetId(), message.adjustmentsAbove(), message.withdrawalsAbove()))
+        .sample((script) -> script.begin(new SetApprovalRuleEncoder())
+            .assetId(QUOTE).adjustmentsAbove(FUNDS).withdrawalsAbove(FUNDS))),
+    DECIDE_APPROVAL(administration(DecideApprovalDecoder::new).level(7)
+        .answered((core, message) ->
+            core.decideApproval(message.approvalId(), isTrue(message.approveRaw()), isKnownFlag(message.approveRaw())))
+        .sample(RejectCode.UNKNOWN_APPROVAL,
+            (script) -> script.begin(new DecideApprovalEncoder()).approvalId(1).approve(Bool.TRUE))),
+    /** The sender needs the rights for the inner command. */
+    ORDER_OPTIONS(envelope(OrderOptionsDecoder::new).level(6)),
+    /** The sender needs the rights for the inner command. */
+    ATTRIBUTED_COMMAND(envelope(AttributedCommandDecoder::new).level(4)),
+    /** The sender needs one of these roles and the rights for the inner command. */
+    IDEMPOTENT_COMMAND(envelope(IdempotentCommandDecoder::new).roles(GATEWAY, CASHIER, ADMIN).level(5)),
+    REJECT_REQUEST(command(RejectRequestDecoder::new, GATEWAY).level(5)
+        .deduplicated(KEY)
+        .handler((in) -> in.deduplicator.onRejectRequest())),
+    PUT_API_KEY(administration(PutApiKeyDecoder::new).roles(GATEWAY, ADMIN).level(7)
+        .decoded((in, message) -> in.answer(in.apiKeys.put(message, in.attribution.requestedBy())))
+        .sample((script) -> script.begin(new PutApiKeyEncoder())
+            .accountId(MAKER).action(ApiKeyAction.IMPORT).name("scratch").sealedBytes(1))),
+    CHANGE_LISTEN_KEY(administration(ChangeListenKeyDecoder::new).roles(GATEWAY).level(7)
+        .account(ChangeListenKeyDecoder.accountIdEncodingOffset())
+        .decoded((in, message) -> in.answer(in.apiKeys.changeListenKey(message)))
+        .sample((script) -> script.begin(new ChangeListenKeyEncoder())
+            .accountId(MAKER).keyVersion(1).action(ListenKeyAction.OPEN))),
+    REVOKE_API_KEY(administration(RevokeApiKeyDecoder::new).roles(GATEWAY, ADMIN).level(7)
+        .answered((core, message) -> core.revokeApiKey(message.digestHigh(), message.digestLow()))
+        .blankSample()),
+    STATE_HASH_REQUEST(administration(StateHashRequestDecoder::new)
+        .deduplicated(NONE)
+        .handler(CommandHandlers::takeStateHash)
+        .blankSample()),
+    SETTLEMENT_ACK(command(SettlementAckDecoder::new, BRIDGE)
+        .deduplicated(NONE)
+        .decoded((in, message) -> in.events.acknowledge(message.eventSeq(), message.position())));
 
     static final int NO_ACCOUNT = -1;
-    /** Feature levels. A command without a level belongs to the first release. */
-    static final int LEVEL_1 = 1;
-    static final int LEVEL_2 = 2;
-    static final int LEVEL_3 = 3;
-    static final int LEVEL_4 = 4;
-    static final int LEVEL_5 = 5;
-    public static final int LEVEL_6 = 6;
-    static final int LEVEL_7 = 7;
 
     private static final CommandKind[] BY_TEMPLATE_ID = new CommandKind[1 << Byte.SIZE];
 
-    /** The lowest {@link io.lockstep.sbe.FeatureLevel} at which the cluster accepts the command. */
+    public final int templateId;
+    /** The lowest {@link FeatureLevel} at which the cluster accepts the command. */
     public final int featureLevel;
     /** The minimum body length in bytes. A longer body is accepted. */
     public final int blockLength;
+    public final DeduplicationRule deduplication;
     /** Offset of the account id in its body, or {@link #NO_ACCOUNT}. */
     final int accountIdOffset;
-    public final int templateId;
+    /** Null for an envelope. */
+    final Consumer<CommandHandlers> handler;
+    final CommandRow<?> row;
     private final int roleBits;
 
     static
@@ -187,28 +336,17 @@ public enum CommandKind
         }
     }
 
-    CommandKind(final int templateId, final int blockLength, final int accountIdOffset, final Role... roles)
+    CommandKind(final CommandRow<?> row)
     {
-        this(0, templateId, blockLength, accountIdOffset, roles);
-    }
-
-    CommandKind(
-        final int featureLevel,
-        final int templateId,
-        final int blockLength,
-        final int accountIdOffset,
-        final Role... roles)
-    {
-        this.featureLevel = featureLevel;
-        this.templateId = templateId;
-        this.blockLength = blockLength;
-        this.accountIdOffset = accountIdOffset;
-        int bits = 0;
-        for (final Role role : roles)
-        {
-            bits |= role.bit;
-        }
-        roleBits = bits;
+        final MessageDecoderFlyweight message = row.decoder.get();
+        this.row = row;
+        templateId = message.sbeTemplateId();
+        blockLength = message.sbeBlockLength();
+        featureLevel = row.featureLevel;
+        accountIdOffset = row.accountIdOffset;
+        roleBits = row.roleBits;
+        deduplication = Objects.requireNonNull(row.deduplication, name() + " needs a deduplication rule");
+        handler = row.isEnvelope ? null : Objects.requireNonNull(row.handler, name() + " needs a handler");
     }
 
     /** The command with this template id, or null. */
@@ -220,24 +358,19 @@ public enum CommandKind
     /** Whether another command follows it in the same message. */
     public boolean isEnvelope()
     {
-        return ATTRIBUTED_COMMAND == this || IDEMPOTENT_COMMAND == this || ORDER_OPTIONS == this;
+        return null == handler;
     }
 
     /** Whether it may be inside {@link #ORDER_OPTIONS}. */
     boolean takesOptions()
     {
-        return switch (this)
-        {
-            case NEW_ORDER, NEW_ORDER_AGAIN, NEW_TRAILING_STOP, NEW_ORDER_LIST, NEW_LINKED_ORDERS, REPLACE_ORDER,
-                CANCEL_ORDER, CANCEL_ORDER_LIST -> true;
-            default -> false;
-        };
+        return row.takesOptions;
     }
 
-    /** Whether a principal may send it. The account id is ignored for commands without one. */
-    boolean isAllowed(final Principal principal, final long accountId)
+    /** Whether a principal may send it. A TRADER may do so only for its own accounts. */
+    public boolean isAllowed(final Principal principal, final long accountId)
     {
-        return principal.hasAny(roleBits & ~Role.TRADER.bit) ||
-            ((roleBits & Role.TRADER.bit) != 0 && principal.tradesFor(accountId));
+        return principal.hasAny(roleBits & ~TRADER.bit) ||
+            ((roleBits & TRADER.bit) != 0 && principal.tradesFor(accountId));
     }
 }

@@ -9,17 +9,12 @@ import io.lockstep.sbe.client.BalanceQueryEncoder;
 import io.lockstep.sbe.client.CancelAllAfterEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CancelOrderListEncoder;
-import io.lockstep.sbe.client.ChangeListenKeyEncoder;
-import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.CreateAssetEncoder;
 import io.lockstep.sbe.client.CreateInstrumentEncoder;
-import io.lockstep.sbe.client.DecideApprovalEncoder;
 import io.lockstep.sbe.client.DepositEncoder;
-import io.lockstep.sbe.client.GenesisAtLevelEncoder;
 import io.lockstep.sbe.client.GenesisEncoder;
-import io.lockstep.sbe.client.HaltTradingEncoder;
 import io.lockstep.sbe.client.HoldWithdrawalEncoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.ListedOrderEncoder;
@@ -30,35 +25,19 @@ import io.lockstep.sbe.client.NewOrderAgainEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
-import io.lockstep.sbe.client.OpenExchangeEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
-import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.ReplaceQuotesEncoder;
-import io.lockstep.sbe.client.ResumeTradingEncoder;
-import io.lockstep.sbe.client.RevokeApiKeyEncoder;
-import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
-import io.lockstep.sbe.client.SetFeesEncoder;
-import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
-import io.lockstep.sbe.client.SetOrderLimitsEncoder;
-import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
-import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
-import io.lockstep.sbe.client.UpdateAccountEncoder;
-import io.lockstep.sbe.client.UpdateInstrumentEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
-import io.lockstep.sbe.common.AccountStatus;
-import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
-import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.InstrumentStatus;
-import io.lockstep.sbe.common.ListenKeyAction;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderType;
@@ -68,6 +47,8 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+import org.agrona.sbe.MessageFlyweight;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -90,15 +71,15 @@ public final class CommandScript
         }
     }
 
-    private static final long NULL = NewOrderEncoder.priceNullValue();
-    private static final long MAKER = 1001;
-    private static final long TAKER = 1002;
+    static final long NULL = NewOrderEncoder.priceNullValue();
+    static final long MAKER = 1001;
+    static final long TAKER = 1002;
     private static final int BASE = 1;
-    private static final int QUOTE = 2;
-    private static final int INSTRUMENT = 1;
-    private static final long PRICE = 1_000;
+    static final int QUOTE = 2;
+    static final int INSTRUMENT = 1;
+    static final long PRICE = 1_000;
     private static final long QUANTITY = 10;
-    private static final long FUNDS = 1_000_000_000_000_000L;
+    static final long FUNDS = 1_000_000_000_000_000L;
     private static final int TRAILING_BPS = 100;
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
@@ -117,47 +98,20 @@ public final class CommandScript
     /** The commands that an exchange gets once, or seldom. */
     public List<Step> setUp()
     {
-        return List.of(
+        final Stream<Step> market = Stream.of(
             new Step("genesis", () -> new GenesisEncoder().wrapAndApplyHeader(buffer, 0, header).chainId(1)),
             new Step("feature level", () ->
                 new SetFeatureLevelEncoder().wrapAndApplyHeader(buffer, 0, header).featureLevel(FeatureLevel.LATEST)),
-            new Step("genesis at a level", () -> new GenesisAtLevelEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .chainId(1).featureLevel(FeatureLevel.LATEST)),
             new Step("base asset", () -> asset(BASE, "BASE")),
             new Step("quote asset", () -> asset(QUOTE, "QUOTE")),
             new Step("instrument", this::instrument),
             new Step("maker", () -> new CreateAccountEncoder().wrapAndApplyHeader(buffer, 0, header).accountId(MAKER)),
             new Step("taker", () -> new CreateAccountEncoder().wrapAndApplyHeader(buffer, 0, header).accountId(TAKER)),
             new Step("maker's funds", () -> deposit(MAKER, BASE, FUNDS)),
-            new Step("taker's funds", () -> deposit(TAKER, QUOTE, FUNDS)),
-            new Step("fees", () -> new SetFeesEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .feeGroupId(1).instrumentId(INSTRUMENT).makerFeePpm(500).takerFeePpm(1_500)),
-            new Step("fee group", () -> new UpdateAccountEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .accountId(TAKER).feeGroupId(1).accountStatus(AccountStatus.NULL_VAL)),
-            new Step("order rates", () -> new SetOrderRatesEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .accountId(TAKER).ordersPer10Seconds(1_000).ordersPerDay(1_000_000)),
-            new Step("order limits", () -> new SetOrderLimitsEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instrumentId(INSTRUMENT).maxAlgoOrders(10).maxAmendments(10)),
-            new Step("approval rule", () -> new SetApprovalRuleEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .assetId(QUOTE).adjustmentsAbove(FUNDS).withdrawalsAbove(FUNDS)),
-            new Step("approval", RejectCode.UNKNOWN_APPROVAL, () ->
-                new DecideApprovalEncoder().wrapAndApplyHeader(buffer, 0, header).approvalId(1).approve(Bool.TRUE)),
-            new Step("closure", () ->
-                new CloseExchangeEncoder().wrapAndApplyHeader(buffer, 0, header).reason(ClosureReason.OPERATOR)),
-            new Step("opening", () -> new OpenExchangeEncoder().wrapAndApplyHeader(buffer, 0, header)),
-            new Step("halt", () -> new HaltTradingEncoder().wrapAndApplyHeader(buffer, 0, header)),
-            new Step("update", () -> new UpdateInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instrumentId(INSTRUMENT).tickSize(NULL).minPrice(NULL).maxPrice(3 * PRICE).lotSize(NULL)
-                .minQuantity(NULL).maxQuantity(NULL).maxNotional(NULL).maxOpenOrders(100).priceBandBps(5_000)),
-            new Step("resume", () -> new ResumeTradingEncoder().wrapAndApplyHeader(buffer, 0, header)),
-            new Step("status", () -> new SetInstrumentStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instrumentId(INSTRUMENT).instrumentStatus(InstrumentStatus.TRADING)),
-            new Step("API key", () -> new PutApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .accountId(MAKER).action(ApiKeyAction.IMPORT).name("scratch").sealedBytes(1)),
-            new Step("listen key", () -> new ChangeListenKeyEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .accountId(MAKER).keyVersion(1).action(ListenKeyAction.OPEN)),
-            new Step("revocation", () -> new RevokeApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header)),
-            new Step("state hash", () -> new StateHashRequestEncoder().wrapAndApplyHeader(buffer, 0, header)));
+            new Step("taker's funds", () -> deposit(TAKER, QUOTE, FUNDS)));
+        final Stream<Step> samples = Stream.of(CommandKind.values()).filter((kind) -> null != kind.row.sample)
+            .map((kind) -> new Step(kind.name(), kind.row.sampleResult, () -> kind.row.sample.accept(this)));
+        return Stream.concat(market, samples).toList();
     }
 
     public List<Step> round()
@@ -267,6 +221,20 @@ public final class CommandScript
     public int length()
     {
         return length;
+    }
+
+    /** Starts the message of a sample. */
+    <E extends MessageEncoderFlyweight> E begin(final E message)
+    {
+        writeHeader(message);
+        message.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH);
+        return message;
+    }
+
+    void writeHeader(final MessageFlyweight message)
+    {
+        header.wrap(buffer, 0).blockLength(message.sbeBlockLength()).templateId(message.sbeTemplateId())
+            .schemaId(message.sbeSchemaId()).version(message.sbeSchemaVersion());
     }
 
     /** Every message begins with its correlation id. An envelope's inner command follows at {@link #offset}. */

@@ -88,7 +88,7 @@ final class Deduplicator
     /** Looks up the current command. The core's time must already be advanced. */
     Identity identify(final CommandDecoder decoder, final DirectBuffer buffer)
     {
-        identity = DeduplicationRule.of(decoder.kind());
+        identity = decoder.kind().deduplication;
         command.verdict.clearResult();
         command.verdict.accountId = decoder.accountId();
         isKeyed = idempotencyKey.isPresent && Scope.NONE != identity.scope();

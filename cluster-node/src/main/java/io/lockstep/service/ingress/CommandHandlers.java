@@ -1,0 +1,108 @@
+package io.lockstep.service.ingress;
+
+import io.lockstep.core.CommandOutcome;
+import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.types.Quantities;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
+import io.lockstep.sbe.client.CancelOrderDecoder;
+import io.lockstep.sbe.client.MoveOrderDecoder;
+import io.lockstep.sbe.client.NewOrderAgainDecoder;
+import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.ReplaceOrderDecoder;
+import io.lockstep.sbe.client.ReplaceQuotesDecoder;
+import io.lockstep.service.egress.ResultPublisher;
+import io.lockstep.service.events.EventPublisher;
+import org.agrona.sbe.MessageDecoderFlyweight;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/** Runs the handler of the current command's row, and holds all that a handler may use. */
+final class CommandHandlers
+{
+    final CommandDecoder decoder;
+    final ExchangeStateMachine core;
+    final EventPublisher events;
+    final ResultPublisher replies;
+    final AttributionHandler attribution;
+    final Deduplicator deduplicator;
+    final OrderIngress orders;
+    final QuoteIngress quotes;
+    final AccountIngress accounts;
+    final ApiKeyIngress apiKeys;
+    /** By the ordinal of their kind. A decoder has state, so two services in one process must not share it. */
+    private final MessageDecoderFlyweight[] messages =
+        Arrays.stream(CommandKind.values()).map((kind) -> kind.row.decoder.get())
+        .toArray(MessageDecoderFlyweight[]::new);
+
+    CommandHandlers(
+        final CommandDecoder decoder,
+        final ExchangeStateMachine core,
+        final EventPublisher events,
+        final ResultPublisher replies,
+        final AttributionHandler attribution,
+        final Deduplicator deduplicator,
+        final OrderIngress orders,
+        final QuoteIngress quotes)
+    {
+        this.decoder = decoder;
+        this.core = core;
+        this.events = events;
+        this.replies = replies;
+        this.attribution = attribution;
+        this.deduplicator = deduplicator;
+        this.orders = orders;
+        this.quotes = quotes;
+        this.accounts = new AccountIngress(core, events, replies, deduplicator);
+        this.apiKeys = new ApiKeyIngress(core);
+    }
+
+    /**
+     * The cases are equal on purpose. The JIT compiler profiles each call site separately, so a frequent command meets
+     * only its own handler, which can be inlined.
+     */
+    void dispatch()
+    {
+        final Consumer<CommandHandlers> handler = decoder.kind().handler;
+        switch (decoder.templateId())
+        {
+            case NewOrderDecoder.TEMPLATE_ID -> handler.accept(this);
+            case NewOrderAgainDecoder.TEMPLATE_ID -> handler.accept(this);
+            case CancelOrderDecoder.TEMPLATE_ID -> handler.accept(this);
+            case ReplaceOrderDecoder.TEMPLATE_ID -> handler.accept(this);
+            case AmendOrderQuantityDecoder.TEMPLATE_ID -> handler.accept(this);
+            case MoveOrderDecoder.TEMPLATE_ID -> handler.accept(this);
+            case ReplaceQuotesDecoder.TEMPLATE_ID -> handler.accept(this);
+            default -> handler.accept(this);
+        }
+    }
+
+    /** Tells the core who sent the current command, and returns its message in the decoder of its row. */
+    @SuppressWarnings("unchecked")
+    <M extends MessageDecoderFlyweight> M begin()
+    {
+        attribution.describe(core.requester());
+        return decoder.read((M)messages[decoder.kind().ordinal()]);
+    }
+
+    void answer(final CommandOutcome outcome)
+    {
+        events.endCommand();
+        replies.result(outcome, decoder.accountId(), Quantities.NULL_VALUE, null, core.nowNs());
+    }
+
+    void takeStateHash()
+    {
+        if (0 == core.chainId())
+        {
+            replies.reject(RejectCode.NOT_INITIALISED, Quantities.NULL_VALUE, core.nowNs());
+        }
+        else
+        {
+            final long stateHash = core.takeStateHash();
+            events.endCommand();
+            replies.stateHash(stateHash);
+        }
+    }
+}
