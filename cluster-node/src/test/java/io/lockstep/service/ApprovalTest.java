@@ -221,4 +221,20 @@ class ApprovalTest
         assertEquals(UNKNOWN_APPROVAL, exchange.as("bob", exchange.decide(oldest, true)));
         assertEquals(NONE, exchange.as("bob", exchange.decide(second, true)));
     }
+
+    /** An evicted key would count as another person. */
+    @Test
+    void shouldKeepAWaitingKeyAtTheLimit()
+    {
+        exchange.as("alice", exchange.putKey("second", ADMIN, 0));
+        final long key = exchange.lastApproval().approvalId();
+        for (int i = 0; i < ExchangeLimits.MAX_APPROVALS; i++)
+        {
+            assertEquals(APPROVAL_REQUIRED, exchange.as("alice", exchange.adjust(500, "t" + i)));
+        }
+        final long last = exchange.lastApproval().approvalId();
+
+        assertEquals(SAME_PERSON, exchange.as("second", exchange.decide(last, true)));
+        assertEquals(NONE, exchange.as("bob", exchange.decide(key, true)));
+    }
 }
