@@ -3,18 +3,20 @@ package io.lockstep.client;
 import io.lockstep.sbe.client.ChangeListenKeyEncoder;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RevokeApiKeyEncoder;
+import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ListenKeyAction;
 
 /** The part of {@link ExchangeCommands} that concerns the gateways' API keys. */
 public abstract class ApiKeyCommands
 {
+    private final PutApiKeyEncoder putApiKey = new PutApiKeyEncoder();
+    private final RevokeApiKeyEncoder revokeApiKey = new RevokeApiKeyEncoder();
+    private final ChangeListenKeyEncoder changeListenKey = new ChangeListenKeyEncoder();
     private final Conversation tracker;
-    private final ApiKeyEncoder apiKeys;
 
     ApiKeyCommands(final Conversation tracker)
     {
         this.tracker = tracker;
-        this.apiKeys = new ApiKeyEncoder(tracker);
     }
 
     /**
@@ -24,7 +26,25 @@ public abstract class ApiKeyCommands
      */
     public final long putApiKey(final ApiKeyRequest request)
     {
-        return tracker.send(PutApiKeyEncoder.TEMPLATE_ID, apiKeys.put(request));
+        final int length = null == request.sealed ? 0 : request.sealed.length;
+        Arguments.given("action", request.action, ApiKeyAction.NULL_VAL);
+        Arguments.range("the length of sealed", length, 1, PutApiKeyEncoder.sealedKeyLength());
+        Arguments.range(
+            "the length of name", null == request.name ? 0 : request.name.length(), 1, PutApiKeyEncoder.nameLength());
+
+        tracker.begin(putApiKey)
+            .digestHigh(request.digestHigh)
+            .digestLow(request.digestLow)
+            .accountId(request.accountId)
+            .keyVersion(request.keyVersion)
+            .issuedTimeNs(request.issuedTimeNs)
+            .permissions(request.permissions)
+            .sealedBytes(length)
+            .action(request.action)
+            .name(request.name)
+            .issuedBy(request.issuedBy)
+            .putSealedKey(request.sealed, 0, length);
+        return tracker.send(putApiKey);
     }
 
     /**
@@ -36,7 +56,10 @@ public abstract class ApiKeyCommands
      */
     public final long revokeApiKey(final long digestHigh, final long digestLow)
     {
-        return tracker.send(RevokeApiKeyEncoder.TEMPLATE_ID, apiKeys.revoke(digestHigh, digestLow));
+        tracker.begin(revokeApiKey)
+            .digestHigh(digestHigh)
+            .digestLow(digestLow);
+        return tracker.send(revokeApiKey);
     }
 
     /**
@@ -48,6 +71,15 @@ public abstract class ApiKeyCommands
      */
     public final long changeListenKey(final ListenKeyAction action, final ApiKeyRequest key, final long openedTimeNs)
     {
-        return tracker.send(ChangeListenKeyEncoder.TEMPLATE_ID, apiKeys.changeListenKey(action, key, openedTimeNs));
+        Arguments.given("action", action, ListenKeyAction.NULL_VAL);
+
+        tracker.begin(changeListenKey)
+            .digestHigh(key.digestHigh)
+            .digestLow(key.digestLow)
+            .accountId(key.accountId)
+            .keyVersion(key.keyVersion)
+            .openedTimeNs(openedTimeNs)
+            .action(action);
+        return tracker.send(changeListenKey);
     }
 }

@@ -18,10 +18,14 @@ import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.LongHashSet;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+import java.nio.ByteOrder;
 
 /**
  * Tracks commands in flight: it sends them, resends them after a reconnect or a delay, correlates the responses, and
@@ -35,6 +39,7 @@ final class Conversation implements ClusterTransport.Receiver
     private static final int RESEND_BATCH = 512;
     private static final int REMEMBERED_ANSWERS = 8192;
 
+    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ExchangeClient.Context context;
     private final ExchangeListener listener;
     private final long resendIntervalNs;
@@ -117,6 +122,35 @@ final class Conversation implements ClusterTransport.Receiver
         return ADMINISTRATION - accountId;
     }
 
+    /**
+     * Starts a message in the next slot. The caller must write every field but the correlation id, because slots are
+     * reused.
+     */
+    <E extends MessageEncoderFlyweight> E begin(final E message)
+    {
+        messageHeader.wrap(buffer(), offset()).blockLength(message.sbeBlockLength())
+            .templateId(message.sbeTemplateId()).schemaId(message.sbeSchemaId()).version(message.sbeSchemaVersion());
+        message.wrap(buffer(), offset() + MessageHeaderEncoder.ENCODED_LENGTH);
+        return message;
+    }
+
+    long send(final MessageEncoderFlyweight message)
+    {
+        return send(message.sbeTemplateId(), correlate(message));
+    }
+
+    long sendExclusive(final MessageEncoderFlyweight message, final long accountId)
+    {
+        return sendExclusive(message.sbeTemplateId(), correlate(message), accountId);
+    }
+
+    /** Writes the correlation id, with which every command begins. Returns the length with the header. */
+    private int correlate(final MessageEncoderFlyweight message)
+    {
+        buffer().putLong(message.offset(), correlationId(), ByteOrder.LITTLE_ENDIAN);
+        return MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
+    }
+
     /** Sends the encoded command and tracks it until its response arrives. */
     long send(final int templateId, final int length)
     {
@@ -161,14 +195,14 @@ final class Conversation implements ClusterTransport.Receiver
     }
 
     /** Sends an encoded message that has no response. */
-    long sendUnanswered(final int length)
+    long sendUnanswered(final MessageEncoderFlyweight message)
     {
         if (0 != envelopeLength())
         {
             throw new IllegalArgumentException(
                 "a message without a response cannot be attributed or have an idempotency key");
         }
-        final long result = offerNext(length);
+        final long result = offerNext(MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
         return ClusterTransport.OFFERED == result ? 0 : result;
     }
 

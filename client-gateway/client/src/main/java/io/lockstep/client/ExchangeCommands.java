@@ -8,12 +8,7 @@ import io.lockstep.sbe.client.CancelAllAfterEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CancelOrderListEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalEncoder;
-import io.lockstep.sbe.client.CreateAccountEncoder;
-import io.lockstep.sbe.client.CreateAssetEncoder;
-import io.lockstep.sbe.client.CreateInstrumentEncoder;
 import io.lockstep.sbe.client.DepositEncoder;
-import io.lockstep.sbe.client.GenesisAtLevelEncoder;
-import io.lockstep.sbe.client.HaltTradingEncoder;
 import io.lockstep.sbe.client.HoldWithdrawalEncoder;
 import io.lockstep.sbe.client.MassCancelEncoder;
 import io.lockstep.sbe.client.MoveOrderEncoder;
@@ -26,15 +21,9 @@ import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.ReplaceQuotesEncoder;
-import io.lockstep.sbe.client.SetFeatureLevelEncoder;
-import io.lockstep.sbe.client.SetFeesEncoder;
-import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
-import io.lockstep.sbe.client.SetOrderRatesEncoder;
-import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
-import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
-import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import org.agrona.concurrent.EpochNanoClock;
@@ -60,11 +49,16 @@ public abstract class ExchangeCommands extends ControlCommands
     /** The account id that selects the exchange-wide limits in {@link #setOrderRates}. */
     public static final long ALL_ACCOUNTS = 0;
 
+    private final DepositEncoder deposit = new DepositEncoder();
+    private final WithdrawEncoder withdraw = new WithdrawEncoder();
+    private final TransferEncoder transfer = new TransferEncoder();
+    private final HoldWithdrawalEncoder holdWithdrawal = new HoldWithdrawalEncoder();
+    private final CompleteWithdrawalEncoder completeWithdrawal = new CompleteWithdrawalEncoder();
+    private final AdjustBalanceEncoder adjustBalance = new AdjustBalanceEncoder();
+    private final BalanceQueryEncoder balanceQuery = new BalanceQueryEncoder();
     private final Conversation tracker;
     private final EpochNanoClock epochNanoClock;
     private final OrderEncoder orders;
-    private final MoneyEncoder money;
-    private final AdminEncoder admin;
 
     ExchangeCommands(final Conversation tracker, final EpochNanoClock epochNanoClock)
     {
@@ -72,8 +66,6 @@ public abstract class ExchangeCommands extends ControlCommands
         this.tracker = tracker;
         this.epochNanoClock = epochNanoClock;
         this.orders = new OrderEncoder(tracker);
-        this.money = new MoneyEncoder(tracker);
-        this.admin = new AdminEncoder(tracker);
     }
 
     private long requestTimeNs()
@@ -426,30 +418,6 @@ public abstract class ExchangeCommands extends ControlCommands
     }
 
     /**
-     * Creates an account.
-     *
-     * @param accountId 2 or greater.
-     * @param feeGroupId 0 for each instrument's own rates.
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long createAccount(final long accountId, final int feeGroupId)
-    {
-        return tracker.send(CreateAccountEncoder.TEMPLATE_ID, admin.createAccount(accountId, feeGroupId));
-    }
-
-    /**
-     * Changes an account's status or fee group, or cancels all of its orders. The response is one result with the
-     * number of cancelled orders.
-     *
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long updateAccount(final AccountRequest request)
-    {
-        return tracker.sendExclusive(
-            UpdateAccountEncoder.TEMPLATE_ID, admin.updateAccount(request), request.accountId);
-    }
-
-    /**
      * Credits an account. The transfer id makes the command idempotent.
      *
      * @param amount in minor units of the asset.
@@ -480,9 +448,15 @@ public abstract class ExchangeCommands extends ControlCommands
         final CharSequence transferId,
         final long requestTimeNs)
     {
-        return tracker.send(
-            DepositEncoder.TEMPLATE_ID,
-            money.deposit(timeOf(requestTimeNs), accountId, assetId, amount, transferId));
+        checkMovement(accountId, assetId, transferId);
+
+        tracker.begin(deposit)
+            .accountId(accountId)
+            .amount(amount)
+            .requestTimeNs(timeOf(requestTimeNs))
+            .assetId(assetId)
+            .transferId(transferId);
+        return tracker.send(deposit);
     }
 
     /**
@@ -516,9 +490,15 @@ public abstract class ExchangeCommands extends ControlCommands
         final CharSequence transferId,
         final long requestTimeNs)
     {
-        return tracker.send(
-            WithdrawEncoder.TEMPLATE_ID,
-            money.withdraw(timeOf(requestTimeNs), accountId, assetId, amount, transferId));
+        checkMovement(accountId, assetId, transferId);
+
+        tracker.begin(withdraw)
+            .accountId(accountId)
+            .amount(amount)
+            .requestTimeNs(timeOf(requestTimeNs))
+            .assetId(assetId)
+            .transferId(transferId);
+        return tracker.send(withdraw);
     }
 
     /**
@@ -528,7 +508,17 @@ public abstract class ExchangeCommands extends ControlCommands
      */
     public final long transfer(final TransferRequest request)
     {
-        return tracker.send(TransferEncoder.TEMPLATE_ID, money.transfer(timeOf(request.requestTimeNs), request));
+        Arguments.id("toAccountId", request.toAccountId);
+        checkMovement(request.accountId, request.assetId, request.transferId);
+
+        tracker.begin(transfer)
+            .accountId(request.accountId)
+            .toAccountId(request.toAccountId)
+            .amount(request.amount)
+            .requestTimeNs(timeOf(request.requestTimeNs))
+            .assetId(request.assetId)
+            .transferId(request.transferId);
+        return tracker.send(transfer);
     }
 
     /**
@@ -564,9 +554,15 @@ public abstract class ExchangeCommands extends ControlCommands
         final CharSequence transferId,
         final long requestTimeNs)
     {
-        return tracker.send(
-            HoldWithdrawalEncoder.TEMPLATE_ID,
-            money.holdWithdrawal(timeOf(requestTimeNs), accountId, assetId, amount, transferId));
+        checkMovement(accountId, assetId, transferId);
+
+        tracker.begin(holdWithdrawal)
+            .accountId(accountId)
+            .amount(amount)
+            .requestTimeNs(timeOf(requestTimeNs))
+            .assetId(assetId)
+            .transferId(transferId);
+        return tracker.send(holdWithdrawal);
     }
 
     /**
@@ -579,9 +575,15 @@ public abstract class ExchangeCommands extends ControlCommands
     public final long completeWithdrawal(
         final long accountId, final CharSequence transferId, final boolean isSettled)
     {
-        return tracker.send(
-            CompleteWithdrawalEncoder.TEMPLATE_ID,
-            money.completeWithdrawal(requestTimeNs(), accountId, transferId, isSettled));
+        Arguments.id("accountId", accountId);
+        Arguments.requestId("transferId", transferId);
+
+        tracker.begin(completeWithdrawal)
+            .accountId(accountId)
+            .requestTimeNs(requestTimeNs())
+            .settle(isSettled ? Bool.TRUE : Bool.FALSE)
+            .transferId(transferId);
+        return tracker.send(completeWithdrawal);
     }
 
     /**
@@ -622,9 +624,17 @@ public abstract class ExchangeCommands extends ControlCommands
         final CharSequence note,
         final long requestTimeNs)
     {
-        return tracker.send(
-            AdjustBalanceEncoder.TEMPLATE_ID,
-            money.adjustBalance(timeOf(requestTimeNs), accountId, assetId, amount, transferId, note));
+        checkMovement(accountId, assetId, transferId);
+        Arguments.requestId("note", note);
+
+        tracker.begin(adjustBalance)
+            .accountId(accountId)
+            .amount(amount)
+            .requestTimeNs(timeOf(requestTimeNs))
+            .assetId(assetId)
+            .transferId(transferId)
+            .note(note);
+        return tracker.send(adjustBalance);
     }
 
     /**
@@ -634,131 +644,17 @@ public abstract class ExchangeCommands extends ControlCommands
      */
     public final long queryBalances(final long accountId)
     {
-        return tracker.send(BalanceQueryEncoder.TEMPLATE_ID, money.balanceQuery(accountId));
+        Arguments.id("accountId", accountId);
+
+        tracker.begin(balanceQuery)
+            .accountId(accountId);
+        return tracker.send(balanceQuery);
     }
 
-    /**
-     * Initializes a new cluster. It must be the first command.
-     *
-     * @param chainId identifies the event chain; unsigned, and not 0.
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long genesis(final long chainId)
+    private static void checkMovement(final long accountId, final int assetId, final CharSequence transferId)
     {
-        return genesis(chainId, io.lockstep.sbe.FeatureLevel.LATEST);
-    }
-
-    /** As {@link #genesis(long)}, at a lower feature level, such as that of nodes of an earlier release. */
-    public final long genesis(final long chainId, final int featureLevel)
-    {
-        return tracker.send(GenesisAtLevelEncoder.TEMPLATE_ID, admin.genesis(chainId, featureLevel));
-    }
-
-    /**
-     * Enables the commands that later releases added. Send it after an upgrade, once every node runs the new release.
-     *
-     * @param featureLevel at least the cluster's current level; {@link io.lockstep.sbe.FeatureLevel#LATEST} for all
-     *     commands.
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long setFeatureLevel(final int featureLevel)
-    {
-        return tracker.send(SetFeatureLevelEncoder.TEMPLATE_ID, admin.featureLevel(featureLevel));
-    }
-
-    /**
-     * Creates an asset.
-     *
-     * @param assetId 1 or greater.
-     * @param scale the decimal places of the minor unit, 0 to 18.
-     * @param code 1 to 16 characters of {@code A-Z 0-9 _}.
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long createAsset(final int assetId, final int scale, final CharSequence code)
-    {
-        return tracker.send(CreateAssetEncoder.TEMPLATE_ID, admin.createAsset(assetId, scale, code));
-    }
-
-    /**
-     * Creates an instrument.
-     *
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long createInstrument(final InstrumentRequest request)
-    {
-        return tracker.send(CreateInstrumentEncoder.TEMPLATE_ID, admin.createInstrument(request));
-    }
-
-    /**
-     * Changes an instrument's status. The response is one result with the number of cancelled orders.
-     *
-     * @param status the new status; DELISTED is final below feature level 7.
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
-    {
-        return tracker.sendExclusive(
-            SetInstrumentStatusEncoder.TEMPLATE_ID, admin.setInstrumentStatus(instrumentId, status),
-            Conversation.ADMINISTRATION);
-    }
-
-    /**
-     * Halts every instrument in which orders can trade. The response is one result. If no instrument was left to halt,
-     * the result is marked as a duplicate.
-     *
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long haltTrading()
-    {
-        return tracker.sendExclusive(
-            HaltTradingEncoder.TEMPLATE_ID, admin.haltTrading(), Conversation.ADMINISTRATION);
-    }
-
-    /**
-     * Sets fee rates, effective from the next fill.
-     *
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long setFees(final FeesRequest request)
-    {
-        return tracker.sendExclusive(
-            SetFeesEncoder.TEMPLATE_ID, admin.setFees(request), Conversation.ADMINISTRATION);
-    }
-
-    /**
-     * Limits the rate of an account's new orders, measured in cluster time.
-     *
-     * @param accountId an account, or {@link #ALL_ACCOUNTS} for the exchange-wide limits.
-     * @param ordersPer10Seconds 0 for unlimited; -1 to use the exchange-wide limit.
-     * @param ordersPerDay per UTC day; 0 for unlimited; -1 to use the exchange-wide limit.
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long setOrderRates(final long accountId, final int ordersPer10Seconds, final int ordersPerDay)
-    {
-        return tracker.sendExclusive(
-            SetOrderRatesEncoder.TEMPLATE_ID, admin.setOrderRates(accountId, ordersPer10Seconds, ordersPerDay),
-            Conversation.ADMINISTRATION);
-    }
-
-    /**
-     * Makes every node hash its state at the same log position.
-     *
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long requestStateHash()
-    {
-        return tracker.send(StateHashRequestEncoder.TEMPLATE_ID, admin.stateHashRequest());
-    }
-
-    /**
-     * Acknowledges that all sinks have durably stored the events up to {@code eventSeq}. The message has no response
-     * and is never resent.
-     *
-     * @param position the stream position after that event.
-     * @return 0, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long settlementAck(final long eventSeq, final long position)
-    {
-        return tracker.sendUnanswered(admin.settlementAck(eventSeq, position));
+        Arguments.id("accountId", accountId);
+        Arguments.id("assetId", assetId);
+        Arguments.requestId("transferId", transferId);
     }
 }
