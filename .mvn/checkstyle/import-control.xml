@@ -7,6 +7,7 @@
     <allow class="java.util.Arrays"/>
     <allow class="java.util.Objects"/>
     <allow pkg="io.lockstep.core"/>
+    <allow class="io.lockstep.feature.Feature"/>
     <subpackage name="types"><disallow class="io\.lockstep\.core\.([A-Z]|(command|memory|instrument|ubs|book|order)\.).*" regex="true"/></subpackage>
     <subpackage name="command"><disallow class="io\.lockstep\.core\.([A-Z]|(memory|instrument|ubs|book|order)\.).*" regex="true"/></subpackage>
     <subpackage name="memory">

@@ -5,6 +5,7 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -14,9 +15,6 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class InstrumentStatusHandler
 {
-    /** From this feature level on, a halt remembers each status for a resume, and a delisting can be undone. */
-    private static final int RESUMES = 7;
-
     private static final RequestId NO_REQUEST_ID = new RequestId();
 
     private final ExchangeState state;
@@ -52,7 +50,7 @@ final class InstrumentStatusHandler
         }
         final RejectCode code = null == status ? RejectCode.INVALID_ENUM_VALUE :
             null == instrument ? RejectCode.UNKNOWN_INSTRUMENT :
-            InstrumentStatus.DELISTED == instrument.status() && state.featureLevel < RESUMES ?
+            InstrumentStatus.DELISTED == instrument.status() && !Feature.RESUMABLE_MARKETS.isOn(state.featureLevel) ?
             RejectCode.INVALID_COMBINATION :
             state.isClosed() && findAuction(instrument, status) ? RejectCode.EXCHANGE_CLOSED : RejectCode.NONE;
         if (RejectCode.NONE != code)
@@ -87,7 +85,7 @@ final class InstrumentStatusHandler
             {
                 final InstrumentStatus before = instrument.status();
                 change(instrument, InstrumentStatus.HALT);
-                instrument.statusBeforeHalt(state.featureLevel >= RESUMES ? before : null);
+                instrument.statusBeforeHalt(Feature.RESUMABLE_MARKETS.isOn(state.featureLevel) ? before : null);
                 isChange = true;
             }
         }

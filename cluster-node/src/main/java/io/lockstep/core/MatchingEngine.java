@@ -13,6 +13,7 @@ import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 /**
  * Matches and closes the orders that {@link OrderCommandHandler} has accepted. Matching follows
@@ -20,15 +21,6 @@ import io.lockstep.core.ubs.UBSCore;
  */
 final class MatchingEngine
 {
-    /**
-     * From this feature level on, the open quantity of an order that is sized by a quote amount is capped, so that it
-     * fits in a long. At lower levels the value may still overflow, so that old logs replay unchanged.
-     */
-    private static final int SATURATES_LEAVES = 5;
-
-    /** From this feature level on, a prevented self-trade has an event, and an order keeps what it lost to them. */
-    private static final int RECORDS_PREVENTED_MATCHES = 6;
-
     private final ExchangeState state;
     private final UBSCore ubs;
     private final Books books;
@@ -153,7 +145,8 @@ final class MatchingEngine
     private long leavesByQuote(final Order taker, final long priceTicks, final Instrument instrument)
     {
         final long lots = affordableLots(taker, priceTicks * instrument.quotePerTickLot());
-        return state.featureLevel >= SATURATES_LEAVES ? Math.min(lots, Long.MAX_VALUE / instrument.lotSize()) : lots;
+        return Feature.SATURATED_LEAVES.isOn(state.featureLevel) ?
+            Math.min(lots, Long.MAX_VALUE / instrument.lotSize()) : lots;
     }
 
     private void fill(final Order taker, final long lots, final long priceTicks, final Instrument instrument)
@@ -202,7 +195,7 @@ final class MatchingEngine
     /** Applies the taker's self-trade prevention mode. Returns whether the taker must close. */
     private boolean endsBySelfTrade(final Order taker)
     {
-        if (state.featureLevel >= RECORDS_PREVENTED_MATCHES)
+        if (Feature.PREVENTED_MATCHES.isOn(state.featureLevel))
         {
             reportPrevented(taker);
         }
@@ -295,7 +288,7 @@ final class MatchingEngine
     private void releaseReduced(
         final Order order, final long lots, final long releasedAmount, final CloseReason reason)
     {
-        if (CloseReason.SELF_TRADE == reason && state.featureLevel >= RECORDS_PREVENTED_MATCHES)
+        if (CloseReason.SELF_TRADE == reason && Feature.PREVENTED_MATCHES.isOn(state.featureLevel))
         {
             state.memory.addToCounters(order, lots, 0);
         }

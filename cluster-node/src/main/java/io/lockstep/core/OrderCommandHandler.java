@@ -21,6 +21,7 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -31,11 +32,6 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class OrderCommandHandler
 {
-    /** From this feature level on, untriggered stops and the orders of a list can be amended. */
-    private static final int AMENDS_CONTINGENT_ORDERS = 6;
-    /** From this feature level on, a replacement in a chain must state the chain's filled quantity. */
-    private static final int GUARDS_CHAINS = 7;
-
     private final ExchangeState state;
     private final UBSCore ubs;
     private final MatchingEngine engine;
@@ -334,7 +330,7 @@ final class OrderCommandHandler
     private boolean hasMissedFill(final OrderOptions options)
     {
         if (null == options || OrderOptions.CHAIN_STRATEGY_TYPE != options.strategyType ||
-            state.featureLevel < GUARDS_CHAINS)
+            !Feature.GUARDED_CHAINS.isOn(state.featureLevel))
         {
             return false;
         }
@@ -528,7 +524,7 @@ final class OrderCommandHandler
 
     private boolean isAmendable()
     {
-        if (state.featureLevel < AMENDS_CONTINGENT_ORDERS)
+        if (!Feature.CONTINGENT_AMENDMENTS.isOn(state.featureLevel))
         {
             return !target.isWaiting() && !engine.isLinked(target);
         }

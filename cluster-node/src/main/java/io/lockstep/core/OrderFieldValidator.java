@@ -7,15 +7,13 @@ import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /** Validates the combination of fields that each order type allows. The table is in docs/trading/orders.md. */
 final class OrderFieldValidator
 {
-    /** From this feature level on, a stop order with a limit price may be an iceberg. */
-    private static final int HAS_ICEBERG_STOPS = 6;
-
     private OrderFieldValidator()
     {
     }
@@ -97,7 +95,7 @@ final class OrderFieldValidator
         if (OrderType.STOP_LOSS_LIMIT == order.orderType || OrderType.TAKE_PROFIT_LIMIT == order.orderType)
         {
             return hasPriceAndQuantity(order) &&
-                (NULL_VALUE == order.displayQuantity || (rests(order) && featureLevel >= HAS_ICEBERG_STOPS));
+                (NULL_VALUE == order.displayQuantity || (rests(order) && Feature.ICEBERG_STOPS.isOn(featureLevel)));
         }
         final boolean hasQuantity = NULL_VALUE != order.quantity;
         final boolean hasQuoteQuantity = NULL_VALUE != order.quoteQuantity;

@@ -18,6 +18,7 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 import java.util.Arrays;
 
@@ -31,15 +32,6 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class OrderListHandler
 {
-    /** From this feature level on, all orders of a list must fit under the order rate limits. */
-    private static final int COUNTS_ALL_ORDERS = 3;
-
-    /** From this feature level on, OPO and OPOCO lists exist. */
-    private static final int HAS_OPO = 6;
-
-    /** From this feature level on, the limit price of an OCO pair must be beyond the last trade price. */
-    private static final int CHECKS_LIMIT_AGAINST_LAST = 6;
-
     private final ExchangeState state;
     private final UBSCore ubs;
     private final MatchingEngine engine;
@@ -104,7 +96,7 @@ final class OrderListHandler
             return RejectCode.INVALID_REQUEST_ID;
         }
         if (null == command.contingencyType ||
-            (command.contingencyType.isSizedByProceeds() && state.featureLevel < HAS_OPO))
+            (command.contingencyType.isSizedByProceeds() && !Feature.OPO_LISTS.isOn(state.featureLevel)))
         {
             return RejectCode.INVALID_ENUM_VALUE;
         }
@@ -260,7 +252,7 @@ final class OrderListHandler
     private boolean isBeyondLastPrice(final PlaceOrder command, final OrderDraft draft)
     {
         final long lastTicks = draft.instrument.lastTradePriceTicks();
-        if (state.featureLevel < CHECKS_LIMIT_AGAINST_LAST || OrderType.LIMIT_MAKER != draft.orderType ||
+        if (!Feature.OCO_PRICE_CHECK.isOn(state.featureLevel) || OrderType.LIMIT_MAKER != draft.orderType ||
             command.isPegged() || NULL_VALUE == lastTicks)
         {
             return true;
@@ -271,7 +263,7 @@ final class OrderListHandler
     private RejectCode checkOwner(final PlaceOrderList command, final int count)
     {
         // Lower feature levels let a list exceed an order rate limit, and their logs must replay unchanged.
-        final int counted = state.featureLevel >= COUNTS_ALL_ORDERS ? count : 1;
+        final int counted = Feature.LIST_COUNTS_ALL_ORDERS.isOn(state.featureLevel) ? count : 1;
         for (int i = 0; i < count; i++)
         {
             final RejectCode code = orderHandler.checkOwner(command.orders[i], drafts[i], counted);

@@ -15,6 +15,7 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -24,9 +25,6 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class OrderRules
 {
-    /** From this feature level on, the hold of a trailing market buy covers its trailing distance. */
-    private static final int HOLDS_TRAILING_DISTANCE = 6;
-
     private final ExchangeState state;
     private final UBSCore ubs;
     private final FillPlanner planner;
@@ -316,7 +314,7 @@ final class OrderRules
         {
             return notional;
         }
-        if (0 == draft.trailingBps || state.featureLevel < HOLDS_TRAILING_DISTANCE)
+        if (0 == draft.trailingBps || !Feature.TRAILING_HOLD.isOn(state.featureLevel))
         {
             return withMargin(notional);
         }

@@ -8,13 +8,11 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 /** Settles a fill between the buyer, the seller and the revenue account. Each asset's total balance is unchanged. */
 final class Settlement
 {
-    /** From this feature level on, an order's first fill is taken off the counts of the order rate limits. */
-    private static final int COUNTS_UNFILLED_ORDERS = 6;
-
     private final ExchangeState state;
     private final UBSCore ubs;
     private final FeeTable fees;
@@ -64,7 +62,7 @@ final class Settlement
         trade.seller = seller;
         trade.takerSide = taker.side();
         trade.isAuction = isAuction;
-        trade.isCreditingFirstFills = state.featureLevel >= COUNTS_UNFILLED_ORDERS;
+        trade.isCreditingFirstFills = Feature.UNFILLED_ORDER_COUNT.isOn(state.featureLevel);
 
         ubs.settleDebit(buyer.payHandle(), quoteAmount, buyerRefund, trade.buyerQuote);
         ubs.settleCredit(buyer.receiveHandle(), baseAmount - buyerFee, trade.buyerBase);

@@ -13,6 +13,7 @@ import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.feature.Feature;
 
 /**
  * Triggers the stop orders that trades have reached, starts trailing stops, and activates pending orders. A triggered
@@ -20,12 +21,6 @@ import io.lockstep.core.types.TimeInForce;
  */
 final class StopTrigger
 {
-    /**
-     * From this feature level on, every trade is compared with the stop prices. At lower levels only an order's last
-     * trade is, so a sweep can pass a stop price without triggering it.
-     */
-    private static final int SEES_EVERY_TRADE = 6;
-
     private final ExchangeState state;
     private final Books books;
     private final MatchingEngine engine;
@@ -57,7 +52,7 @@ final class StopTrigger
     /** Queues the stops that the last trade has reached. They trigger when the current order has finished matching. */
     void queueReached(final Instrument instrument)
     {
-        if (state.featureLevel < SEES_EVERY_TRADE)
+        if (!Feature.STOPS_SEE_EVERY_TRADE.isOn(state.featureLevel))
         {
             return;
         }

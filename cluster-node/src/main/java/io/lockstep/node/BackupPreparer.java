@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.feature.Feature;
 import io.lockstep.node.storage.DataDirLock;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.StorageContext;
@@ -26,8 +27,6 @@ import java.util.function.Consumer;
  */
 public final class BackupPreparer
 {
-    /** The first feature level at which an exchange can be closed. */
-    private static final int CLOSURE_LEVEL = 7;
     /** Marks an unfinished target as ours, so that no other folder of that name is deleted. */
     private static final String WORK_MARK = "preparing";
 
@@ -141,10 +140,11 @@ public final class BackupPreparer
             node.raiseSessionIds(idFloor);
             try (ClosingSession session = new ClosingSession(node))
             {
-                if (node.status().featureLevel() < CLOSURE_LEVEL)
+                if (!Feature.CLOSURE.isOn(node.status().featureLevel()))
                 {
-                    session.setFeatureLevel(CLOSURE_LEVEL);
-                    progress.accept("feature level raised to " + CLOSURE_LEVEL + "; all nodes must run this release");
+                    session.setFeatureLevel(Feature.CLOSURE.level());
+                    progress.accept("feature level raised to " + Feature.CLOSURE.level() + ", which a closure needs; " +
+                        "all processes and event consumers must be of release 0.6.0 or later");
                 }
                 session.closeExchange(id, idFloor);
             }

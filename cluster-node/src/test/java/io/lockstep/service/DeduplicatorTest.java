@@ -3,6 +3,7 @@ package io.lockstep.service;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.feature.Feature;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.AmendOrderQuantityEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
@@ -110,7 +111,7 @@ class DeduplicatorTest
     {
         service = new ServiceFixture().startEmpty();
         service.send(service.genesisAtFirstLevel());
-        service.send(service.setFeatureLevel(VerdictStore.FEATURE_LEVEL - 1));
+        service.send(service.setFeatureLevel(Feature.STORED_VERDICTS.level() - 1));
         service.send(service.createAsset(1, "BTC"));
         service.send(service.createAccount(BUYER));
         final byte[] withdrawal = withdraw("w");
@@ -334,7 +335,7 @@ class DeduplicatorTest
         {
             final byte[] message = new byte[command.sendTo(wire)];
             wire.buffer.getBytes(0, message);
-            final byte[] sent = 0 == message.length || service.core.featureLevel() < VerdictStore.FEATURE_LEVEL ||
+            final byte[] sent = 0 == message.length || !Feature.STORED_VERDICTS.isOn(service.core.featureLevel()) ||
                 random.nextBoolean() ? message : keyed(++correlationId, message);
             final RejectCode code = apply(sent, command.timestampNs());
             recent.removeIf(

@@ -2,6 +2,7 @@ package io.lockstep.node.security;
 
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
+import io.lockstep.feature.Feature;
 import io.lockstep.sbe.proof.ProofLogon;
 import io.lockstep.sbe.proof.SessionKey;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -86,7 +87,8 @@ public final class ChallengeAuthenticator implements Authenticator
                 new String(encodedCredentials, StandardCharsets.US_ASCII);
             final Pending pending = new Pending(RejectedLogonLog.printable(id), principals.get(id), nowMs);
             random.nextBytes(pending.nonce);
-            if (null != featureLevel && featureLevel.getAsLong() >= ProofLogon.FEATURE_LEVEL && hasRoom(pending.entry))
+            if (null != featureLevel && Feature.PROOF_OF_SENDER.isOn(featureLevel.getAsLong()) &&
+                hasRoom(pending.entry))
             {
                 ProofLogon.markAsOffer(pending.nonce);
             }

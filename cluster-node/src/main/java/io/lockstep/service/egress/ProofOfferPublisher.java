@@ -1,8 +1,8 @@
 package io.lockstep.service.egress;
 
+import io.lockstep.feature.Feature;
 import io.lockstep.sbe.client.ProofOfferReportEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
-import io.lockstep.sbe.proof.ProofLogon;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.ConnectedSessions;
 import io.lockstep.service.session.Role;
@@ -34,7 +34,7 @@ public final class ProofOfferPublisher
 
     public void onTick(final int featureLevel)
     {
-        if (featureLevel >= ProofLogon.FEATURE_LEVEL && egress.isSending())
+        if (Feature.PROOF_OF_SENDER.isOn(featureLevel) && egress.isSending())
         {
             sessions.forEach(offer);
         }

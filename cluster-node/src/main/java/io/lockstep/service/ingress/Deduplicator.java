@@ -7,6 +7,7 @@ import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.feature.Feature;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.egress.ResultPublisher;
@@ -93,7 +94,7 @@ final class Deduplicator
         command.verdict.accountId = decoder.accountId();
         isKeyed = idempotencyKey.isPresent && Scope.NONE != identity.scope();
         // Money commands are also matched by their fields, because a caller may retry under another key.
-        hasOwnKey = core.featureLevel() >= VerdictStore.FEATURE_LEVEL &&
+        hasOwnKey = Feature.STORED_VERDICTS.isOn(core.featureLevel()) &&
             (!isKeyed || Scope.MONEY == identity.scope()) && hashFields(decoder, buffer);
         isEvicted = false;
         if (isKeyed)

@@ -16,6 +16,7 @@ import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
+import io.lockstep.feature.Feature;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.Bool;
@@ -137,7 +138,7 @@ public final class SnapshotTaker implements StateVisitor
             claim.commit();
         }
         core.visit(this);
-        if (core.featureLevel() >= VerdictStore.FEATURE_LEVEL)
+        if (Feature.STORED_VERDICTS.isOn(core.featureLevel()))
         {
             verdicts.logs().forEach(this::take);
         }

@@ -12,8 +12,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class VerdictStore
 {
-    /** Verdicts are stored from this feature level on. */
-    public static final int FEATURE_LEVEL = 5;
     /** The number of verdicts that each log holds. */
     static final int CAPACITY = 1 << 19;
     /**

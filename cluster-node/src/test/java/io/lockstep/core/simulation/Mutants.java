@@ -138,7 +138,7 @@ final class Mutants
             "trade.baseAmount - trade.buyerFee", "trade.baseAmount");
         add("sweep passes a stop", "MatchingEngine.java", "stops.queueReached(instrument);", "");
         add("list exceeds the order rates", "OrderListHandler.java",
-            "state.featureLevel >= COUNTS_ALL_ORDERS ? count : 1", "Math.min(count, 1)");
+            "Feature.LIST_COUNTS_ALL_ORDERS.isOn(state.featureLevel) ? count : 1", "Math.min(count, 1)");
     }
 
     private static void books()

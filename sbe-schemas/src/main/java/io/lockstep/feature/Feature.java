@@ -1,0 +1,61 @@
+package io.lockstep.feature;
+
+/**
+ * The rules that begin at a feature level. Below that level the earlier rule applies, so that a released log replays to
+ * the same events. The level of a released rule never changes.
+ */
+public enum Feature
+{
+    /** All orders of a list must fit under the order rate limits, and not only the first. */
+    LIST_COUNTS_ALL_ORDERS(3),
+
+    /** The verdict of every command is stored, so that its copies get the same one. */
+    STORED_VERDICTS(5),
+    /** The open quantity of an order that is sized by a quote amount saturates, and does not overflow. */
+    SATURATED_LEAVES(5),
+
+    /** A prevented self-trade has an event, and an order keeps the quantity that it lost to them. */
+    PREVENTED_MATCHES(6),
+    /** Untriggered stops and the orders of a list can be amended. */
+    CONTINGENT_AMENDMENTS(6),
+    /** A stop order with a limit price may be an iceberg. */
+    ICEBERG_STOPS(6),
+    /** OPO and OPOCO lists exist. */
+    OPO_LISTS(6),
+    /** The limit price of an OCO pair must be beyond the last trade price. */
+    OCO_PRICE_CHECK(6),
+    /** The hold of a trailing market buy covers its trailing distance. */
+    TRAILING_HOLD(6),
+    /** An order's first fill is taken off the counts of the order rate limits. */
+    UNFILLED_ORDER_COUNT(6),
+    /** Every trade is compared with the stop prices. Before, only an order's last trade is. */
+    STOPS_SEE_EVERY_TRADE(6),
+
+    /** A halt remembers each market's status for a resume, and a delisting can be undone. */
+    RESUMABLE_MARKETS(7),
+    /** A replacement in a chain must state the chain's filled quantity. */
+    GUARDED_CHAINS(7),
+    /** The exchange can be closed. */
+    CLOSURE(7),
+    /** The leader offers proof of sender. */
+    PROOF_OF_SENDER(7);
+
+    private final int level;
+
+    Feature(final int level)
+    {
+        this.level = level;
+    }
+
+    /** Returns the lowest feature level that has this rule. */
+    public int level()
+    {
+        return level;
+    }
+
+    /** Returns whether the rule applies at this feature level. */
+    public boolean isOn(final long featureLevel)
+    {
+        return featureLevel >= level;
+    }
+}
