@@ -17,11 +17,9 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
-import io.lockstep.core.reference.CommandTarget;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
-import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RequestId;
@@ -36,12 +34,10 @@ import io.lockstep.sbe.client.CancelAllAfterEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CancelOrderListEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalEncoder;
-import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.CreateAssetEncoder;
 import io.lockstep.sbe.client.CreateInstrumentEncoder;
 import io.lockstep.sbe.client.DepositEncoder;
 import io.lockstep.sbe.client.GenesisAtLevelEncoder;
-import io.lockstep.sbe.client.HaltTradingEncoder;
 import io.lockstep.sbe.client.HoldWithdrawalEncoder;
 import io.lockstep.sbe.client.ListedOrderEncoder;
 import io.lockstep.sbe.client.MassCancelEncoder;
@@ -56,12 +52,7 @@ import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.ReplaceQuotesEncoder;
-import io.lockstep.sbe.client.ResumeTradingEncoder;
-import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
-import io.lockstep.sbe.client.SetOrderLimitsEncoder;
-import io.lockstep.sbe.client.SetOrderRatesEncoder;
-import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.UpdateInstrumentEncoder;
@@ -70,7 +61,9 @@ import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.service.codec.AsciiFields;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 
@@ -78,7 +71,7 @@ import java.util.List;
  * Encodes the oracle's commands as client protocol messages. Returns each message's length, or 0 for a command that has
  * no message.
  */
-final class CommandWire implements CommandTarget<Integer>
+public final class CommandWire
 {
     private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int UNKNOWN_CODE = 200;
@@ -171,8 +164,7 @@ final class CommandWire implements CommandTarget<Integer>
         return hasChangeTimes ? 1 : 0;
     }
 
-    @Override
-    public Integer genesis(final long chainId)
+    public int genesis(final long chainId)
     {
         new GenesisAtLevelEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).chainId(chainId)
@@ -180,8 +172,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + GenesisAtLevelEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer createAsset(final Asset asset)
+    public int createAsset(final Asset asset)
     {
         new CreateAssetEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).assetId(asset.assetId()).scale((short)(asset.scale() & 0xFF));
@@ -189,8 +180,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + CreateAssetEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer createInstrument(final InstrumentDefinition definition)
+    public int createInstrument(final InstrumentDefinition definition)
     {
         new CreateInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId)
@@ -217,16 +207,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + CreateInstrumentEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer createAccount(final long accountId, final int feeGroupId)
-    {
-        new CreateAccountEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(++correlationId).accountId(accountId).feeGroupId(feeGroupId);
-        return BODY + CreateAccountEncoder.BLOCK_LENGTH;
-    }
-
-    @Override
-    public Integer placeOrder(final PlaceOrder command)
+    public int placeOrder(final PlaceOrder command)
     {
         new NewOrderEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId)
@@ -251,8 +232,7 @@ final class CommandWire implements CommandTarget<Integer>
         return withOptions(BODY + NewOrderEncoder.BLOCK_LENGTH, null, command);
     }
 
-    @Override
-    public Integer cancelOrder(final OrderReference command)
+    public int cancelOrder(final OrderReference command)
     {
         new CancelOrderEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).orderId(command.orderId)
@@ -262,8 +242,7 @@ final class CommandWire implements CommandTarget<Integer>
         return withOptions(BODY + CancelOrderEncoder.BLOCK_LENGTH, command.cancelId);
     }
 
-    @Override
-    public Integer placeTrailingStop(final PlaceTrailingStop command)
+    public int placeTrailingStop(final PlaceTrailingStop command)
     {
         final NewTrailingStopEncoder stop = new NewTrailingStopEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId)
@@ -278,8 +257,7 @@ final class CommandWire implements CommandTarget<Integer>
         return withOptions(BODY + NewTrailingStopEncoder.BLOCK_LENGTH, null, command.order);
     }
 
-    @Override
-    public Integer placeOrderList(final PlaceOrderList command)
+    public int placeOrderList(final PlaceOrderList command)
     {
         // The older message can say less. Where both can say it, either does.
         final boolean isOld = ContingencyType.OCO == command.contingencyType || null == command.contingencyType;
@@ -338,8 +316,7 @@ final class CommandWire implements CommandTarget<Integer>
             buffer, listed.offset() + ListedOrderEncoder.clientOrderIdEncodingOffset(), order.clientOrderId);
     }
 
-    @Override
-    public Integer cancelOrderList(final ListReference command)
+    public int cancelOrderList(final ListReference command)
     {
         new CancelOrderListEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).orderListId(command.listId)
@@ -349,8 +326,7 @@ final class CommandWire implements CommandTarget<Integer>
         return withOptions(BODY + CancelOrderListEncoder.BLOCK_LENGTH, command.cancelId);
     }
 
-    @Override
-    public Integer replaceOrder(final ReplaceOrder command)
+    public int replaceOrder(final ReplaceOrder command)
     {
         final PlaceOrder replacement = command.replacement;
         new ReplaceOrderEncoder().wrapAndApplyHeader(buffer, 0, header)
@@ -370,8 +346,7 @@ final class CommandWire implements CommandTarget<Integer>
         return withOptions(BODY + ReplaceOrderEncoder.BLOCK_LENGTH, command.target.cancelId, replacement);
     }
 
-    @Override
-    public Integer amendOrder(final AmendOrder command)
+    public int amendOrder(final AmendOrder command)
     {
         new AmendOrderQuantityEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.target.accountId).orderId(command.target.orderId)
@@ -388,8 +363,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + AmendAndRenameOrderEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer moveOrder(final MoveOrder command)
+    public int moveOrder(final MoveOrder command)
     {
         new MoveOrderEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.target.accountId).orderId(command.target.orderId)
@@ -400,8 +374,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + MoveOrderEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer replaceQuotes(final ReplaceQuotes command)
+    public int replaceQuotes(final ReplaceQuotes command)
     {
         final ReplaceQuotesEncoder quotes = new ReplaceQuotesEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId)
@@ -417,8 +390,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + quotes.encodedLength();
     }
 
-    @Override
-    public Integer massCancel(final MassCancel command)
+    public int massCancel(final MassCancel command)
     {
         new MassCancelEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).requestTimeNs(changeTimeNs())
@@ -428,8 +400,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + MassCancelEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer cancelAllAfter(final CancelAllAfter command)
+    public int cancelAllAfter(final CancelAllAfter command)
     {
         new CancelAllAfterEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).countdownNs(command.countdownNs)
@@ -438,8 +409,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + CancelAllAfterEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer queryOrder(final OrderReference query)
+    public int queryOrder(final OrderReference query)
     {
         new OrderQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(query.accountId).orderId(query.orderId)
@@ -448,8 +418,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + OrderQueryEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer updateAccount(final AccountUpdate command)
+    public int updateAccount(final AccountUpdate command)
     {
         new UpdateAccountEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId)
@@ -461,8 +430,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + UpdateAccountEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
+    public int setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
     {
         new SetInstrumentStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).instrumentId(instrumentId);
@@ -470,8 +438,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + SetInstrumentStatusEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer updateInstrument(final InstrumentUpdate update)
+    public int updateInstrument(final InstrumentUpdate update)
     {
         new UpdateInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).instrumentId(update.instrumentId())
@@ -482,54 +449,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + UpdateInstrumentEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer resumeTrading()
-    {
-        new ResumeTradingEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(++correlationId);
-        return BODY + ResumeTradingEncoder.BLOCK_LENGTH;
-    }
-
-    @Override
-    public Integer haltTrading()
-    {
-        new HaltTradingEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(++correlationId);
-        return BODY + HaltTradingEncoder.BLOCK_LENGTH;
-    }
-
-    @Override
-    public Integer setFees(
-        final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
-    {
-        new SetFeesEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(++correlationId).feeGroupId(feeGroupId)
-            .instrumentId(0 == instrumentId ? SetFeesEncoder.instrumentIdNullValue() : instrumentId)
-            .makerFeePpm(makerFeePpm).takerFeePpm(takerFeePpm);
-        return BODY + SetFeesEncoder.BLOCK_LENGTH;
-    }
-
-    @Override
-    public Integer setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
-    {
-        new SetOrderRatesEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(++correlationId).accountId(accountId)
-            .ordersPer10Seconds(perTenSeconds).ordersPerDay(perDay);
-        return BODY + SetOrderRatesEncoder.BLOCK_LENGTH;
-    }
-
-    @Override
-    public Integer setOrderLimits(final int instrumentId, final OrderLimits limits)
-    {
-        new SetOrderLimitsEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(++correlationId)
-            .instrumentId(0 == instrumentId ? SetOrderLimitsEncoder.instrumentIdNullValue() : instrumentId)
-            .maxOrders(limits.maxOrders()).maxAlgoOrders(limits.maxAlgoOrders())
-            .maxIcebergOrders(limits.maxIcebergOrders()).maxOrderLists(limits.maxOrderLists())
-            .maxAmendments(limits.maxAmendments());
-        return BODY + SetOrderLimitsEncoder.BLOCK_LENGTH;
-    }
-
-    @Override
-    public Integer deposit(final MoneyCommand command)
+    public int deposit(final MoneyCommand command)
     {
         new DepositEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).amount(command.amount)
@@ -538,8 +458,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + DepositEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer withdraw(final MoneyCommand command)
+    public int withdraw(final MoneyCommand command)
     {
         new WithdrawEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).amount(command.amount)
@@ -548,8 +467,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + WithdrawEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer transfer(final MoneyCommand command)
+    public int transfer(final MoneyCommand command)
     {
         new TransferEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).toAccountId(command.toAccountId)
@@ -558,8 +476,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + TransferEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer holdWithdrawal(final MoneyCommand command)
+    public int holdWithdrawal(final MoneyCommand command)
     {
         new HoldWithdrawalEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).amount(command.amount)
@@ -568,8 +485,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + HoldWithdrawalEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer adjustBalance(final MoneyCommand command)
+    public int adjustBalance(final MoneyCommand command)
     {
         new AdjustBalanceEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).amount(command.amount)
@@ -579,8 +495,7 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + AdjustBalanceEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer completeWithdrawal(final WithdrawalCompletion command)
+    public int completeWithdrawal(final WithdrawalCompletion command)
     {
         new CompleteWithdrawalEncoder().wrapAndApplyHeader(buffer, 0, header)
             .correlationId(++correlationId).accountId(command.accountId).requestTimeNs(changeTimeNs());
@@ -589,16 +504,24 @@ final class CommandWire implements CommandTarget<Integer>
         return BODY + CompleteWithdrawalEncoder.BLOCK_LENGTH;
     }
 
-    @Override
-    public Integer takeStateHash()
+    /** Writes the header and the correlation id. */
+    public <E extends MessageEncoderFlyweight> E begin(final E message)
     {
-        new StateHashRequestEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(++correlationId);
-        return BODY + StateHashRequestEncoder.BLOCK_LENGTH;
+        header.wrap(buffer, 0).blockLength(message.sbeBlockLength()).templateId(message.sbeTemplateId())
+            .schemaId(message.sbeSchemaId()).version(message.sbeSchemaVersion());
+        buffer.putLong(BODY, ++correlationId, ByteOrder.LITTLE_ENDIAN);
+        message.wrap(buffer, BODY);
+        return message;
     }
 
-    @Override
-    public Integer tick()
+    public int end(final MessageEncoderFlyweight message)
     {
-        return 0;
+        return BODY + message.encodedLength();
+    }
+
+    /** Encodes a command without fields. */
+    public int blank(final MessageEncoderFlyweight message)
+    {
+        return end(begin(message));
     }
 }

@@ -1,38 +1,24 @@
 package io.lockstep.service;
 
-import io.lockstep.core.command.OrderReference;
-import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
-import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
-import io.lockstep.core.types.RequestId;
-import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
-import io.lockstep.sbe.client.BalanceQueryEncoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
-import io.lockstep.sbe.client.ChangeListenKeyEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
-import io.lockstep.sbe.client.GenesisEncoder;
-import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ProofOfferReportDecoder;
 import io.lockstep.sbe.client.ProvenCommandDecoder;
-import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
-import io.lockstep.sbe.client.RejectRequestEncoder;
-import io.lockstep.sbe.client.RevokeApiKeyEncoder;
-import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
-import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
-import io.lockstep.sbe.common.ApiKeyAction;
-import io.lockstep.sbe.common.ListenKeyAction;
+import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.service.ingress.CommandScript;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -52,6 +38,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -101,73 +88,19 @@ class MalformedMessageTest
     private static Map<Integer, byte[]> messages()
     {
         final Map<Integer, byte[]> messages = new TreeMap<>();
+        // The script has every command. Those of the oracle replace them, because they fit the state.
+        final CommandScript script = new CommandScript();
+        Stream.concat(script.setUp().stream(), script.round().stream()).forEach((step) ->
+        {
+            script.encode(step, ServiceFixture.NOW_NS);
+            put(messages, script.buffer(), script.length());
+        });
         final CommandWire wire = new CommandWire();
         for (final Command command : OracleRun.commands(3, ENOUGH_FOR_EVERY_MESSAGE))
         {
             put(messages, wire, command.sendTo(wire));
         }
-        // Seldom among the commands.
-        put(messages, wire, wire.takeStateHash());
-        put(messages, wire, wire.setOrderRates(100, 10, 1_000));
-        put(messages, wire, wire.haltTrading());
-        put(messages, wire, wire.resumeTrading());
-        put(messages, wire, wire.updateInstrument(new InstrumentUpdate(1, 1, 1, 100, 1, 1, 100, 0, 10_000, 10, 0)));
-        put(messages, wire, wire.setOrderLimits(0, new OrderLimits(100, 10, 10, 10, 0)));
-        final OrderReference cancel = new OrderReference();
-        cancel.cancelId = new RequestId().set("cancel");
-        put(messages, wire, wire.cancelOrder(cancel));
-        final byte[] genesis = new byte[HEADER + GenesisEncoder.BLOCK_LENGTH];
-        new GenesisEncoder().wrapAndApplyHeader(new UnsafeBuffer(genesis), 0, new MessageHeaderEncoder())
-            .correlationId(1).chainId(ServiceFixture.CHAIN_ID);
-        messages.put(GenesisEncoder.TEMPLATE_ID, genesis);
-        final byte[] level = new byte[HEADER + SetFeatureLevelEncoder.BLOCK_LENGTH];
-        new SetFeatureLevelEncoder().wrapAndApplyHeader(new UnsafeBuffer(level), 0, new MessageHeaderEncoder())
-            .correlationId(1).featureLevel(FeatureLevel.LATEST);
-        messages.put(SetFeatureLevelEncoder.TEMPLATE_ID, level);
-        final int attribution = HEADER + AttributedCommandEncoder.BLOCK_LENGTH;
-        final byte[] attributed = new byte[attribution + level.length];
-        new AttributedCommandEncoder().wrapAndApplyHeader(new UnsafeBuffer(attributed), 0, new MessageHeaderEncoder())
-            .correlationId(1).requestedBy("alice").reason("");
-        System.arraycopy(level, 0, attributed, attribution, level.length);
-        messages.put(AttributedCommandEncoder.TEMPLATE_ID, attributed);
-        final int envelope = HEADER + IdempotentCommandEncoder.BLOCK_LENGTH;
-        final byte[] keyed = new byte[envelope + level.length];
-        new IdempotentCommandEncoder().wrapAndApplyHeader(new UnsafeBuffer(keyed), 0, new MessageHeaderEncoder())
-            .correlationId(1).keyHigh(1).keyLow(2);
-        System.arraycopy(level, 0, keyed, envelope, level.length);
-        messages.put(IdempotentCommandEncoder.TEMPLATE_ID, keyed);
-        final byte[] reject = new byte[HEADER + RejectRequestEncoder.BLOCK_LENGTH];
-        new RejectRequestEncoder().wrapAndApplyHeader(new UnsafeBuffer(reject), 0, new MessageHeaderEncoder())
-            .correlationId(1).keyHigh(1).keyLow(2).code(RejectCode.UNKNOWN_ORDER);
-        messages.put(RejectRequestEncoder.TEMPLATE_ID, reject);
-        final ControlFixture control = new ControlFixture();
-        put(messages, control.service.buffer, control.close(io.lockstep.sbe.common.ClosureReason.OPERATOR, 0));
-        put(messages, control.service.buffer, control.open());
-        put(messages, control.service.buffer, control.rule(5, 5));
-        put(messages, control.service.buffer, control.decide(1, true));
-        put(messages, control.service.buffer, control.service.asks(100, ServiceFixture.NOW_NS, 1, 500, 501));
-        final byte[] query = new byte[HEADER + BalanceQueryEncoder.BLOCK_LENGTH];
-        new BalanceQueryEncoder().wrapAndApplyHeader(new UnsafeBuffer(query), 0, new MessageHeaderEncoder())
-            .correlationId(1).accountId(100);
-        messages.put(BalanceQueryEncoder.TEMPLATE_ID, query);
-        final byte[] ack = new byte[HEADER + SettlementAckEncoder.BLOCK_LENGTH];
-        new SettlementAckEncoder().wrapAndApplyHeader(new UnsafeBuffer(ack), 0, new MessageHeaderEncoder())
-            .eventSeq(2).position(64);
-        messages.put(SettlementAckEncoder.TEMPLATE_ID, ack);
-        putKeyCommands(messages, wire);
         return messages;
-    }
-
-    private static void putKeyCommands(final Map<Integer, byte[]> messages, final CommandWire wire)
-    {
-        final MessageHeaderEncoder header = new MessageHeaderEncoder();
-        put(messages, wire, HEADER + new PutApiKeyEncoder().wrapAndApplyHeader(wire.buffer, 0, header)
-            .accountId(0).keyVersion(0).action(ApiKeyAction.CREATE).name("key").sealedBytes(1)
-            .putSealedKey(new byte[1], 0, 1).encodedLength());
-        put(messages, wire, HEADER + new ChangeListenKeyEncoder().wrapAndApplyHeader(wire.buffer, 0, header)
-            .action(ListenKeyAction.OPEN).encodedLength());
-        put(messages, wire,
-            HEADER + new RevokeApiKeyEncoder().wrapAndApplyHeader(wire.buffer, 0, header).encodedLength());
     }
 
     private static void put(final Map<Integer, byte[]> messages, final CommandWire wire, final int length)
@@ -342,7 +275,7 @@ class MalformedMessageTest
     @Test
     void shouldTakeTheLongerBlockOfALaterClient()
     {
-        final byte[] message = MESSAGES.get(BalanceQueryEncoder.TEMPLATE_ID);
+        final byte[] message = MESSAGES.get(StateHashRequestEncoder.TEMPLATE_ID);
         final int blockLength = message.length - HEADER + 24;
         final byte[] longer = with(Arrays.copyOf(message, HEADER + blockLength), 0, blockLength);
         assertEquals(RejectCode.NONE, send(longer, longer.length));
@@ -373,7 +306,11 @@ class MalformedMessageTest
             {
                 refused++;
                 assertEquals(stateHash, service.core.stateHash(), "seed " + seed + " message " + i + " " + code);
-                assertTrue(service.events.eventSeq() <= eventSeq + 1, "seed " + seed + " message " + i);
+                // The attribution of a rejected command is recorded too.
+                final int events =
+                    AttributedCommandEncoder.TEMPLATE_ID == header.wrap(new UnsafeBuffer(message), 0).templateId() ?
+                    2 : 1;
+                assertTrue(service.events.eventSeq() <= eventSeq + events, "seed " + seed + " message " + i);
             }
             remember();
         }

@@ -7,6 +7,8 @@ import io.lockstep.core.types.InvariantViolation;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.HaltTradingEncoder;
+import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -144,7 +146,7 @@ class SnapshotTest
         send(before, wire, wire.updateInstrument(new InstrumentUpdate(
             1, 10, NULL_VALUE, NULL_VALUE, 5, NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE, 50, 0)));
         before.send(before.setStatus(InstrumentStatus.POST_ONLY));
-        send(before, wire, wire.haltTrading());
+        send(before, wire, wire.blank(new HaltTradingEncoder()));
         takeSnapshot();
 
         final ServiceFixture after = load();
@@ -158,7 +160,7 @@ class SnapshotTest
         final ExecutionReportDecoder report = new ExecutionReportDecoder()
             .wrapAndApplyHeader(send(after, wire, wire.queryOrder(query)), 0, new MessageHeaderDecoder());
         assertEquals("CANCELED 13@6000007", report.orderStatus() + " " + report.quantity() + "@" + report.price());
-        send(after, wire, wire.resumeTrading());
+        send(after, wire, wire.blank(new ResumeTradingEncoder()));
         assertEquals("POST_ONLY", after.core.referenceData().instrument(1).status().name());
     }
 

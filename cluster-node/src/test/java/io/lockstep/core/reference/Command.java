@@ -1,5 +1,7 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.core.CommandOutcome;
+import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.command.AccountUpdate;
 import io.lockstep.core.command.AmendOrder;
 import io.lockstep.core.command.CancelAllAfter;
@@ -22,6 +24,25 @@ import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
+import io.lockstep.sbe.client.CreateAccountEncoder;
+import io.lockstep.sbe.client.HaltTradingEncoder;
+import io.lockstep.sbe.client.ResumeTradingEncoder;
+import io.lockstep.sbe.client.SetFeesEncoder;
+import io.lockstep.sbe.client.SetOrderLimitsEncoder;
+import io.lockstep.sbe.client.SetOrderRatesEncoder;
+import io.lockstep.sbe.client.StateHashRequestEncoder;
+import io.lockstep.service.CommandWire;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+import static io.lockstep.core.reference.CommandForm.form;
+import static io.lockstep.core.reference.CommandForm.pause;
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+import static java.lang.Integer.parseInt;
 
 /**
  * A command with its cluster time. It is never modified, so it can be applied to many targets.
@@ -30,12 +51,169 @@ import io.lockstep.core.types.OrderLimits;
  */
 public record Command(long timestampNs, Kind kind, Object content, Sender sender)
 {
+    /** One row for each command. Those without an encoder need a sender, so only the oracle applies them. */
     public enum Kind
     {
-        GENESIS, ASSET, INSTRUMENT, ACCOUNT, PLACE, CANCEL, REPLACE, AMEND, MOVE, MASS_CANCEL, QUERY,
-        UPDATE_ACCOUNT, INSTRUMENT_STATUS, HALT, FEES, ORDER_RATES, DEPOSIT, WITHDRAW, TRANSFER, HOLD, ADJUST,
-        COMPLETE, TICK, STATE_HASH, PLACE_LIST, CANCEL_LIST, CANCEL_AFTER, PLACE_TRAILING, UPDATE_INSTRUMENT, RESUME,
-        ORDER_LIMITS, RESTART, CLOSE, OPEN, APPROVAL_RULE, DECIDE, PUT_KEY, REVOKE_KEY, LISTEN_KEY, QUOTES
+        GENESIS(form(Long.class)
+            .print((chainId) -> "genesis " + chainId).encode(CommandWire::genesis)
+            .coreText((target, chainId) -> CoreTarget.text(target.machine.genesis(chainId, target.featureLevel)))
+            .model(ReferenceExchange::genesis)),
+        ASSET(form(Asset.class)
+            .encode(CommandWire::createAsset)
+            .core(ExchangeStateMachine::createAsset).model(ReferenceExchange::createAsset)),
+        INSTRUMENT(form(InstrumentDefinition.class)
+            .encode(CommandWire::createInstrument)
+            .core(ExchangeStateMachine::createInstrument).model(ReferenceExchange::createInstrument)),
+        ACCOUNT(form(NewAccount.class)
+            .encode((wire, c) -> wire.end(
+                wire.begin(new CreateAccountEncoder()).accountId(c.accountId).feeGroupId(c.feeGroupId)))
+            .core((core, c) -> core.createAccount(c.accountId, c.feeGroupId))
+            .model((model, c) -> model.answer(Subject.account(c.accountId),
+                () -> model.catalog.createAccount(c.accountId, c.feeGroupId)))),
+        PLACE(form(PlaceOrder.class)
+            .print(CommandText::placeOrder).encode(CommandWire::placeOrder)
+            .core(ExchangeStateMachine::placeOrder).model(ReferenceExchange::placeOrder)),
+        CANCEL(form(OrderReference.class)
+            .print(CommandText::cancelOrder).encode(CommandWire::cancelOrder)
+            .core(ExchangeStateMachine::cancelOrder).model(ReferenceExchange::cancelOrder)),
+        REPLACE(form(ReplaceOrder.class)
+            .print(CommandText::replaceOrder).encode(CommandWire::replaceOrder)
+            .core(ExchangeStateMachine::replaceOrder).model(ReferenceExchange::replaceOrder)),
+        AMEND(form(AmendOrder.class)
+            .print(CommandText::amendOrder).encode(CommandWire::amendOrder)
+            .core(ExchangeStateMachine::amendOrder).model(ReferenceExchange::amendOrder)),
+        MOVE(form(MoveOrder.class)
+            .print(CommandText::moveOrder).encode(CommandWire::moveOrder)
+            .core(ExchangeStateMachine::moveOrder).model(ReferenceExchange::moveOrder)),
+        MASS_CANCEL(form(MassCancel.class)
+            .print(CommandText::massCancel).encode(CommandWire::massCancel)
+            .core(ExchangeStateMachine::massCancel).model(ReferenceExchange::massCancel)),
+        QUERY(form(OrderReference.class)
+            .print(CommandText::queryOrder).encode(CommandWire::queryOrder)
+            .core(ExchangeStateMachine::queryOrder).model(ReferenceExchange::queryOrder)),
+        UPDATE_ACCOUNT(form(AccountUpdate.class)
+            .print(CommandText::updateAccount).encode(CommandWire::updateAccount)
+            .core(ExchangeStateMachine::updateAccount).model(ReferenceExchange::updateAccount)),
+        INSTRUMENT_STATUS(form(NewStatus.class)
+            .parse("status", (words) -> new NewStatus(
+                parseInt(words[1]), "?".equals(words[2]) ? null : InstrumentStatus.valueOf(words[2])))
+            .print((c) -> "status " + c.instrumentId + " " + c.status)
+            .encode((wire, c) -> wire.setInstrumentStatus(c.instrumentId, c.status))
+            .core((core, c) -> core.setInstrumentStatus(c.instrumentId, c.status))
+            .model((model, c) -> model.administer(InstrumentStatus.HALT == c.status,
+                Subject.instrument(c.instrumentId), () -> model.states.set(c.instrumentId, c.status)))),
+        HALT(form(Object.class)
+            .word("halt").encode((wire, none) -> wire.blank(new HaltTradingEncoder()))
+            .core((core, none) -> core.haltTrading())
+            .model((model, none) -> model.answer(Subject.nothing(), model.states::halt))),
+        FEES(form(NewFees.class)
+            .parse("fees", (words) -> new NewFees(parseInt(words[1]), "-".equals(words[3]) ? 0 : parseInt(words[3]),
+                parseInt(words[4]), parseInt(words[5])))
+            .print((c) -> "fees " + c.feeGroupId + " in " + c.instrumentId + " " + c.makerFeePpm + " " + c.takerFeePpm)
+            .encode((wire, c) -> wire.end(wire.begin(new SetFeesEncoder()).feeGroupId(c.feeGroupId)
+                .instrumentId(0 == c.instrumentId ? SetFeesEncoder.instrumentIdNullValue() : c.instrumentId)
+                .makerFeePpm(c.makerFeePpm).takerFeePpm(c.takerFeePpm)))
+            .core((core, c) -> core.setFees(c.feeGroupId, c.instrumentId, c.makerFeePpm, c.takerFeePpm))
+            .model((model, c) -> model.administer(Subject.instrument(c.instrumentId),
+                () -> model.fees.set(c.feeGroupId, c.instrumentId, c.makerFeePpm, c.takerFeePpm)))),
+        ORDER_RATES(form(NewRates.class)
+            .parse("order-rates", (words) -> new NewRates(
+                "*".equals(words[1]) ? NULL_VALUE : Long.parseLong(words[1]), parseInt(words[2]), parseInt(words[3])))
+            .print((c) ->
+                "order-rates " + (NULL_VALUE == c.accountId ? "*" : c.accountId) + " " + c.perTenSeconds + " " +
+                c.perDay)
+            .encode((wire, c) -> wire.end(wire.begin(new SetOrderRatesEncoder()).accountId(c.accountId)
+                .ordersPer10Seconds(c.perTenSeconds).ordersPerDay(c.perDay)))
+            .core((core, c) -> core.setOrderRates(c.accountId, c.perTenSeconds, c.perDay))
+            .model((model, c) -> model.administer(Subject.account(c.accountId),
+                () -> model.rates.set(c.accountId, c.perTenSeconds, c.perDay)))),
+        DEPOSIT(form(MoneyCommand.class)
+            .print(CommandText::deposit).encode(CommandWire::deposit)
+            .core(ExchangeStateMachine::deposit).model(ReferenceExchange::deposit)),
+        WITHDRAW(form(MoneyCommand.class)
+            .print(CommandText::withdraw).encode(CommandWire::withdraw)
+            .core(ExchangeStateMachine::withdraw).model(ReferenceExchange::withdraw)),
+        TRANSFER(form(MoneyCommand.class)
+            .print(CommandText::transfer).encode(CommandWire::transfer)
+            .core(ExchangeStateMachine::transfer).model(ReferenceExchange::transfer)),
+        HOLD(form(MoneyCommand.class)
+            .print(CommandText::holdWithdrawal).encode(CommandWire::holdWithdrawal)
+            .core(ExchangeStateMachine::holdWithdrawal).model(ReferenceExchange::holdWithdrawal)),
+        ADJUST(form(MoneyCommand.class)
+            .print(CommandText::adjustBalance).encode(CommandWire::adjustBalance)
+            .core(ExchangeStateMachine::adjustBalance).model(ReferenceExchange::adjustBalance)),
+        COMPLETE(form(WithdrawalCompletion.class)
+            .print(CommandText::completeWithdrawal).encode(CommandWire::completeWithdrawal)
+            .core(ExchangeStateMachine::completeWithdrawal).model(ReferenceExchange::completeWithdrawal)),
+        TICK(pause("tick")),
+        STATE_HASH(form(Object.class)
+            .word("state-hash").encode((wire, none) -> wire.blank(new StateHashRequestEncoder()))
+            .coreText((target, none) -> target.takeStateHash()).model((model, none) -> model.takeStateHash())),
+        PLACE_LIST(form(PlaceOrderList.class)
+            .print(CommandText::placeOrderList).encode(CommandWire::placeOrderList)
+            .core(ExchangeStateMachine::placeOrderList).model(ReferenceExchange::placeOrderList)),
+        CANCEL_LIST(form(ListReference.class)
+            .print(CommandText::cancelOrderList).encode(CommandWire::cancelOrderList)
+            .core(ExchangeStateMachine::cancelOrderList).model(ReferenceExchange::cancelOrderList)),
+        CANCEL_AFTER(form(CancelAllAfter.class)
+            .print(CommandText::cancelAllAfter).encode(CommandWire::cancelAllAfter)
+            .core(ExchangeStateMachine::cancelAllAfter).model(ReferenceExchange::cancelAllAfter)),
+        PLACE_TRAILING(form(PlaceTrailingStop.class)
+            .print(CommandText::placeTrailingStop).encode(CommandWire::placeTrailingStop)
+            .core(ExchangeStateMachine::placeTrailingStop).model(ReferenceExchange::placeTrailingStop)),
+        UPDATE_INSTRUMENT(form(InstrumentUpdate.class)
+            .parse("update", Command::rules).encode(CommandWire::updateInstrument)
+            .core(ExchangeStateMachine::updateInstrument).model(ReferenceExchange::updateInstrument)),
+        RESUME(form(Object.class)
+            .word("resume").encode((wire, none) -> wire.blank(new ResumeTradingEncoder()))
+            .core((core, none) -> core.resumeTrading())
+            .model((model, none) -> model.administer(Subject.nothing(), model.states::resume))),
+        ORDER_LIMITS(form(NewLimits.class)
+            .parse("order-limits", (words) -> new NewLimits("*".equals(words[1]) ? 0 : parseInt(words[1]),
+                new OrderLimits(parseInt(words[2]), parseInt(words[3]), parseInt(words[4]), parseInt(words[5]),
+                parseInt(words[6]))))
+            .encode((wire, c) -> wire.end(wire.begin(new SetOrderLimitsEncoder())
+                .instrumentId(0 == c.instrumentId ? SetOrderLimitsEncoder.instrumentIdNullValue() : c.instrumentId)
+                .maxOrders(c.limits.maxOrders()).maxAlgoOrders(c.limits.maxAlgoOrders())
+                .maxIcebergOrders(c.limits.maxIcebergOrders()).maxOrderLists(c.limits.maxOrderLists())
+                .maxAmendments(c.limits.maxAmendments())))
+            .core((core, c) -> core.setOrderLimits(c.instrumentId, c.limits))
+            .model((model, c) -> model.administer(Subject.instrument(c.instrumentId),
+                () -> model.counts.set(c.instrumentId, c.limits)))),
+        RESTART(pause("restart")),
+        CLOSE(form(NewClosure.class)
+            .core((core, c) -> core.closeExchange(c.reason, c.idFloor))
+            .model((model, c) -> model.answer(Subject.nothing(), () -> model.closure.close(c.reason, c.idFloor)))),
+        OPEN(form(Object.class)
+            .word("open").core((core, none) -> core.openExchange()).model((model, none) -> model.openExchange())),
+        APPROVAL_RULE(form(NewRule.class)
+            .core((core, c) -> core.setApprovalRule(c.assetId, c.rule.adjustmentsAbove(), c.rule.withdrawalsAbove()))
+            .model((model, c) ->
+                model.administer(Subject.asset(c.assetId), () -> model.approvals.setRule(c.assetId, c.rule)))),
+        DECIDE(form(Decision.class)
+            .core((core, c) -> core.decideApproval(c.approvalId, c.isApproved, c.isKnown))
+            .model(ReferenceExchange::decideApproval)),
+        PUT_KEY(form(KeyChange.class)
+            .print((c) -> c.key.line("put-key " + c.action).toString())
+            .core((core, c) -> core.putApiKey(c.action, CoreTarget.state(c.key)))
+            .model((model, c) -> model.putApiKey(c.action, c.key))),
+        REVOKE_KEY(form(ModelKey.Digest.class)
+            .core((core, digest) -> core.revokeApiKey(digest.high(), digest.low()))
+            .model(ReferenceExchange::revokeApiKey)),
+        LISTEN_KEY(form(ListenKeyChange.class)
+            .print((c) -> c.key.line("listen-key " + c.action).toString())
+            .core((core, c) -> core.changeListenKey(c.action, CoreTarget.state(c.key)))
+            .model((model, c) -> model.changeListenKey(c.action, c.key))),
+        QUOTES(form(ReplaceQuotes.class)
+            .print(CommandText::replaceQuotes).encode(CommandWire::replaceQuotes)
+            .coreText(CoreTarget::replaceQuotes).model(ReferenceExchange::replaceQuotes));
+
+        private final CommandForm<?> form;
+
+        Kind(final CommandForm<?> form)
+        {
+            this.form = form;
+        }
     }
 
     public Command(final long timestampNs, final Kind kind, final Object content)
@@ -99,149 +277,50 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
     {
     }
 
-    public <R> R sendTo(final CommandTarget<R> target)
+    /** Parses a line of a scenario table, and applies it to the core. */
+    public static CommandOutcome apply(final String[] words, final ExchangeStateMachine core)
     {
-        return target instanceof ControlTarget<R> control ? sendControlTo(control) : sendCommonTo(target);
+        return Arrays.stream(Kind.values()).filter((kind) -> words[0].equals(kind.form.word())).findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("unknown command: " + String.join(" ", words)))
+            .form.apply(words, core);
     }
 
-    private <R> R sendControlTo(final ControlTarget<R> target)
+    /** Returns the length of the message, or 0 if the command only lets time pass. */
+    public int sendTo(final CommandWire wire)
     {
-        target.sender(sender);
-        return switch (kind)
-        {
-            case RESTART -> target.tick();
-            case CLOSE -> target.closeExchange(((NewClosure)content).reason, ((NewClosure)content).idFloor);
-            case OPEN -> target.openExchange();
-            case APPROVAL_RULE -> target.setApprovalRule(((NewRule)content).assetId, ((NewRule)content).rule);
-            case DECIDE -> target.decideApproval((Decision)content);
-            case PUT_KEY -> target.putApiKey(((KeyChange)content).action, ((KeyChange)content).key);
-            case REVOKE_KEY -> target.revokeApiKey((ModelKey.Digest)content);
-            case LISTEN_KEY ->
-                target.changeListenKey(((ListenKeyChange)content).action, ((ListenKeyChange)content).key);
-            default -> sendCommonTo(target);
-        };
+        return kind.form.sendTo(wire, content);
     }
 
-    private <R> R sendCommonTo(final CommandTarget<R> target)
+    /** Returns the outcome as {@link Answer#text} formats that of the model. */
+    public String sendTo(final CoreTarget core)
     {
-        switch (kind)
-        {
-            case GENESIS:
-                return target.genesis((Long)content);
-
-            case ASSET:
-                return target.createAsset((Asset)content);
-
-            case INSTRUMENT:
-                return target.createInstrument((InstrumentDefinition)content);
-
-            case ACCOUNT:
-                final NewAccount account = (NewAccount)content;
-                return target.createAccount(account.accountId, account.feeGroupId);
-
-            case UPDATE_ACCOUNT:
-                return target.updateAccount((AccountUpdate)content);
-
-            case INSTRUMENT_STATUS, UPDATE_INSTRUMENT, HALT, RESUME:
-                return sendMarketChangeTo(target);
-
-            case FEES:
-                final NewFees fees = (NewFees)content;
-                return target.setFees(fees.feeGroupId, fees.instrumentId, fees.makerFeePpm, fees.takerFeePpm);
-
-            case ORDER_RATES:
-                final NewRates rates = (NewRates)content;
-                return target.setOrderRates(rates.accountId, rates.perTenSeconds, rates.perDay);
-
-            case ORDER_LIMITS:
-                return target.setOrderLimits(((NewLimits)content).instrumentId, ((NewLimits)content).limits);
-
-            case TICK:
-                return target.tick();
-
-            case STATE_HASH:
-                return target.takeStateHash();
-
-            case COMPLETE:
-                return target.completeWithdrawal((WithdrawalCompletion)content);
-
-            case PLACE_LIST:
-                return target.placeOrderList((PlaceOrderList)content);
-
-            case PLACE_TRAILING:
-                return target.placeTrailingStop((PlaceTrailingStop)content);
-
-            case CANCEL_AFTER:
-                return target.cancelAllAfter((CancelAllAfter)content);
-
-            case CANCEL_LIST:
-                return target.cancelOrderList((ListReference)content);
-
-            default:
-                return content instanceof MoneyCommand ? sendMoneyTo(target) : sendOrderTo(target);
-        }
+        core.sender(sender);
+        return kind.form.sendTo(core, content);
     }
 
-    private <R> R sendMarketChangeTo(final CommandTarget<R> target)
+    Answer sendTo(final ReferenceExchange model)
     {
-        return switch (kind)
-        {
-            case HALT -> target.haltTrading();
-            case RESUME -> target.resumeTrading();
-            case UPDATE_INSTRUMENT -> target.updateInstrument((InstrumentUpdate)content);
-            default -> target.setInstrumentStatus(((NewStatus)content).instrumentId, ((NewStatus)content).status);
-        };
+        model.closure.sender = sender;
+        return kind.form.sendTo(model, content);
     }
 
-    private <R> R sendMoneyTo(final CommandTarget<R> target)
+    String text()
     {
-        final MoneyCommand command = (MoneyCommand)content;
-        switch (kind)
-        {
-            case DEPOSIT:
-                return target.deposit(command);
-
-            case WITHDRAW:
-                return target.withdraw(command);
-
-            case TRANSFER:
-                return target.transfer(command);
-
-            case HOLD:
-                return target.holdWithdrawal(command);
-
-            default:
-                return target.adjustBalance(command);
-        }
+        return "at " + timestampNs + " " + kind.form.text(content) +
+            (Sender.OPERATOR.equals(sender) ? "" : " from " + sender);
     }
 
-    private <R> R sendOrderTo(final CommandTarget<R> target)
+    /** update INSTRUMENT, and NAME:VALUE for each rule that changes. */
+    private static InstrumentUpdate rules(final String[] words)
     {
-        switch (kind)
-        {
-            case PLACE:
-                return target.placeOrder((PlaceOrder)content);
-
-            case CANCEL:
-                return target.cancelOrder((OrderReference)content);
-
-            case QUERY:
-                return target.queryOrder((OrderReference)content);
-
-            case REPLACE:
-                return target.replaceOrder((ReplaceOrder)content);
-
-            case AMEND:
-                return target.amendOrder((AmendOrder)content);
-
-            case MOVE:
-                return target.moveOrder((MoveOrder)content);
-
-            case QUOTES:
-                return target.replaceQuotes((ReplaceQuotes)content);
-
-            default:
-                return target.massCancel((MassCancel)content);
-        }
+        final Map<String, Long> given = Arrays.stream(words).skip(2).map((word) -> word.split(":"))
+            .collect(Collectors.toMap((pair) -> pair[0], (pair) -> Long.valueOf(pair[1])));
+        final ToLongFunction<String> value = (name) -> given.getOrDefault(name, NULL_VALUE);
+        final ToIntFunction<String> count =
+            (name) -> given.getOrDefault(name, (long)InstrumentUpdate.UNCHANGED).intValue();
+        return new InstrumentUpdate(
+            Integer.parseInt(words[1]), value.applyAsLong("tick"), value.applyAsLong("minPrice"),
+            value.applyAsLong("maxPrice"), value.applyAsLong("lot"), value.applyAsLong("minQuantity"), NULL_VALUE,
+            value.applyAsLong("minNotional"), NULL_VALUE, count.applyAsInt("orders"), count.applyAsInt("band"));
     }
 }

@@ -13,7 +13,7 @@ public final class OracleRun
 {
     private static final int GOLDEN_LEVEL = 5;
     private static final int SHOWN = 12;
-    /** The workload with the commands of a {@link ControlTarget} is so many times shorter than the other. */
+    /** The workload with closures, approvals and keys is so many times shorter than the other. */
     private static final int CONTROL_DIVISOR = 6;
     private static final int OFTEN = 10;
     private static final int WHOLE_EVERY = 16;

@@ -20,10 +20,7 @@ import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.BalanceReason;
-import io.lockstep.core.types.ClosureReason;
-import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.ListenKeyAction;
-import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 
@@ -34,7 +31,7 @@ import java.util.function.Supplier;
  * The reference model: the exchange of docs/trading, written for clarity. It is slow, and keeps everything in lists and
  * maps.
  */
-public final class ReferenceExchange implements ControlTarget<Answer>
+public final class ReferenceExchange
 {
     final Limits limits;
     final ModelEvents events = new ModelEvents();
@@ -51,7 +48,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     final ModelKeys keys;
     private final IncomingOrders incoming;
     private final ModelOrderHandler desk;
-    private final ModelStates states;
+    final ModelStates states;
     private final ModelInstrumentUpdates instrumentUpdates;
     private final ModelTrailingStops trailingStops;
     private final ModelListHandler lists;
@@ -114,7 +111,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
     }
 
     /** A reject emits one event, or none before genesis. */
-    private Answer answer(final Subject subject, final Supplier<Answer> command)
+    Answer answer(final Subject subject, final Supplier<Answer> command)
     {
         if (0 == chainId)
         {
@@ -131,13 +128,13 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         }
     }
 
-    private Answer administer(final Subject subject, final Supplier<Answer> command)
+    Answer administer(final Subject subject, final Supplier<Answer> command)
     {
         return administer(false, subject, command);
     }
 
     /** @param isOpenToGateways whether a gateway may send it after a restore. That is checked before all else. */
-    private Answer administer(final boolean isOpenToGateways, final Subject subject, final Supplier<Answer> command)
+    Answer administer(final boolean isOpenToGateways, final Subject subject, final Supplier<Answer> command)
     {
         final boolean isBarred = !isOpenToGateways && closure.isGatewayBarred();
         return answer(isBarred ? Subject.nothing() : subject, () ->
@@ -147,8 +144,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         });
     }
 
-    @Override
-    public Answer genesis(final long id)
+    Answer genesis(final long id)
     {
         if (0 != id && id == chainId)
         {
@@ -170,26 +166,17 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         return Answer.done();
     }
 
-    @Override
-    public Answer createAsset(final Asset asset)
+    Answer createAsset(final Asset asset)
     {
         return administer(Subject.asset(asset.assetId()), () -> catalog.create(asset));
     }
 
-    @Override
-    public Answer createInstrument(final InstrumentDefinition definition)
+    Answer createInstrument(final InstrumentDefinition definition)
     {
         return administer(Subject.instrument(definition.instrumentId()), () -> catalog.create(definition));
     }
 
-    @Override
-    public Answer createAccount(final long accountId, final int feeGroupId)
-    {
-        return answer(Subject.account(accountId), () -> catalog.createAccount(accountId, feeGroupId));
-    }
-
-    @Override
-    public Answer placeOrder(final PlaceOrder command)
+    Answer placeOrder(final PlaceOrder command)
     {
         return answer(
             Subject.order(
@@ -197,14 +184,12 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> desk.place(command, nowNs));
     }
 
-    @Override
-    public Answer cancelOrder(final OrderReference command)
+    Answer cancelOrder(final OrderReference command)
     {
         return answer(subject(command), () -> desk.cancel(command));
     }
 
-    @Override
-    public Answer placeTrailingStop(final PlaceTrailingStop command)
+    Answer placeTrailingStop(final PlaceTrailingStop command)
     {
         final PlaceOrder order = command.order;
         return answer(
@@ -212,8 +197,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> trailingStops.place(command, nowNs));
     }
 
-    @Override
-    public Answer placeOrderList(final PlaceOrderList command)
+    Answer placeOrderList(final PlaceOrderList command)
     {
         return answer(
             Subject.order(
@@ -221,8 +205,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> lists.place(command, nowNs));
     }
 
-    @Override
-    public Answer cancelOrderList(final ListReference command)
+    Answer cancelOrderList(final ListReference command)
     {
         return answer(
             Subject.order(command.accountId, command.listId, command.instrumentId, command.clientListId),
@@ -234,8 +217,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         return Subject.order(command.accountId, command.orderId, command.instrumentId, command.clientOrderId);
     }
 
-    @Override
-    public Answer replaceOrder(final ReplaceOrder command)
+    Answer replaceOrder(final ReplaceOrder command)
     {
         final OrderReference target = command.target;
         return answer(
@@ -244,20 +226,17 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> desk.replace(command, nowNs));
     }
 
-    @Override
-    public Answer amendOrder(final AmendOrder command)
+    Answer amendOrder(final AmendOrder command)
     {
         return answer(subject(command.target), () -> desk.amend(command));
     }
 
-    @Override
-    public Answer moveOrder(final MoveOrder command)
+    Answer moveOrder(final MoveOrder command)
     {
         return answer(subject(command.target), () -> desk.move(command, nowNs));
     }
 
-    @Override
-    public Answer replaceQuotes(final ReplaceQuotes command)
+    Answer replaceQuotes(final ReplaceQuotes command)
     {
         return answer(
             Subject.order(
@@ -265,8 +244,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> quotes.replace(command, nowNs));
     }
 
-    @Override
-    public Answer massCancel(final MassCancel command)
+    Answer massCancel(final MassCancel command)
     {
         return answer(
             Subject.order(
@@ -274,8 +252,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> desk.massCancel(command));
     }
 
-    @Override
-    public Answer cancelAllAfter(final CancelAllAfter command)
+    Answer cancelAllAfter(final CancelAllAfter command)
     {
         return answer(
             Subject.order(
@@ -283,8 +260,7 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> countdowns.set(command, nowNs));
     }
 
-    @Override
-    public Answer queryOrder(final OrderReference query)
+    Answer queryOrder(final OrderReference query)
     {
         return silently(() -> desk.query(query));
     }
@@ -303,57 +279,16 @@ public final class ReferenceExchange implements ControlTarget<Answer>
         }
     }
 
-    @Override
-    public Answer updateAccount(final AccountUpdate command)
+    Answer updateAccount(final AccountUpdate command)
     {
         final boolean isStop =
             !command.hasFeeGroup && (!command.hasStatus || AccountStatus.SUSPENDED == command.status);
         return administer(isStop, Subject.account(command.accountId), () -> states.update(command));
     }
 
-    @Override
-    public Answer setInstrumentStatus(final int instrumentId, final InstrumentStatus status)
-    {
-        return administer(
-            InstrumentStatus.HALT == status, Subject.instrument(instrumentId), () -> states.set(instrumentId, status));
-    }
-
-    @Override
-    public Answer updateInstrument(final InstrumentUpdate update)
+    Answer updateInstrument(final InstrumentUpdate update)
     {
         return administer(Subject.instrument(update.instrumentId()), () -> instrumentUpdates.update(update));
-    }
-
-    @Override
-    public Answer resumeTrading()
-    {
-        return administer(Subject.nothing(), states::resume);
-    }
-
-    @Override
-    public Answer haltTrading()
-    {
-        return answer(Subject.nothing(), states::halt);
-    }
-
-    @Override
-    public Answer setFees(
-        final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
-    {
-        return administer(
-            Subject.instrument(instrumentId), () -> fees.set(feeGroupId, instrumentId, makerFeePpm, takerFeePpm));
-    }
-
-    @Override
-    public Answer setOrderRates(final long accountId, final int perTenSeconds, final int perDay)
-    {
-        return administer(Subject.account(accountId), () -> rates.set(accountId, perTenSeconds, perDay));
-    }
-
-    @Override
-    public Answer setOrderLimits(final int instrumentId, final OrderLimits limits)
-    {
-        return administer(Subject.instrument(instrumentId), () -> counts.set(instrumentId, limits));
     }
 
     private Answer move(final MoneyCommand command, final BalanceReason kind)
@@ -363,85 +298,52 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> money.move(command, kind, () -> approvals.check(command, kind)));
     }
 
-    @Override
-    public Answer deposit(final MoneyCommand command)
+    Answer deposit(final MoneyCommand command)
     {
         return move(command, BalanceReason.DEPOSIT);
     }
 
-    @Override
-    public Answer withdraw(final MoneyCommand command)
+    Answer withdraw(final MoneyCommand command)
     {
         return move(command, BalanceReason.WITHDRAWAL);
     }
 
-    @Override
-    public Answer transfer(final MoneyCommand command)
+    Answer transfer(final MoneyCommand command)
     {
         return move(command, BalanceReason.TRANSFER_OUT);
     }
 
-    @Override
-    public Answer holdWithdrawal(final MoneyCommand command)
+    Answer holdWithdrawal(final MoneyCommand command)
     {
         return move(command, BalanceReason.WITHDRAWAL_HOLD);
     }
 
-    @Override
-    public Answer adjustBalance(final MoneyCommand command)
+    Answer adjustBalance(final MoneyCommand command)
     {
         return move(command, BalanceReason.ADJUSTMENT);
     }
 
-    @Override
-    public Answer completeWithdrawal(final WithdrawalCompletion command)
+    Answer completeWithdrawal(final WithdrawalCompletion command)
     {
         return answer(
             Subject.money(command.accountId, 0, command.transferId), () -> money.complete(command));
     }
 
     /** Only the fact that the event is emitted can be compared. */
-    @Override
-    public Answer takeStateHash()
+    Answer takeStateHash()
     {
         events.stateHashTaken();
         return Answer.done();
     }
 
-    @Override
-    public Answer tick()
-    {
-        return Answer.done();
-    }
-
-    @Override
-    public void sender(final Sender sender)
-    {
-        closure.sender = sender;
-    }
-
-    @Override
-    public Answer closeExchange(final ClosureReason reason, final long idFloor)
-    {
-        return answer(Subject.nothing(), () -> closure.close(reason, idFloor));
-    }
-
-    @Override
-    public Answer openExchange()
+    Answer openExchange()
     {
         final Answer answer = administer(Subject.nothing(), closure::open);
         catalog.instruments.values().forEach(incoming::trigger);
         return answer;
     }
 
-    @Override
-    public Answer setApprovalRule(final int assetId, final ModelApprovals.Rule rule)
-    {
-        return administer(Subject.asset(assetId), () -> approvals.setRule(assetId, rule));
-    }
-
-    @Override
-    public Answer decideApproval(final Command.Decision decision)
+    Answer decideApproval(final Command.Decision decision)
     {
         return administer(
             !decision.isApproved(), approvals.subject(decision),
@@ -462,22 +364,19 @@ public final class ReferenceExchange implements ControlTarget<Answer>
             () -> money.move(command, BalanceReason.ADJUSTMENT, () -> {}));
     }
 
-    @Override
-    public Answer putApiKey(final ApiKeyAction action, final ModelKey key)
+    Answer putApiKey(final ApiKeyAction action, final ModelKey key)
     {
         return administer(
             ApiKeyAction.IMPORT == action, 0 == key.accountId ? Subject.nothing() : Subject.account(key.accountId),
             () -> keys.put(action, key, approvals, nowNs));
     }
 
-    @Override
-    public Answer revokeApiKey(final ModelKey.Digest digest)
+    Answer revokeApiKey(final ModelKey.Digest digest)
     {
         return answer(Subject.nothing(), () -> keys.revoke(digest, approvals));
     }
 
-    @Override
-    public Answer changeListenKey(final ListenKeyAction action, final ModelKey key)
+    Answer changeListenKey(final ListenKeyAction action, final ModelKey key)
     {
         return silently(() -> keys.changeListenKey(action, key, nowNs));
     }

@@ -103,7 +103,7 @@ final class Workload
         return (null == command ? scriptedOrAny() : command).from(sender);
     }
 
-    /** From now on there are also the commands of a {@link ControlTarget}, and restarts. */
+    /** From now on there are also closures, approvals, keys and restarts. */
     void useControl()
     {
         control = new ControlGenerator(this);

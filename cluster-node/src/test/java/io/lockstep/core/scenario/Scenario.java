@@ -18,14 +18,13 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
-import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.reference.Command;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
-import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.PegPriceType;
@@ -39,10 +38,6 @@ import io.lockstep.sbe.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.function.ToIntFunction;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -363,11 +358,6 @@ public final class Scenario
         return Arrays.copyOf(words, length - 2);
     }
 
-    private static InstrumentStatus status(final String word)
-    {
-        return "?".equals(word) ? null : InstrumentStatus.valueOf(word);
-    }
-
     private CommandOutcome dispatch(final String[] allWords, final List<String> lines)
     {
         final String[] words = takeAge(takeIdRule(takeCancelId(allWords)));
@@ -393,14 +383,6 @@ public final class Scenario
 
             case "account":
                 return machine.updateAccount(update(words));
-
-            case "fees":
-                return machine.setFees(
-                    Integer.parseInt(words[1]), "-".equals(words[3]) ? 0 : Integer.parseInt(words[3]),
-                    Integer.parseInt(words[4]), Integer.parseInt(words[5]));
-
-            case "order-rates", "order-limits":
-                return setLimits(words);
 
             case "place", "place-again":
                 place(place, words).requestTimeNs = requestTimeNs;
@@ -440,9 +422,6 @@ public final class Scenario
             case "countdown":
                 return machine.cancelAllAfter(countdown(words));
 
-            case "status", "update", "halt", "resume":
-                return changeMarket(words);
-
             case "wait":
                 nowNs += Long.parseLong(words[1]) * NS_PER_SECOND;
                 machine.advanceTime(nowNs);
@@ -453,45 +432,8 @@ public final class Scenario
                 return null;
 
             default:
-                throw new IllegalArgumentException("unknown command: " + String.join(" ", words));
+                return Command.apply(words, machine);
         }
-    }
-
-    private CommandOutcome changeMarket(final String[] words)
-    {
-        return switch (words[0])
-        {
-            case "status" -> machine.setInstrumentStatus(Integer.parseInt(words[1]), status(words[2]));
-            case "update" -> machine.updateInstrument(rules(words));
-            case "halt" -> machine.haltTrading();
-            default -> machine.resumeTrading();
-        };
-    }
-
-    /** update INSTRUMENT, and NAME:VALUE for each rule that changes. */
-    private static InstrumentUpdate rules(final String[] words)
-    {
-        final Map<String, Long> given = Arrays.stream(words).skip(2).map((word) -> word.split(":"))
-            .collect(Collectors.toMap((pair) -> pair[0], (pair) -> Long.valueOf(pair[1])));
-        final ToLongFunction<String> value = (name) -> given.getOrDefault(name, NULL_VALUE);
-        final ToIntFunction<String> count =
-            (name) -> given.getOrDefault(name, (long)InstrumentUpdate.UNCHANGED).intValue();
-        return new InstrumentUpdate(
-            Integer.parseInt(words[1]), value.applyAsLong("tick"), value.applyAsLong("minPrice"),
-            value.applyAsLong("maxPrice"), value.applyAsLong("lot"), value.applyAsLong("minQuantity"), NULL_VALUE,
-            value.applyAsLong("minNotional"), NULL_VALUE, count.applyAsInt("orders"), count.applyAsInt("band"));
-    }
-
-    /** order-rates (ACCOUNT | *) TEN-SECONDS DAY, or order-limits (INSTRUMENT | *) and the five limits. */
-    private CommandOutcome setLimits(final String[] words)
-    {
-        final boolean isOfAll = "*".equals(words[1]);
-        final int[] limits = Arrays.stream(words).skip(2).mapToInt(Integer::parseInt).toArray();
-        return "order-rates".equals(words[0]) ?
-            machine.setOrderRates(isOfAll ? NULL_VALUE : Long.parseLong(words[1]), limits[0], limits[1]) :
-            machine.setOrderLimits(
-                isOfAll ? 0 : Integer.parseInt(words[1]),
-                new OrderLimits(limits[0], limits[1], limits[2], limits[3], limits[4]));
     }
 
     /** A cancel or a replacement may end in {@code id:ID}, the id of the cancel itself. */
