@@ -22,6 +22,9 @@ import io.lockstep.core.ubs.BalanceLeg;
  * <p>
  * An {@code accountSeq} is the account's sequence number for the resulting execution report. An {@code after} is the
  * account's balance of the held asset after the change.
+ * <p>
+ * There are no default methods, so that the event stream and the reports cannot miss a new event. Other receivers
+ * extend {@link NoEvents}.
  */
 public interface ExchangeEvents
 {
@@ -52,9 +55,7 @@ public interface ExchangeEvents
      *
      * @param lastPrice mantissa of the last trade price, fitted to the rules; NULL_VALUE before the first trade.
      */
-    default void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
-    {
-    }
+    void onInstrumentUpdated(InstrumentDefinition definition, long lastPrice);
 
     /**
      * Fee rates changed. Rates are in parts per million.
@@ -72,51 +73,31 @@ public interface ExchangeEvents
     void onOrderRatesChanged(long accountId, int perTenSeconds, int perDay);
 
     /** The limits on open orders changed. Instrument id 0 stands for the limits over all instruments. */
-    default void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
-    {
-    }
+    void onOrderLimitsChanged(int instrumentId, OrderLimits limits);
 
-    default void onApiKeyChanged(final ApiKeyState key, final ApiKeyAction action)
-    {
-    }
+    void onApiKeyChanged(ApiKeyState key, ApiKeyAction action);
 
-    default void onApiKeyRevoked(final ApiKeyState key)
-    {
-    }
+    void onApiKeyRevoked(ApiKeyState key);
 
-    default void onListenKeyChanged(final ApiKeyState key)
-    {
-    }
+    void onListenKeyChanged(ApiKeyState key);
 
     /** The exchange was closed, or opened with NONE. Later orders and trades have at least the id {@code idFloor}. */
-    default void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
-    {
-    }
+    void onClosureChanged(ClosureReason reason, long idFloor, long lastTradeId);
 
     /** The thresholds of an asset changed. NULL_VALUE stands for none. */
-    default void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
-    {
-    }
+    void onApprovalRuleChanged(int assetId, long adjustmentsAbove, long withdrawalsAbove);
 
     /** An approval was requested, or its status changed. */
-    default void onApprovalChanged(final Approval approval)
-    {
-    }
+    void onApprovalChanged(Approval approval);
 
     /** A new order has options. Its first other event follows. */
-    default void onOrderOptionsSet(final Order order)
-    {
-    }
+    void onOrderOptionsSet(Order order);
 
     /** A pegged stop got its limit price. The change of its hold, if any, and its trigger follow. */
-    default void onOrderPegged(final Order order)
-    {
-    }
+    void onOrderPegged(Order order);
 
     /** A cancel has an id of its own. The events that close the order and the rest of its list follow. */
-    default void onCancelRequested(final Order order, final RequestId cancelId)
-    {
-    }
+    void onCancelRequested(Order order, RequestId cancelId);
 
     /**
      * Two orders of one account would have traded. The events that reduce or close them follow.
@@ -124,9 +105,7 @@ public interface ExchangeEvents
      * @param takerLots quantity that the taker loses; NULL_VALUE for none, or for an order by quote quantity.
      * @param makerLots quantity that the maker loses; NULL_VALUE for none.
      */
-    default void onSelfTradePrevented(final Order taker, final Order maker, final long takerLots, final long makerLots)
-    {
-    }
+    void onSelfTradePrevented(Order taker, Order maker, long takerLots, long makerLots);
 
     void onBalanceChanged(BalanceChange change);
 
@@ -176,9 +155,7 @@ public interface ExchangeEvents
         BalanceLeg after);
 
     /** An order's client order id changed from {@code before}. {@link #onOrderReduced} follows. */
-    default void onOrderRenamed(final Order order, final RequestId before)
-    {
-    }
+    void onOrderRenamed(Order order, RequestId before);
 
     /**
      * An order's quantity was reduced, and it kept its time priority.

@@ -276,7 +276,7 @@ class AllocationTest
         return order;
     }
 
-    static final class Counting implements ExchangeEvents
+    static final class Counting extends NoEvents
     {
         long count;
 

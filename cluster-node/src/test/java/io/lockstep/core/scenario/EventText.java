@@ -1,7 +1,7 @@
 package io.lockstep.core.scenario;
 
 import io.lockstep.core.BalanceChange;
-import io.lockstep.core.ExchangeEvents;
+import io.lockstep.core.NoEvents;
 import io.lockstep.core.Trade;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
@@ -29,7 +29,7 @@ import java.util.TreeMap;
  * Writes each event as one line that a person can check against the rules. Balances read {@code available/held
  * vVersion}.
  */
-public final class EventText implements ExchangeEvents
+public final class EventText extends NoEvents
 {
     private final List<String> lines = new ArrayList<>();
     private final Map<Integer, BigInteger> netFlows = new TreeMap<>();

@@ -4,6 +4,7 @@ import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.NoEvents;
 import io.lockstep.core.Trade;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.service.EventEncoderFixture;

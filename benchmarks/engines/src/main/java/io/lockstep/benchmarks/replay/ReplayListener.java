@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.replay;
 
+import io.lockstep.core.NoEvents;
 import io.lockstep.core.Trade;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.types.CloseReason;

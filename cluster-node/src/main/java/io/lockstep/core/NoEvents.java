@@ -1,14 +1,16 @@
-package io.lockstep.benchmarks.replay;
+package io.lockstep.core;
 
-import io.lockstep.core.BalanceChange;
-import io.lockstep.core.ExchangeEvents;
-import io.lockstep.core.Trade;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -16,7 +18,7 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
 /** An event listener that ignores all events. Subclasses override the ones they need. */
-class NoEvents implements ExchangeEvents
+public class NoEvents implements ExchangeEvents
 {
     @Override
     public void onGenesis(final long chainId)
@@ -158,6 +160,71 @@ class NoEvents implements ExchangeEvents
 
     @Override
     public void onStateHashTaken(final long stateHash)
+    {
+    }
+
+    @Override
+    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    {
+    }
+
+    @Override
+    public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
+    {
+    }
+
+    @Override
+    public void onApiKeyChanged(final ApiKeyState key, final ApiKeyAction action)
+    {
+    }
+
+    @Override
+    public void onApiKeyRevoked(final ApiKeyState key)
+    {
+    }
+
+    @Override
+    public void onListenKeyChanged(final ApiKeyState key)
+    {
+    }
+
+    @Override
+    public void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
+    {
+    }
+
+    @Override
+    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    {
+    }
+
+    @Override
+    public void onApprovalChanged(final Approval approval)
+    {
+    }
+
+    @Override
+    public void onOrderOptionsSet(final Order order)
+    {
+    }
+
+    @Override
+    public void onOrderPegged(final Order order)
+    {
+    }
+
+    @Override
+    public void onCancelRequested(final Order order, final RequestId cancelId)
+    {
+    }
+
+    @Override
+    public void onSelfTradePrevented(final Order taker, final Order maker, final long takerLots, final long makerLots)
+    {
+    }
+
+    @Override
+    public void onOrderRenamed(final Order order, final RequestId before)
     {
     }
 }
