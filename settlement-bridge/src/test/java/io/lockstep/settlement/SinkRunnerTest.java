@@ -3,6 +3,8 @@ package io.lockstep.settlement;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.EventSink;
 import io.lockstep.settlement.sink.SinkCommands;
@@ -13,6 +15,7 @@ import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -445,9 +448,15 @@ class SinkRunnerTest
     }
 
     @Test
-    void shouldHaltBeforeAnEventThatNobodyKnowsAndKeepWhatCameBefore()
+    void shouldHaltBeforeAnUnknownEventThatIsNotSkippableAndKeepWhatCameBefore()
     {
         final EventStreamFixture stream = EventStreamFixture.random(12, 200);
+        final List<SettlementEvent> before = stream.events();
+        final UnsafeBuffer skippable = new UnsafeBuffer(before.get(before.size() - 1).bytes().clone());
+        new MessageHeaderEncoder().wrap(skippable, 0).templateId(998);
+        new EventHeaderEncoder().wrap(skippable, MessageHeaderEncoder.ENCODED_LENGTH)
+            .eventSeq(before.size() + 1).indexInCommand(0).reserved1((short)1);
+        stream.append(skippable.byteArray());
         final int known = stream.events().size();
         stream.fromTheFuture(999).account(5);
         cluster.addAll(stream.events());

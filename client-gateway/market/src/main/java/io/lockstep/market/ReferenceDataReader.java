@@ -66,7 +66,7 @@ final class ReferenceDataReader
 
     private void onEvent(final DirectBuffer buffer, final int offset)
     {
-        view.wrap(buffer, offset).requireKnown();
+        view.wrap(buffer, offset).requireKnownOrSkippable();
         if (AssetCreatedDecoder.TEMPLATE_ID == view.templateId())
         {
             final AssetCreatedDecoder asset = view.asset();

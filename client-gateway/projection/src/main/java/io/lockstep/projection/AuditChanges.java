@@ -2,17 +2,9 @@ package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.ApprovalDecoder;
-import io.lockstep.sbe.event.AccountChangedDecoder;
-import io.lockstep.sbe.event.AccountCreatedDecoder;
-import io.lockstep.sbe.event.ApiKeyChangedDecoder;
-import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
-import io.lockstep.sbe.event.ApprovalChangedDecoder;
 import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
-import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
-import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
-import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
@@ -47,41 +39,44 @@ public final class AuditChanges
      */
     public static Map<String, Object> describe(final EventView view, final ReferenceData names)
     {
-        final Change change = switch (view.templateId())
+        final Change change = switch (view.type())
         {
-            case AssetCreatedDecoder.TEMPLATE_ID -> new Change("AssetCreated")
+            case ASSET_CREATED -> new Change("AssetCreated")
                 .with("asset", view.asset().code())
                 .with("scale", view.asset().scale());
-            case InstrumentCreatedDecoder.TEMPLATE_ID -> new Change("InstrumentCreated")
+            case INSTRUMENT_CREATED -> new Change("InstrumentCreated")
                 .with("symbol", view.instrument().symbol());
-            case InstrumentUpdatedDecoder.TEMPLATE_ID -> rules(view.instrumentUpdated(), names);
-            case InstrumentStatusChangedDecoder.TEMPLATE_ID -> status(view.instrumentStatus(), names);
-            case AccountCreatedDecoder.TEMPLATE_ID -> account(
+            case INSTRUMENT_UPDATED -> rules(view.instrumentUpdated(), names);
+            case INSTRUMENT_STATUS_CHANGED -> status(view.instrumentStatus(), names);
+            case ACCOUNT_CREATED -> account(
                 "AccountCreated", view.account().accountId(), view.account().feeGroupId(),
                 view.account().accountStatus());
-            case AccountChangedDecoder.TEMPLATE_ID -> account(
+            case ACCOUNT_CHANGED -> account(
                 "AccountChanged", view.accountChanged().accountId(), view.accountChanged().feeGroupId(),
                 view.accountChanged().accountStatus());
-            case FeesChangedDecoder.TEMPLATE_ID -> fees(view.fees(), names);
-            case OrderRatesChangedDecoder.TEMPLATE_ID -> rates(view.orderRates());
-            case OrderLimitsChangedDecoder.TEMPLATE_ID -> limits(view.orderLimits(), names);
-            case ApiKeyChangedDecoder.TEMPLATE_ID -> new Change("ApiKeyChanged")
+            case FEES_CHANGED -> fees(view.fees(), names);
+            case ORDER_RATES_CHANGED -> rates(view.orderRates());
+            case ORDER_LIMITS_CHANGED -> limits(view.orderLimits(), names);
+            case API_KEY_CHANGED -> new Change("ApiKeyChanged")
                 .with("action", view.apiKeyChanged().action().name())
                 .with("apiKey", view.apiKeyChanged().name())
                 .with("accountId", view.apiKeyChanged().accountId())
                 .with("permissions", permissions(view.apiKeyChanged().permissions()));
-            case ApiKeyRevokedDecoder.TEMPLATE_ID -> new Change("ApiKeyRevoked")
+            case API_KEY_REVOKED -> new Change("ApiKeyRevoked")
                 .with("apiKey", view.apiKeyRevoked().name())
                 .with("accountId", view.apiKeyRevoked().accountId());
-            case ClosureChangedDecoder.TEMPLATE_ID -> new Change("ClosureChanged")
+            case CLOSURE_CHANGED -> new Change("ClosureChanged")
                 .with("closure", view.closure().reason().name())
                 .with("idFloor", view.closure().idFloor());
-            case ApprovalRuleChangedDecoder.TEMPLATE_ID -> rule(
+            case APPROVAL_RULE_CHANGED -> rule(
                 new Change("ApprovalRuleChanged"), names.asset(view.approvalRule().assetId()),
                 view.approvalRule().adjustmentsAbove(), view.approvalRule().withdrawalsAbove());
-            case ApprovalChangedDecoder.TEMPLATE_ID -> approval(view.approval().approval(), names);
-            case BalanceChangedDecoder.TEMPLATE_ID -> balance(view.balance(), names);
-            default -> null;
+            case APPROVAL_CHANGED -> approval(view.approval().approval(), names);
+            case BALANCE_CHANGED -> balance(view.balance(), names);
+            case GENESIS_RECORDED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, TRADE,
+                COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, ORDER_MOVED, ORDER_LIST_CREATED, ORDER_HOLD_RAISED,
+                ORDER_PENDING, ORDER_RENAMED, ORDER_FOLLOWING, COMMAND_ATTRIBUTED, ORDER_OPTIONS_SET, ORDER_PEGGED,
+                SELF_TRADE_PREVENTED, CANCEL_REQUESTED, LISTEN_KEY_CHANGED, SKIPPABLE -> null;
         };
 
         return null == change ? null : change.fields;

@@ -2,35 +2,7 @@ package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
-import io.lockstep.sbe.event.AccountChangedDecoder;
-import io.lockstep.sbe.event.AccountCreatedDecoder;
-import io.lockstep.sbe.event.ApiKeyChangedDecoder;
-import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
-import io.lockstep.sbe.event.ApprovalChangedDecoder;
-import io.lockstep.sbe.event.BalanceChangedDecoder;
-import io.lockstep.sbe.event.CancelRequestedDecoder;
-import io.lockstep.sbe.event.CommandAttributedDecoder;
-import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
-import io.lockstep.sbe.event.GenesisRecordedDecoder;
-import io.lockstep.sbe.event.ListenKeyChangedDecoder;
-import io.lockstep.sbe.event.OrderAcceptedDecoder;
-import io.lockstep.sbe.event.OrderClosedDecoder;
-import io.lockstep.sbe.event.OrderFollowingDecoder;
-import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
-import io.lockstep.sbe.event.OrderListCreatedDecoder;
-import io.lockstep.sbe.event.OrderMovedDecoder;
-import io.lockstep.sbe.event.OrderOptionsSetDecoder;
-import io.lockstep.sbe.event.OrderPeggedDecoder;
-import io.lockstep.sbe.event.OrderPendingDecoder;
-import io.lockstep.sbe.event.OrderRatesChangedDecoder;
-import io.lockstep.sbe.event.OrderReducedDecoder;
-import io.lockstep.sbe.event.OrderRenamedDecoder;
-import io.lockstep.sbe.event.OrderReplacedDecoder;
-import io.lockstep.sbe.event.OrderTriggeredDecoder;
-import io.lockstep.sbe.event.SelfTradePreventedDecoder;
-import io.lockstep.sbe.event.StateHashTakenDecoder;
-import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -54,18 +26,17 @@ public record AuditEvent(long eventSeq, long commandSeq, long timeNs, long accou
      */
     public static boolean isAudited(final EventView view)
     {
-        return switch (view.templateId())
+        return switch (view.type())
         {
-            case OrderAcceptedDecoder.TEMPLATE_ID, OrderTriggeredDecoder.TEMPLATE_ID, OrderReducedDecoder.TEMPLATE_ID,
-                OrderClosedDecoder.TEMPLATE_ID, TradeDecoder.TEMPLATE_ID, OrderReplacedDecoder.TEMPLATE_ID,
-                OrderMovedDecoder.TEMPLATE_ID, OrderListCreatedDecoder.TEMPLATE_ID, OrderHoldRaisedDecoder.TEMPLATE_ID,
-                OrderFollowingDecoder.TEMPLATE_ID, OrderPendingDecoder.TEMPLATE_ID, OrderRenamedDecoder.TEMPLATE_ID,
-                OrderOptionsSetDecoder.TEMPLATE_ID, OrderPeggedDecoder.TEMPLATE_ID,
-                SelfTradePreventedDecoder.TEMPLATE_ID, GenesisRecordedDecoder.TEMPLATE_ID,
-                StateHashTakenDecoder.TEMPLATE_ID, ListenKeyChangedDecoder.TEMPLATE_ID -> false;
-            case CommandRejectedDecoder.TEMPLATE_ID, CancelRequestedDecoder.TEMPLATE_ID ->
-                view.header().indexInCommand() > 0;
-            default -> true;
+            case ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, TRADE, ORDER_REPLACED, ORDER_MOVED,
+                ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_FOLLOWING, ORDER_PENDING, ORDER_RENAMED, ORDER_OPTIONS_SET,
+                ORDER_PEGGED, SELF_TRADE_PREVENTED, GENESIS_RECORDED, STATE_HASH_TAKEN, LISTEN_KEY_CHANGED,
+                SKIPPABLE -> false;
+            case COMMAND_REJECTED, CANCEL_REQUESTED -> view.header().indexInCommand() > 0;
+            case ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED, BALANCE_CHANGED, ACCOUNT_CHANGED,
+                INSTRUMENT_STATUS_CHANGED, INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_RATES_CHANGED, COMMAND_ATTRIBUTED,
+                CLOSURE_CHANGED, APPROVAL_RULE_CHANGED, APPROVAL_CHANGED, ORDER_LIMITS_CHANGED, API_KEY_CHANGED,
+                API_KEY_REVOKED -> true;
         };
     }
 
@@ -86,17 +57,22 @@ public record AuditEvent(long eventSeq, long commandSeq, long timeNs, long accou
     public static long accountOf(final EventView view)
     {
         // The null value of an optional id is negative.
-        return Math.max(NO_ACCOUNT, switch (view.templateId())
+        return Math.max(NO_ACCOUNT, switch (view.type())
         {
-            case CommandAttributedDecoder.TEMPLATE_ID -> view.attribution().accountId();
-            case BalanceChangedDecoder.TEMPLATE_ID -> view.balance().accountId();
-            case AccountCreatedDecoder.TEMPLATE_ID -> view.account().accountId();
-            case AccountChangedDecoder.TEMPLATE_ID -> view.accountChanged().accountId();
-            case OrderRatesChangedDecoder.TEMPLATE_ID -> view.orderRates().accountId();
-            case ApiKeyChangedDecoder.TEMPLATE_ID -> view.apiKeyChanged().accountId();
-            case ApiKeyRevokedDecoder.TEMPLATE_ID -> view.apiKeyRevoked().accountId();
-            case ApprovalChangedDecoder.TEMPLATE_ID -> view.approval().approval().accountId();
-            default -> NO_ACCOUNT;
+            case COMMAND_ATTRIBUTED -> view.attribution().accountId();
+            case BALANCE_CHANGED -> view.balance().accountId();
+            case ACCOUNT_CREATED -> view.account().accountId();
+            case ACCOUNT_CHANGED -> view.accountChanged().accountId();
+            case ORDER_RATES_CHANGED -> view.orderRates().accountId();
+            case API_KEY_CHANGED -> view.apiKeyChanged().accountId();
+            case API_KEY_REVOKED -> view.apiKeyRevoked().accountId();
+            case APPROVAL_CHANGED -> view.approval().approval().accountId();
+            case GENESIS_RECORDED, ASSET_CREATED, INSTRUMENT_CREATED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED,
+                ORDER_CLOSED, TRADE, COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, INSTRUMENT_STATUS_CHANGED,
+                INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_MOVED, ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_PENDING,
+                ORDER_RENAMED, ORDER_FOLLOWING, CLOSURE_CHANGED, APPROVAL_RULE_CHANGED, ORDER_OPTIONS_SET, ORDER_PEGGED,
+                SELF_TRADE_PREVENTED, CANCEL_REQUESTED, ORDER_LIMITS_CHANGED, LISTEN_KEY_CHANGED,
+                SKIPPABLE -> NO_ACCOUNT;
         });
     }
 

@@ -47,13 +47,16 @@ public final class EventDispatcher
     }
 
     /**
-     * Dispatches the event that the view wraps.
+     * Dispatches the event that the view wraps, unless it is {@linkplain EventView#isSkippable() skippable}.
      *
-     * @throws UnknownEventException for an event that this version does not know. It may move money, so the consumer
-     *     must stop.
+     * @throws UnknownEventException for any other unknown event. It may move money, so the consumer must stop.
      */
     public static void dispatch(final EventView view, final EventListener listener)
     {
+        if (view.isSkippable())
+        {
+            return;
+        }
         switch (view.requireKnown().templateId())
         {
             case GenesisRecordedDecoder.TEMPLATE_ID -> listener.onGenesisRecorded(view.genesis());

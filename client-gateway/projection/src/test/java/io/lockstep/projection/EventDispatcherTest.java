@@ -3,6 +3,7 @@ package io.lockstep.projection;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.UnknownEventException;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 class EventDispatcherTest
 {
     private static final int OFFSET = 16;
+    private static final int SKIPPABLE = 1;
 
     private final List<String> calls = new ArrayList<>();
     private final EventListener listener = (EventListener)Proxy.newProxyInstance(
@@ -33,10 +35,11 @@ class EventDispatcherTest
             return null;
         });
 
-    private void dispatch(final int schemaId, final int templateId)
+    private void dispatch(final int schemaId, final int templateId, final int flags)
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
         new MessageHeaderEncoder().wrap(buffer, OFFSET).schemaId(schemaId).templateId(templateId).blockLength(512);
+        new EventHeaderEncoder().wrap(buffer, OFFSET + MessageHeaderEncoder.ENCODED_LENGTH).reserved1((short)flags);
         EventDispatcher.dispatch(new EventView().wrap(buffer, OFFSET), listener);
     }
 
@@ -51,7 +54,7 @@ class EventDispatcherTest
             while (message.find())
             {
                 expected.add("on" + message.group(1) + ' ' + message.group(1) + "Decoder");
-                dispatch(TradeDecoder.SCHEMA_ID, Integer.parseInt(message.group(2)));
+                dispatch(TradeDecoder.SCHEMA_ID, Integer.parseInt(message.group(2)), SKIPPABLE);
             }
         }
         assertEquals(expected, calls);
@@ -65,10 +68,12 @@ class EventDispatcherTest
     }
 
     @Test
-    void shouldThrowAtAnUnknownTemplateOrSchema()
+    void shouldThrowAtAnUnknownEventUnlessItIsSkippable()
     {
-        assertThrows(UnknownEventException.class, () -> dispatch(TradeDecoder.SCHEMA_ID, 99));
-        assertThrows(UnknownEventException.class, () -> dispatch(99, TradeDecoder.TEMPLATE_ID));
+        dispatch(TradeDecoder.SCHEMA_ID, 99, SKIPPABLE);
+        assertThrows(UnknownEventException.class, () -> dispatch(TradeDecoder.SCHEMA_ID, 99, 0xFE));
+        assertThrows(UnknownEventException.class, () -> dispatch(TradeDecoder.SCHEMA_ID, 99, 0));
+        assertThrows(UnknownEventException.class, () -> dispatch(99, TradeDecoder.TEMPLATE_ID, SKIPPABLE));
         assertEquals(List.of(), calls);
     }
 }

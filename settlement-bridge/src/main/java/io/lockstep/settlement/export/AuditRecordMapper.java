@@ -7,8 +7,6 @@ import io.lockstep.projection.AuditChanges;
 import io.lockstep.projection.CommandNames;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
-import io.lockstep.sbe.event.GenesisRecordedDecoder;
-import io.lockstep.sbe.event.StateHashTakenDecoder;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -33,7 +31,7 @@ final class AuditRecordMapper implements RecordMapper
     @Override
     public void onEvent(final RecordedEvent event, final Consumer<String> target)
     {
-        final EventView view = event.view().requireKnown();
+        final EventView view = event.view().requireKnownOrSkippable();
         markets.learn(view);
         try
         {
@@ -51,11 +49,11 @@ final class AuditRecordMapper implements RecordMapper
 
     private void read(final EventView view) throws IOException
     {
-        switch (view.templateId())
+        switch (view.type())
         {
-            case CommandAttributedDecoder.TEMPLATE_ID -> begin(view, view.attribution());
-            case CommandRejectedDecoder.TEMPLATE_ID -> rejected(view.rejected());
-            case GenesisRecordedDecoder.TEMPLATE_ID, StateHashTakenDecoder.TEMPLATE_ID ->
+            case COMMAND_ATTRIBUTED -> begin(view, view.attribution());
+            case COMMAND_REJECTED -> rejected(view.rejected());
+            case GENESIS_RECORDED, STATE_HASH_TAKEN, SKIPPABLE ->
             {
                 // These events change no state.
             }

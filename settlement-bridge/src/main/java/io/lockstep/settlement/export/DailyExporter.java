@@ -100,7 +100,7 @@ final class DailyExporter implements EventReplayer.ResumableReader, AutoCloseabl
     {
         try
         {
-            final long timeNs = event.view().requireKnown().header().clusterTimeNs();
+            final long timeNs = event.view().requireKnownOrSkippable().header().clusterTimeNs();
             final LocalDate day = DailyFileWriter.dayOf(timeNs);
             if (day.isAfter(today))
             {

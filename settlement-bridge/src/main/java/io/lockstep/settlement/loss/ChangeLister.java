@@ -54,7 +54,7 @@ final class ChangeLister
             requestedBy = "";
             reason = "";
         }
-        OrderTouch.forEach(event, (order) -> order(event, order));
+        OrderTouch.of(event).forEach((order) -> order(event, order));
         switch (event.templateId())
         {
             case CommandAttributedDecoder.TEMPLATE_ID ->

@@ -8,7 +8,6 @@ import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
-import io.lockstep.sbe.event.ApprovalChangedDecoder;
 import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
@@ -61,7 +60,7 @@ final class CorrectionPlanner
     {
         final long eventSeq = event.header().eventSeq();
         statuses.onEvent(event, true);
-        OrderTouch.forEach(event, (order) -> cancel(eventSeq, order));
+        OrderTouch.of(event).forEach((order) -> cancel(eventSeq, order));
         switch (event.templateId())
         {
             case TradeDecoder.TEMPLATE_ID -> money.onTrade(event);
@@ -96,18 +95,27 @@ final class CorrectionPlanner
 
     private void onState(final EventView event, final boolean isNew)
     {
-        final Correction state = switch (event.templateId())
+        final Correction state = switch (event.type())
         {
-            case AccountChangedDecoder.TEMPLATE_ID -> account(event, event.accountChanged());
-            case FeesChangedDecoder.TEMPLATE_ID -> fees(event, event.fees());
-            case OrderRatesChangedDecoder.TEMPLATE_ID -> rates(event, event.orderRates());
-            case OrderLimitsChangedDecoder.TEMPLATE_ID -> limits(event, event.orderLimits());
-            case InstrumentUpdatedDecoder.TEMPLATE_ID -> rules(event, event.instrumentUpdated());
-            case ApprovalRuleChangedDecoder.TEMPLATE_ID -> approvalRule(event, event.approvalRule());
-            case ApiKeyChangedDecoder.TEMPLATE_ID -> key(event, event.apiKeyChanged());
-            case ApiKeyRevokedDecoder.TEMPLATE_ID -> revocation(event, event.apiKeyRevoked());
-            case ApprovalChangedDecoder.TEMPLATE_ID -> approval(event, event.approval().approval());
-            default -> null;
+            case ACCOUNT_CHANGED -> account(event, event.accountChanged());
+            case FEES_CHANGED -> fees(event, event.fees());
+            case ORDER_RATES_CHANGED -> rates(event, event.orderRates());
+            case ORDER_LIMITS_CHANGED -> limits(event, event.orderLimits());
+            case INSTRUMENT_UPDATED -> rules(event, event.instrumentUpdated());
+            case APPROVAL_RULE_CHANGED -> approvalRule(event, event.approvalRule());
+            case API_KEY_CHANGED -> key(event, event.apiKeyChanged());
+            case API_KEY_REVOKED -> revocation(event, event.apiKeyRevoked());
+            case APPROVAL_CHANGED -> approval(event, event.approval().approval());
+            // onEvent plans these.
+            case TRADE, BALANCE_CHANGED, ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED,
+                INSTRUMENT_STATUS_CHANGED -> null;
+            // A touched order is cancelled.
+            case ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, ORDER_REPLACED, ORDER_MOVED,
+                ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_PENDING, ORDER_RENAMED, ORDER_FOLLOWING, ORDER_OPTIONS_SET,
+                ORDER_PEGGED, SELF_TRADE_PREVENTED, CANCEL_REQUESTED -> null;
+            // These change nothing, or what a restore sets anew, or what a client opens again.
+            case GENESIS_RECORDED, COMMAND_REJECTED, STATE_HASH_TAKEN, COMMAND_ATTRIBUTED, CLOSURE_CHANGED,
+                LISTEN_KEY_CHANGED, SKIPPABLE -> null;
         };
         if (null != state)
         {

@@ -44,7 +44,8 @@ final class MarketStatusPlanner
         {
             onStatus(event, event.instrumentStatus(), isNeeded);
         }
-        else if (CommandAttributedDecoder.TEMPLATE_ID == event.templateId() &&
+        else if (event.isSkippable() && nextOfHaltSeq == event.header().eventSeq() ||
+            CommandAttributedDecoder.TEMPLATE_ID == event.templateId() &&
             HaltTradingDecoder.TEMPLATE_ID == event.attribution().refTemplateId())
         {
             continueHalt(event);

@@ -5,14 +5,11 @@ import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
-import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
-import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
-import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 
-import java.util.function.Consumer;
+import java.util.List;
 
 /**
  * What one event did to one order.
@@ -36,58 +33,63 @@ record OrderTouch(
     static final String PLACED = "PLACED";
     static final String TRADED = "TRADED";
 
-    /** Passes on each order that the event places, fills, changes or closes. */
-    static void forEach(final EventView event, final Consumer<OrderTouch> target)
+    /** Returns each order that the event places, fills, changes or closes. */
+    static List<OrderTouch> of(final EventView event)
     {
-        switch (event.templateId())
+        return switch (event.type())
         {
-            case OrderAcceptedDecoder.TEMPLATE_ID ->
+            case ORDER_ACCEPTED ->
             {
                 final OrderAcceptedDecoder it = event.accepted();
-                target.accept(new OrderTouch(PLACED, it.orderId(), it.accountId(), it.instrumentId(),
+                yield List.of(new OrderTouch(PLACED, it.orderId(), it.accountId(), it.instrumentId(),
                     it.clientOrderId(), it.side(), it.price(), it.quantity()));
             }
-            case OrderPendingDecoder.TEMPLATE_ID ->
+            case ORDER_PENDING ->
             {
                 final OrderPendingDecoder it = event.pending();
-                target.accept(new OrderTouch(PLACED, it.orderId(), it.accountId(), it.instrumentId(),
+                yield List.of(new OrderTouch(PLACED, it.orderId(), it.accountId(), it.instrumentId(),
                     it.clientOrderId(), it.side(), it.price(), it.quantity()));
             }
-            case OrderClosedDecoder.TEMPLATE_ID ->
+            case ORDER_CLOSED ->
             {
                 final OrderClosedDecoder it = event.closed();
-                target.accept(new OrderTouch(it.orderStatus().name(), it.orderId(), it.accountId(), it.instrumentId(),
+                yield List.of(new OrderTouch(it.orderStatus().name(), it.orderId(), it.accountId(), it.instrumentId(),
                     it.clientOrderId(), it.side(), it.price(), it.leavesQuantity()));
             }
-            case OrderReplacedDecoder.TEMPLATE_ID -> replaced(event.replaced(), target);
-            case TradeDecoder.TEMPLATE_ID -> traded(event.trade(), target);
-            case OrderMovedDecoder.TEMPLATE_ID -> target.accept(
+            case ORDER_REPLACED -> replaced(event.replaced());
+            case TRADE -> traded(event.trade());
+            case ORDER_MOVED -> List.of(
                 changed(event.moved().orderId(), event.moved().accountId(), event.moved().instrumentId()));
-            case OrderReducedDecoder.TEMPLATE_ID -> target.accept(
+            case ORDER_REDUCED -> List.of(
                 changed(event.reduced().orderId(), event.reduced().accountId(), event.reduced().instrumentId()));
-            case OrderTriggeredDecoder.TEMPLATE_ID -> target.accept(
+            case ORDER_TRIGGERED -> List.of(
                 changed(event.triggered().orderId(), event.triggered().accountId(), event.triggered().instrumentId()));
-            default ->
-            {
-                // Any other event of an order accompanies one of these, or leaves the order as it was.
-            }
-        }
+            // Any other event of an order accompanies one of the above, or leaves the order as it was.
+            case GENESIS_RECORDED, ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED, BALANCE_CHANGED,
+                COMMAND_REJECTED, STATE_HASH_TAKEN, ACCOUNT_CHANGED, INSTRUMENT_STATUS_CHANGED, INSTRUMENT_UPDATED,
+                FEES_CHANGED, ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_RATES_CHANGED, ORDER_RENAMED,
+                ORDER_FOLLOWING, COMMAND_ATTRIBUTED, CLOSURE_CHANGED, APPROVAL_RULE_CHANGED, APPROVAL_CHANGED,
+                ORDER_OPTIONS_SET, ORDER_PEGGED, SELF_TRADE_PREVENTED, CANCEL_REQUESTED, ORDER_LIMITS_CHANGED,
+                API_KEY_CHANGED, API_KEY_REVOKED, LISTEN_KEY_CHANGED, SKIPPABLE -> List.of();
+        };
     }
 
-    private static void replaced(final OrderReplacedDecoder it, final Consumer<OrderTouch> target)
+    private static List<OrderTouch> replaced(final OrderReplacedDecoder it)
     {
-        target.accept(new OrderTouch(OrderStatus.CANCELED.name(), it.replacedOrderId(), it.accountId(),
-            it.instrumentId(), "", it.side(), it.replacedPrice(), it.replacedLeavesQuantity()));
-        target.accept(new OrderTouch(PLACED, it.orderId(), it.accountId(), it.instrumentId(), it.clientOrderId(),
-            it.side(), it.price(), it.quantity()));
+        return List.of(
+            new OrderTouch(OrderStatus.CANCELED.name(), it.replacedOrderId(), it.accountId(),
+                it.instrumentId(), "", it.side(), it.replacedPrice(), it.replacedLeavesQuantity()),
+            new OrderTouch(PLACED, it.orderId(), it.accountId(), it.instrumentId(), it.clientOrderId(),
+                it.side(), it.price(), it.quantity()));
     }
 
-    private static void traded(final TradeDecoder it, final Consumer<OrderTouch> target)
+    private static List<OrderTouch> traded(final TradeDecoder it)
     {
-        target.accept(new OrderTouch(TRADED, it.buyerOrderId(), it.buyerAccountId(), it.instrumentId(), "", Side.BUY,
-            it.price(), it.quantity()));
-        target.accept(new OrderTouch(TRADED, it.sellerOrderId(), it.sellerAccountId(), it.instrumentId(), "",
-            Side.SELL, it.price(), it.quantity()));
+        return List.of(
+            new OrderTouch(TRADED, it.buyerOrderId(), it.buyerAccountId(), it.instrumentId(), "", Side.BUY,
+                it.price(), it.quantity()),
+            new OrderTouch(TRADED, it.sellerOrderId(), it.sellerAccountId(), it.instrumentId(), "",
+                Side.SELL, it.price(), it.quantity()));
     }
 
     private static OrderTouch changed(final long orderId, final long accountId, final int instrumentId)

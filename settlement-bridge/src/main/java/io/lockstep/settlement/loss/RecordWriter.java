@@ -90,7 +90,7 @@ final class RecordWriter implements AutoCloseable
 
     private boolean add(final byte[] event)
     {
-        view.wrap(new UnsafeBuffer(event), 0).requireKnown();
+        view.wrap(new UnsafeBuffer(event), 0).requireKnownOrSkippable();
         // A creation is repeated when both a row and an event tell of it.
         final boolean isRepeated = names.isRepeated(view) || AccountCreatedDecoder.TEMPLATE_ID == view.templateId() &&
             !createdAccountIds.add(view.account().accountId());

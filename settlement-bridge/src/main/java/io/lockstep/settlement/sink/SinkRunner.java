@@ -687,8 +687,8 @@ public final class SinkRunner extends StoppableLoop
     }
 
     /**
-     * Reads the next batch. It ends before an event of unknown type, so that all earlier events are written before the
-     * sink halts.
+     * Reads the next batch. It ends before an unknown event that is not skippable, so that all earlier events are
+     * written before the sink halts.
      */
     private void fill(final Supplier<SettlementEvent> next)
     {
@@ -707,7 +707,7 @@ public final class SinkRunner extends StoppableLoop
             {
                 return;
             }
-            if (event.eventSeq() == skippedSeq || !view.wrap(event.buffer(), 0).isKnown())
+            if (event.eventSeq() == skippedSeq || !view.wrap(event.buffer(), 0).isKnown() && !view.isSkippable())
             {
                 heldBack = event;
                 return;

@@ -75,8 +75,8 @@ public final class EventModel
         auditRows.onEvent(view, buffer, offset);
         tables.endEvent();
 
-        known.require(view.isKnown(), () -> "event " + eventSeq + " is of template " + view.templateId() +
-            ", which this version does not know");
+        known.require(view.isKnown() || view.isSkippable(),
+            () -> "event " + eventSeq + " is of template " + view.templateId() + ", which this version does not know");
         ledger.end(isLastOfCommand);
         if (isLastOfCommand)
         {

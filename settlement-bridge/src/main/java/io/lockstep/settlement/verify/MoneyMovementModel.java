@@ -39,7 +39,7 @@ final class MoneyMovementModel
     /** Checks that a transfer's debit is followed immediately by its credit. */
     void begin(final EventView event)
     {
-        if (null != transfer && (BalanceChangedDecoder.TEMPLATE_ID != event.templateId() ||
+        if (null != transfer && !event.isSkippable() && (BalanceChangedDecoder.TEMPLATE_ID != event.templateId() ||
             BalanceReason.TRANSFER_IN != event.balance().reason()))
         {
             movements.fail("the transfer from account " + transfer.accountId + " in event " + transfer.eventSeq +

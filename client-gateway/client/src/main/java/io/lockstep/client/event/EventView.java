@@ -46,6 +46,9 @@ import org.agrona.DirectBuffer;
  */
 public final class EventView
 {
+    /** In the header's field reserved1. Earlier releases write zero there, so their events must not be skipped. */
+    private static final int SKIPPABLE_FLAG = 1;
+
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final EventHeaderDecoder eventHeader = new EventHeaderDecoder();
     private final GenesisRecordedDecoder genesis = new GenesisRecordedDecoder();
@@ -106,31 +109,43 @@ public final class EventView
     /** Returns true if this version knows the event's schema and template. */
     public boolean isKnown()
     {
-        return GenesisRecordedDecoder.SCHEMA_ID == messageHeader.schemaId() && switch (messageHeader.templateId())
-        {
-            case GenesisRecordedDecoder.TEMPLATE_ID, AssetCreatedDecoder.TEMPLATE_ID,
-                InstrumentCreatedDecoder.TEMPLATE_ID, AccountCreatedDecoder.TEMPLATE_ID,
-                BalanceChangedDecoder.TEMPLATE_ID, OrderAcceptedDecoder.TEMPLATE_ID,
-                OrderTriggeredDecoder.TEMPLATE_ID, OrderReducedDecoder.TEMPLATE_ID, OrderClosedDecoder.TEMPLATE_ID,
-                TradeDecoder.TEMPLATE_ID, CommandRejectedDecoder.TEMPLATE_ID, StateHashTakenDecoder.TEMPLATE_ID,
-                OrderListCreatedDecoder.TEMPLATE_ID, OrderHoldRaisedDecoder.TEMPLATE_ID,
-                OrderFollowingDecoder.TEMPLATE_ID, OrderPendingDecoder.TEMPLATE_ID,
-                OrderReplacedDecoder.TEMPLATE_ID, OrderMovedDecoder.TEMPLATE_ID, AccountChangedDecoder.TEMPLATE_ID,
-                InstrumentStatusChangedDecoder.TEMPLATE_ID, FeesChangedDecoder.TEMPLATE_ID,
-                OrderRatesChangedDecoder.TEMPLATE_ID, OrderRenamedDecoder.TEMPLATE_ID,
-                ApiKeyChangedDecoder.TEMPLATE_ID, ApiKeyRevokedDecoder.TEMPLATE_ID, ListenKeyChangedDecoder.TEMPLATE_ID,
-                ClosureChangedDecoder.TEMPLATE_ID, ApprovalRuleChangedDecoder.TEMPLATE_ID,
-                ApprovalChangedDecoder.TEMPLATE_ID,
-                CommandAttributedDecoder.TEMPLATE_ID, InstrumentUpdatedDecoder.TEMPLATE_ID,
-                OrderOptionsSetDecoder.TEMPLATE_ID, OrderPeggedDecoder.TEMPLATE_ID,
-                SelfTradePreventedDecoder.TEMPLATE_ID, CancelRequestedDecoder.TEMPLATE_ID,
-                OrderLimitsChangedDecoder.TEMPLATE_ID -> true;
-            default -> false;
-        };
+        return isOfEventSchema() && null != EventType.of(templateId());
+    }
+
+    /** Returns true if this version does not know the event, and the event's header allows a reader to ignore it. */
+    public boolean isSkippable()
+    {
+        return 0 != (eventHeader.reserved1() & SKIPPABLE_FLAG) && isOfEventSchema() && !isKnown();
     }
 
     /**
-     * Returns this view if the event is known. An unknown event may move money, so it must not be skipped.
+     * Returns the event's type, which is {@link EventType#SKIPPABLE} for an event that {@link #isSkippable()}.
+     *
+     * @throws UnknownEventException for any other unknown event, because it may move money.
+     */
+    public EventType type()
+    {
+        return isSkippable() ? EventType.SKIPPABLE : EventType.of(requireKnown().templateId());
+    }
+
+    /**
+     * Returns this view if the event is known or {@link #isSkippable()}.
+     *
+     * @throws UnknownEventException for any other event, because it may move money.
+     */
+    public EventView requireKnownOrSkippable()
+    {
+        return isSkippable() ? this : requireKnown();
+    }
+
+    private boolean isOfEventSchema()
+    {
+        return GenesisRecordedDecoder.SCHEMA_ID == messageHeader.schemaId();
+    }
+
+    /**
+     * Returns this view if the event is known. Prefer {@link #requireKnownOrSkippable()}, which lets a consumer go on
+     * past the harmless events of later releases.
      *
      * @throws UnknownEventException if this version does not know the event.
      */

@@ -24,9 +24,9 @@ public final class LedgerLegs
     }
 
     /**
-     * Passes each leg of an event to {@code target}.
+     * Passes each leg of an event to {@code target}. A {@linkplain EventView#isSkippable() skippable} event has none.
      *
-     * @throws UnknownEventException if this version does not know the event, or its balance reason.
+     * @throws UnknownEventException for any other unknown event, and for an unknown balance reason.
      */
     public static void forEach(final EventView event, final Consumer<LedgerLeg> target)
     {
@@ -65,7 +65,7 @@ public final class LedgerLegs
                     LegType.UNLOCK, order.orderId(), target);
             }
             case TradeDecoder.TEMPLATE_ID -> trade(event, event.trade(), target);
-            default -> event.requireKnown();
+            default -> event.requireKnownOrSkippable();
         }
     }
 

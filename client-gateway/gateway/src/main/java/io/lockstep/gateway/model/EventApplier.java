@@ -72,7 +72,7 @@ final class EventApplier implements EventListener
     {
         // Cleared first, so that an exception leaves the model marked as unreadable.
         state.isAtCommandBoundary = false;
-        final EventHeaderDecoder header = view.wrap(buffer, offset).requireKnown().header();
+        final EventHeaderDecoder header = view.wrap(buffer, offset).requireKnownOrSkippable().header();
         state.eventSeq = header.eventSeq();
         state.clusterTimeNs = header.clusterTimeNs();
         EventDispatcher.dispatch(view, this);

@@ -598,6 +598,16 @@ public final class EventScript
         return emit();
     }
 
+    /** An event of a later release that is marked as skippable. */
+    public EventScript skippable()
+    {
+        final StateHashTakenEncoder event = new StateHashTakenEncoder().wrapAndApplyHeader(buffer, OFFSET, header);
+        header(event.eventHeader());
+        event.eventHeader().reserved1((short)1);
+        header.wrap(buffer, OFFSET).templateId(9_999);
+        return emit();
+    }
+
     /** Skip a balance change, as a stream with a hole would. */
     public EventScript loseALeg(final long accountId, final int assetId)
     {

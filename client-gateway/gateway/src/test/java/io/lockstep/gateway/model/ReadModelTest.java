@@ -229,9 +229,13 @@ class ReadModelTest
     }
 
     @Test
-    void shouldStopAtAnUnknownEvent()
+    void shouldStopAtAnUnknownEventUnlessItIsSkippable()
     {
-        final long known = model.eventSeq();
+        final long known = model.eventSeq() + 1;
+        script.skippable();
+        assertEquals(known, model.eventSeq());
+        assertTrue(model.isAtCommandBoundary());
+
         assertThrows(UnknownEventException.class, script::fromTheFuture);
         assertEquals(known, model.eventSeq());
         assertFalse(model.isAtCommandBoundary());

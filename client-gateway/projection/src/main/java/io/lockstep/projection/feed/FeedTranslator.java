@@ -1,5 +1,6 @@
 package io.lockstep.projection.feed;
 
+import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.EventDispatcher;
 import io.lockstep.projection.Instrument;
@@ -8,14 +9,8 @@ import io.lockstep.projection.OrderProjection;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ClosureReason;
-import io.lockstep.sbe.event.AssetCreatedDecoder;
-import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
-import io.lockstep.sbe.event.FeesChangedDecoder;
-import io.lockstep.sbe.event.GenesisRecordedDecoder;
-import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
-import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.sbe.feed.PacketKind;
 
 import java.io.DataInput;
@@ -131,7 +126,7 @@ public final class FeedTranslator
     /** Applies the next event. A command's last packet is sent with its last event. */
     public void onEvent(final EventView event)
     {
-        final EventHeaderDecoder header = event.requireKnown().header();
+        final EventHeaderDecoder header = event.requireKnownOrSkippable().header();
         if (header.eventSeq() != lastEventSeq + 1)
         {
             throw new IllegalArgumentException("eventSeq must be " + (lastEventSeq + 1) + ": " + header.eventSeq());
@@ -141,18 +136,13 @@ public final class FeedTranslator
         lastEventSeq++;
         isBetweenCommands = 0 != header.lastOfCommand();
         packets.commandTimeNs(timeNs);
-        switch (event.templateId())
+        if (isOfMarkets(event.type()))
         {
-            case GenesisRecordedDecoder.TEMPLATE_ID -> beginSession(timeNs);
-            case AssetCreatedDecoder.TEMPLATE_ID -> referenceData = referenceData.with(event.asset());
-            case FeesChangedDecoder.TEMPLATE_ID -> referenceData = referenceData.with(event.fees());
-            case InstrumentCreatedDecoder.TEMPLATE_ID ->
-                define(referenceData.with(event.instrument()), event.instrument().instrumentId());
-            case InstrumentUpdatedDecoder.TEMPLATE_ID ->
-                define(referenceData.with(event.instrumentUpdated()), event.instrumentUpdated().instrumentId());
-            case InstrumentStatusChangedDecoder.TEMPLATE_ID -> onStatus(event.instrumentStatus());
-            case ClosureChangedDecoder.TEMPLATE_ID -> onClosure(event.closure().reason(), timeNs);
-            default -> EventDispatcher.dispatch(event, projection);
+            onMarketEvent(event, timeNs);
+        }
+        else
+        {
+            EventDispatcher.dispatch(event, projection);
         }
 
         if (isBetweenCommands)
@@ -231,6 +221,39 @@ public final class FeedTranslator
     public ReferenceData referenceData()
     {
         return referenceData;
+    }
+
+    /** Whether an event changes the session or the public reference data. The others can change only orders. */
+    private static boolean isOfMarkets(final EventType type)
+    {
+        return switch (type)
+        {
+            case GENESIS_RECORDED, ASSET_CREATED, FEES_CHANGED, INSTRUMENT_CREATED, INSTRUMENT_UPDATED,
+                INSTRUMENT_STATUS_CHANGED, CLOSURE_CHANGED -> true;
+            case ACCOUNT_CREATED, BALANCE_CHANGED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, TRADE,
+                COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, ACCOUNT_CHANGED, ORDER_MOVED, ORDER_LIST_CREATED,
+                ORDER_HOLD_RAISED, ORDER_PENDING, ORDER_RATES_CHANGED, ORDER_RENAMED, ORDER_FOLLOWING,
+                COMMAND_ATTRIBUTED, APPROVAL_RULE_CHANGED, APPROVAL_CHANGED, ORDER_OPTIONS_SET, ORDER_PEGGED,
+                SELF_TRADE_PREVENTED, CANCEL_REQUESTED, ORDER_LIMITS_CHANGED, API_KEY_CHANGED, API_KEY_REVOKED,
+                LISTEN_KEY_CHANGED, SKIPPABLE -> false;
+        };
+    }
+
+    private void onMarketEvent(final EventView event, final long timeNs)
+    {
+        switch (event.type())
+        {
+            case GENESIS_RECORDED -> beginSession(timeNs);
+            case ASSET_CREATED -> referenceData = referenceData.with(event.asset());
+            case FEES_CHANGED -> referenceData = referenceData.with(event.fees());
+            case INSTRUMENT_CREATED ->
+                define(referenceData.with(event.instrument()), event.instrument().instrumentId());
+            case INSTRUMENT_UPDATED ->
+                define(referenceData.with(event.instrumentUpdated()), event.instrumentUpdated().instrumentId());
+            case INSTRUMENT_STATUS_CHANGED -> onStatus(event.instrumentStatus());
+            case CLOSURE_CHANGED -> onClosure(event.closure().reason(), timeNs);
+            default -> throw new IllegalStateException("no feed message for " + event.type());
+        }
     }
 
     private void restore(final OrderView order)

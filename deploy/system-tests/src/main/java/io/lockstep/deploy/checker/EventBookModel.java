@@ -73,7 +73,7 @@ final class EventBookModel
             case OrderReducedDecoder.TEMPLATE_ID -> shrink(event.reduced().orderId(), event.reduced().leavesQuantity());
             case OrderClosedDecoder.TEMPLATE_ID -> shrink(event.closed().orderId(), 0);
             case TradeDecoder.TEMPLATE_ID -> onTrade(event.trade());
-            default -> event.requireKnown();
+            default -> event.requireKnownOrSkippable();
         }
         if (0 != event.header().lastOfCommand())
         {

@@ -77,7 +77,7 @@ final class EventReader
             case OrderMovedDecoder.TEMPLATE_ID -> ledger.onMoved(view.moved().orderId(), view.moved().price());
             case OrderClosedDecoder.TEMPLATE_ID ->
                 ledger.onClosed(view.closed().orderId(), view.closed().orderStatus(), view.closed().closeReason());
-            default -> view.requireKnown();
+            default -> view.requireKnownOrSkippable();
         }
         books.onEvent(view);
         LedgerLegs.forEach(view,
