@@ -32,9 +32,16 @@ public final class RandomExchange
     /** The same with the commands and rules of a feature level. */
     public RandomExchange(final long seed, final int commandCount, final int snapshotAfter, final int featureLevel)
     {
+        this(seed, commandCount, snapshotAfter, featureLevel, featureLevel);
+    }
+
+    /** The same with the commands of a higher level, some of which the cluster rejects. */
+    public RandomExchange(
+        final long seed, final int commandCount, final int snapshotAfter, final int featureLevel, final int sentLevel)
+    {
         final CommandWire wire = new CommandWire();
         wire.featureLevel = featureLevel;
-        final List<Command> commands = OracleRun.commands(seed, commandCount, featureLevel);
+        final List<Command> commands = OracleRun.commands(seed, commandCount, sentLevel);
         final int snapshotAt = commands.size() - commandCount + snapshotAfter;
         long logPosition = 0;
         for (int i = 0; i < commands.size(); i++)

@@ -3,6 +3,7 @@ package io.lockstep.core.reference;
 import io.lockstep.sbe.FeatureLevel;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -108,8 +109,23 @@ public final class OracleRun
     /** The same with the commands of a feature level. Those of level 5 never change: the golden run depends on them. */
     public static List<Command> commands(final long seed, final int commands, final int featureLevel)
     {
+        return script(seed, commands, featureLevel, false).commands();
+    }
+
+    /** @param balances available, held and version after the commands, by account id and asset id. */
+    public record Script(List<Command> commands, Map<List<Long>, List<Long>> balances)
+    {
+    }
+
+    /** @param hasControl whether the workload has the commands of a {@link ControlTarget}. */
+    public static Script script(final long seed, final int commands, final int featureLevel, final boolean hasControl)
+    {
         final ReferenceExchange reference = new ReferenceExchange(featureLevel);
         final Workload workload = new Workload(seed, reference);
+        if (hasControl)
+        {
+            workload.useControl();
+        }
         final List<Command> all = new ArrayList<>(WorkloadSetUp.commands(WorkloadIds.of(seed)));
         all.forEach(command -> give(reference, command));
         for (int i = 0; i < commands; i++)
@@ -118,7 +134,10 @@ public final class OracleRun
             give(reference, command);
             all.add(command);
         }
-        return all;
+        final Map<List<Long>, List<Long>> balances = new HashMap<>();
+        reference.ledger.balances.forEach((accountId, legs) -> legs.forEach((assetId, leg) ->
+            balances.put(List.of(accountId, (long)assetId), List.of(leg.available(), leg.held(), leg.version()))));
+        return new Script(all, balances);
     }
 
     private static void give(final ReferenceExchange reference, final Command command)

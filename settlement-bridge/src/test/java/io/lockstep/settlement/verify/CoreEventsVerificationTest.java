@@ -8,6 +8,7 @@ import io.lockstep.sbe.event.InstrumentUpdatedEncoder;
 import io.lockstep.service.RandomExchange;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.checkpoint.Checkpoints;
+import io.lockstep.settlement.released.FutureEvents;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,6 +71,22 @@ class CoreEventsVerificationTest
     }
 
     @Test
+    void shouldSettleAndVerifyPastTheEventsOfALaterReleaseOnlyIfTheyAreSkippable()
+    {
+        final List<byte[]> known = events(new RandomExchange(1, COMMANDS / 4, 0, FeatureLevel.LATEST)).stream()
+            .map(SettlementEvent::bytes).toList();
+        final List<SettlementEvent> events = events(FutureEvents.withUnknown(known, true));
+
+        final VerifiedStream verified = VerifiedStream.of(events);
+
+        assertEquals(List.of(), VerifiedStream.lines(VerifiedStream.failed(verified.stream().checks())));
+        assertEquals(List.of(), VerifiedStream.lines(VerifiedStream.failed(verified.model().checks())));
+        assertEquals(List.of(), VerifiedStream.lines(verified.failed(new MemoryTables(events))));
+        final VerifiedStream unmarked = VerifiedStream.of(events(FutureEvents.withUnknown(known.subList(0, 1), false)));
+        assertEquals(Set.of("events known"), VerifiedStream.failed(unmarked.model().checks()).keySet());
+    }
+
+    @Test
     void shouldFindAnUpdateThatLeavesAnOrderOffItsTick()
     {
         final EventStreamFixture stream = new EventStreamFixture().begin().account(1001);
@@ -90,12 +109,15 @@ class CoreEventsVerificationTest
 
     private static List<SettlementEvent> events(final RandomExchange exchange)
     {
+        return events(LongStream.rangeClosed(1, exchange.eventCount())
+            .mapToObj((eventSeq) -> exchange.event(eventSeq).byteArray()).toList());
+    }
+
+    private static List<SettlementEvent> events(final List<byte[]> recorded)
+    {
         final EventStreamFixture stream =
-            new EventStreamFixture(new EventView().wrap(exchange.event(1), 0).genesis().chainId());
-        for (long eventSeq = 1; eventSeq <= exchange.eventCount(); eventSeq++)
-        {
-            stream.append(exchange.event(eventSeq).byteArray());
-        }
+            new EventStreamFixture(new EventView().wrap(new UnsafeBuffer(recorded.get(0)), 0).genesis().chainId());
+        recorded.forEach(stream::append);
         return stream.events();
     }
 }
