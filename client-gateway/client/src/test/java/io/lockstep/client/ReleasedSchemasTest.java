@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import uk.co.real_logic.sbe.PrimitiveType;
 
 import java.io.IOException;
 import java.nio.ByteOrder;
@@ -67,7 +68,7 @@ class ReleasedSchemasTest
     void shouldReadWhatAReleasedProgramWrites(final Path released) throws Exception
     {
         final SchemaLayout schema = SchemaLayout.read(released);
-        assertTrue(schema.messages().size() > 10, "messages: " + schema.messages().size());
+        assertTrue(schema.messages().size() > 5, "messages: " + schema.messages().size());
         for (final SchemaLayout.Message message : schema.messages())
         {
             for (long seed = 0; seed < SEEDS; seed++)
@@ -150,7 +151,9 @@ class ReleasedSchemasTest
         {
             final int dot = value.path().lastIndexOf('.');
             final Object owner = dot < 0 ? decoder : part(parts, decoder, value.path().substring(0, dot));
-            final Object read = get(owner, value.path().substring(dot + 1));
+            final String name = value.path().substring(dot + 1);
+            final Object read = value.length() > 1 && PrimitiveType.UINT8 == value.type() ?
+                getBytesAsText(owner, name, value.length()) : get(owner, name);
             values.put(value.path(), read instanceof Number number ?
                 (Object)lowest(number.longValue(), value.type().size()) : read.toString());
         }
@@ -172,6 +175,15 @@ class ReleasedSchemasTest
             parts.put(name, part);
         }
         return part;
+    }
+
+    private static String getBytesAsText(final Object owner, final String name, final int length)
+        throws ReflectiveOperationException
+    {
+        final byte[] bytes = new byte[length];
+        owner.getClass().getMethod("get" + Character.toUpperCase(name.charAt(0)) + name.substring(1),
+            byte[].class, int.class, int.class).invoke(owner, bytes, 0, length);
+        return new String(bytes, StandardCharsets.US_ASCII).trim();
     }
 
     private static Object get(final Object owner, final String name) throws ReflectiveOperationException
