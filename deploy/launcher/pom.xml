@@ -34,6 +34,15 @@
     </dependency>
   </dependencies>
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <!-- The subcommands of admin come from the gateway's routes, without a dependency on its classes. -->
+        <directory>../../client-gateway/gateway/src/main/resources/io/lockstep/gateway/api</directory>
+        <includes><include>admin-routes.json</include></includes>
+        <targetPath>io/lockstep/deploy/command/admin</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
     </plugins>

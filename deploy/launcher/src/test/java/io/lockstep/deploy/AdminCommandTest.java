@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -30,7 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -203,11 +202,9 @@ class AdminCommandTest
     @Test
     void shouldCoverEveryAdminRouteWithParametersThatItHas() throws IOException
     {
-        final Map<String, Object> api = Json.asObject(Json.parse(Files.readString(
-            ROOT.resolve("client-gateway/gateway/src/main/resources/io/lockstep/gateway/api/openapi.json"))));
-        final Map<String, Set<String>> described = new TreeMap<>();
-        Json.asObject(api.get("paths")).forEach((path, methods) -> Json.asObject(methods).forEach((method, operation) ->
-            described.put(method.toUpperCase(Locale.ROOT) + ' ' + path, parametersOf(api, operation))));
+        final Map<String, Set<String>> described = routes();
+        described.values().forEach((names) -> names.addAll(
+            Set.of("reason", "limit", "cursor", "timestamp", "recvWindow", "signature", "routeSignature")));
         Lockstep.commandLine().getSubcommands().get("admin").getSubcommands().forEach((name, command) ->
         {
             if (!"request".equals(name))
@@ -232,14 +229,27 @@ class AdminCommandTest
         assertEquals(Set.of(), uncovered);
     }
 
-    private static Set<String> parametersOf(final Map<String, Object> api, final Object operation)
+    @Test
+    void shouldFindEveryRouteAndParameterInTheManual() throws IOException
     {
-        final Map<String, Object> shared = Json.asObject(Json.asObject(api.get("components")).get("parameters"));
+        final String page = Files.readString(ROOT.resolve("docs/api/admin.md"));
+        final List<String> missing = new ArrayList<>();
+        routes().forEach((route, parameters) ->
+            Stream.concat(Stream.of(route.replaceAll(".*/", "")), parameters.stream())
+            .filter((name) -> !Pattern.compile("[`/]" + name + "[`=]").matcher(page).find())
+            .forEach((name) -> missing.add(route + ' ' + name)));
+        assertEquals(List.of(), missing, "missing in admin.md");
+    }
 
-        return ((List<?>)Json.asObject(operation).getOrDefault("parameters", List.of())).stream().map(Json::asObject)
-            .map((parameter) -> parameter.get("$ref") instanceof String reference ?
-                Json.asObject(shared.get(reference.replaceAll(".*/", ""))) : parameter)
-            .map((parameter) -> (String)parameter.get("name")).collect(Collectors.toSet());
+    /** The parameters of each route that the gateway declares. */
+    private static Map<String, Set<String>> routes() throws IOException
+    {
+        final Map<String, Set<String>> routes = new TreeMap<>();
+        Json.asObject(Json.parse(Files.readString(
+            ROOT.resolve("client-gateway/gateway/src/main/resources/io/lockstep/gateway/api/admin-routes.json"))))
+            .forEach((name, route) -> routes.put(name,
+            new TreeSet<>(Json.asObject(Json.asObject(route).getOrDefault("parameters", Map.of())).keySet())));
+        return routes;
     }
 
     private String[] allArgumentsOf(final CommandLine.Model.CommandSpec command)

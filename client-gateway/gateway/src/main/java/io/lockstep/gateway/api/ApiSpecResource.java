@@ -12,11 +12,10 @@ public final class ApiSpecResource
 {
     public void addTo(final Router router)
     {
-        for (final String name : new String[]{"openapi.json", "asyncapi.json"})
-        {
-            final String document = read(name);
-            router.open("GET", '/' + name, sync((call) -> call.replyJson(document)));
-        }
+        final String streams = read("asyncapi.json");
+        final String routes = OpenApiDocument.text();
+        router.open("GET", "/openapi.json", sync((call) -> call.replyJson(routes)));
+        router.open("GET", "/asyncapi.json", sync((call) -> call.replyJson(streams)));
         for (final String path : new String[]{"/fix/binance.xml", "/fix/fix44.xml"})
         {
             final String dictionary = read(path);

@@ -35,7 +35,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -98,9 +97,9 @@ class OpenApiTest
 
     private static JsonNode document()
     {
-        try (InputStream text = OpenApiTest.class.getResourceAsStream("openapi.json"))
+        try
         {
-            return MAPPER.readTree(text);
+            return MAPPER.readTree(OpenApiDocument.text());
         }
         catch (final IOException ex)
         {

@@ -42,16 +42,16 @@ class ReleasedDocumentsTest
     @MethodSource("releasedDocuments")
     void shouldKeepEverythingThatWasDescribed(final Path released) throws IOException
     {
-        final Set<String> gone = promises(released);
+        final Set<String> gone = promises(Files.readString(released));
         assertTrue(gone.size() > 500, "promises: " + gone.size());
-        gone.removeAll(promises(documents(Path.of("src", "main", "resources")).stream()
-            .filter((file) -> file.endsWith(released.getFileName())).findFirst().orElseThrow()));
+        gone.removeAll(promises(released.endsWith("openapi.json") ? OpenApiDocument.text() :
+            Files.readString(Path.of("src/main/resources/io/lockstep/gateway/api/asyncapi.json"))));
         assertEquals(Set.of(), gone);
     }
 
-    private static Set<String> promises(final Path file) throws IOException
+    private static Set<String> promises(final String text) throws IOException
     {
-        final JsonNode document = new ObjectMapper().readTree(file.toFile());
+        final JsonNode document = new ObjectMapper().readTree(text);
         final Set<String> promises = new TreeSet<>();
         collect(document, document.has("paths") ? document.get("paths") : document.get("channels"), "", promises);
         return promises;

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -37,42 +36,20 @@ record AdminArgument(String option, String label, String parameter, Kind kind, b
         FILE
     }
 
-    static AdminArgument positional(final String label, final String parameter, final String description)
+    /**
+     * @param usage as in a synopsis: {@code ACCOUNT}, {@code --id ID} or {@code --open}, in brackets if it is optional.
+     *     The labels TIME and FILE select their kinds.
+     */
+    static AdminArgument of(final String parameter, final String usage, final String description)
     {
-        return new AdminArgument(null, label, parameter, Kind.TEXT, true, description);
-    }
+        final String[] words = usage.replaceAll("[\\[\\]]", "").split(" ");
+        final String option = words[0].startsWith("--") ? words[0] : null;
+        final String label = null == option ? words[0] : words.length > 1 ? words[1] : null;
+        final Kind time = "endTime".equals(parameter) ? Kind.END_TIME : Kind.START_TIME;
+        final Kind kind =
+            null == label ? Kind.FLAG : "TIME".equals(label) ? time : "FILE".equals(label) ? Kind.FILE : Kind.TEXT;
 
-    /** An optional option that is named after its parameter: {@code tickSize} becomes {@code --tick-size}. */
-    static AdminArgument option(final String parameter, final String label, final String description)
-    {
-        final String option = "--" + parameter.replaceAll("([A-Z]|[0-9]+)", "-$1").toLowerCase(Locale.ROOT);
-
-        return new AdminArgument(option, label, parameter, Kind.TEXT, false, description);
-    }
-
-    static AdminArgument flag(final String parameter, final String description)
-    {
-        return option(parameter, null, description).ofKind(Kind.FLAG);
-    }
-
-    AdminArgument named(final String newOption)
-    {
-        return new AdminArgument(newOption, label, parameter, kind, isRequired, description);
-    }
-
-    AdminArgument sentAs(final String newParameter)
-    {
-        return new AdminArgument(option, label, newParameter, kind, isRequired, description);
-    }
-
-    AdminArgument ofKind(final Kind newKind)
-    {
-        return new AdminArgument(option, label, parameter, newKind, isRequired, description);
-    }
-
-    AdminArgument required(final boolean isNeeded)
-    {
-        return new AdminArgument(option, label, parameter, kind, isNeeded, description);
+        return new AdminArgument(option, label, parameter, kind, !usage.startsWith("["), description);
     }
 
     /** The name that the user knows it by. */

@@ -20,44 +20,12 @@ final class AdminRoute
     boolean isPaged;
     boolean returnsSecret;
 
-    /** A path that does not begin with a slash is under {@code /api/v1/admin/}. */
     AdminRoute(final String name, final String method, final String path, final String description)
     {
         this.name = name;
         this.method = method;
-        this.path = path.startsWith("/") ? path : "/api/v1/admin/" + path;
+        this.path = path;
         this.description = description;
-    }
-
-    AdminRoute with(final AdminArgument... more)
-    {
-        arguments.addAll(List.of(more));
-        return this;
-    }
-
-    AdminRoute sending(final String parameter, final String value)
-    {
-        fixedParameters.put(parameter, value);
-        return this;
-    }
-
-    /** {@code fields} are separated by spaces. */
-    AdminRoute showing(final String fields)
-    {
-        columns = List.of(fields.split(" "));
-        return this;
-    }
-
-    AdminRoute paged()
-    {
-        isPaged = true;
-        return this;
-    }
-
-    AdminRoute withSecret()
-    {
-        returnsSecret = true;
-        return this;
     }
 
     boolean isChange()

@@ -20,9 +20,9 @@ final class AdminSubcommand implements Callable<Integer>
     private static final long DEFAULT_LIMIT = 100;
     private static final String OUT = "--out";
     private static final AdminArgument REASON =
-        AdminArgument.option("reason", "TEXT", "For the audit trail; at most 128 bytes.");
+        AdminArgument.of("reason", "[--reason TEXT]", "For the audit trail; at most 128 bytes.");
     private static final AdminArgument CURSOR =
-        AdminArgument.option("cursor", "CURSOR", "Go on where an earlier list ended.");
+        AdminArgument.of("cursor", "[--cursor CURSOR]", "Go on where an earlier list ended.");
 
     private final Map<AdminArgument, ArgSpec> arguments = new LinkedHashMap<>();
     private final AdminCommand parent;
