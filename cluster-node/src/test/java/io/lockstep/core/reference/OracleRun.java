@@ -117,7 +117,7 @@ public final class OracleRun
     {
     }
 
-    /** @param hasControl whether the workload has the commands of a {@link ControlTarget}. */
+    /** @param hasControl whether the workload has closures, approvals and keys. */
     public static Script script(final long seed, final int commands, final int featureLevel, final boolean hasControl)
     {
         final ReferenceExchange reference = new ReferenceExchange(featureLevel);
