@@ -26,7 +26,8 @@ import java.util.function.Consumer;
 final class ApiKeyKeeper implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ApiKeyKeeper.class);
-    private static final long TICK_MS = 200;
+    /** Short, because a starting gateway is not ready before the migrator's first pass. */
+    private static final long TICK_MS = 50;
     private static final long MAX_PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int MIN_PROBES_PER_MAX_AGE = 4;
 

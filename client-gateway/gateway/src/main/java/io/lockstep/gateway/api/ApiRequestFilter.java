@@ -400,7 +400,7 @@ public final class ApiRequestFilter implements RequestDispatcher
             // The key may have been made since.
             keys.requireFresh();
             keys.requireReadable(KeyDigest.of(apiKey));
-            throw ApiErrors.notPermitted("X-MBX-APIKEY: no such key");
+            throw ApiErrors.notPermitted("X-MBX-APIKEY: " + keys.whyAbsent(KeyDigest.of(apiKey)));
         }
         if (!key.permits(address))
         {

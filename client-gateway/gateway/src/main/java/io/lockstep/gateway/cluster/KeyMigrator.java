@@ -4,11 +4,14 @@ import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;
-import io.lockstep.gateway.security.KeySealer;
+import io.lockstep.gateway.security.KeyFileReconciler;
+import io.lockstep.gateway.security.KeyFileReconciler.Action;
+import io.lockstep.gateway.security.KeyFileReconciler.Decision;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.RejectCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,13 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import static io.lockstep.gateway.model.keys.SealedKey.IMPORTED_VERSION;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * Brings the cluster's API keys in line with this gateway's key file: it imports the file's keys, seals keys again
- * under a new sealing key, and drops revoked keys from the file. Every step is idempotent, so any number of gateways
- * may do this at once. {@link #poll} blocks, and is for one background thread.
+ * Brings the cluster's API keys in line with this gateway's key file: it imports the file's keys, applies its edits,
+ * seals keys again under a new sealing key, and drops revoked keys from the file. Every step is idempotent, so any
+ * number of gateways may do this at once. {@link #poll} blocks, and is for one background thread.
  */
 public final class KeyMigrator
 {
@@ -40,8 +42,7 @@ public final class KeyMigrator
     private final AsyncClusterClient port;
     private final ApiKeyStore keys;
     private final KeyImporter importer;
-    /** The file's keys that need no more work. */
-    private final Set<KeyDigest> settled = new HashSet<>();
+    private final Set<String> logged = new HashSet<>();
     private long nextNs = System.nanoTime();
     private boolean wasReplicated;
     private boolean isResealed;
@@ -64,18 +65,26 @@ public final class KeyMigrator
     public void poll()
     {
         final boolean isDue = System.nanoTime() - nextNs >= 0 || wasReplicated != keys.isReplicated();
+        final ClusterStatus status = port.status();
+        final boolean isStarting = ApiKeyStore.NOT_RECONCILED.equals(status.notReady());
         // There is no event before genesis.
-        if (!isDue || null != port.status().notReady() || 0 == port.status().eventSeq())
+        if (!isDue || !isStarting && (null != status.notReady() || 0 == status.eventSeq()))
         {
             return;
         }
+        wasReplicated = keys.isReplicated();
         try
         {
+            reconcile();
+            if (0 == status.eventSeq())
+            {
+                return;
+            }
             migrate();
         }
-        catch (final ExecutionException | RuntimeException ex)
+        catch (final ExecutionException | IOException | RuntimeException ex)
         {
-            LOGGER.warn("cannot move the API keys to the cluster yet; will retry: {}", ex.getMessage());
+            LOGGER.warn("cannot move the API keys to the cluster yet; will retry: {}", ex.toString());
         }
         catch (final InterruptedException ex)
         {
@@ -84,25 +93,23 @@ public final class KeyMigrator
         nextNs = System.nanoTime() + INTERVAL_NS;
     }
 
-    private void migrate() throws ExecutionException, InterruptedException
+    private void migrate() throws ExecutionException, InterruptedException, IOException
     {
         if (!keys.isReplicated())
         {
-            final ApiKey probe = keys.file().unordered().stream().filter(this::fits).findAny().orElse(null);
+            final ApiKey probe = keys.file().unordered().stream().filter(keys.sealer()::fits).findAny().orElse(null);
             if (null == probe || !importer.ensure(KeyImporter.BACKGROUND, probe).get())
             {
                 return;
             }
         }
         wasReplicated = true;
-        for (final KeyDigest digest : keys.changedInFile())
-        {
-            replicateFileChange(digest);
-        }
-        final List<ApiKey> pending =
-            keys.file().unordered().stream().filter((key) -> !settled.contains(key.digest())).toList();
-        inBatches("checked against the cluster", pending, (key) -> importer.ensure(KeyImporter.BACKGROUND, key));
-        pending.forEach(this::settle);
+        final List<ApiKey> unknown =
+            keys.file().unordered().stream().filter((key) -> null == keys.sealed(key.digest())).toList();
+        inBatches("imported", unknown.stream().filter(this::fitsOrWarns).toList(),
+            (key) -> importer.ensure(KeyImporter.BACKGROUND, key));
+        // Another gateway may have imported a key first, as it was before this file changed.
+        reconcile();
         if (!isResealed)
         {
             // Once per start, so that gateways whose sealing keys are in different orders do not take turns for ever.
@@ -114,46 +121,80 @@ public final class KeyMigrator
         countUnreadable();
     }
 
-    private boolean fits(final ApiKey key)
+    private boolean fitsOrWarns(final ApiKey key)
     {
-        return keys.sealer().seal(key).length <= KeySealer.MAX_SEALED_LENGTH;
+        final boolean fits = keys.sealer().fits(key);
+        if (!fits)
+        {
+            logOnce(Level.WARN, key.digest(),
+                "is too long for the cluster, so it is valid at this gateway only; shorten its address list");
+        }
+        return fits;
     }
 
-    /** Another gateway may have imported the key as it was before this gateway's file changed. */
-    private void replicateFileChange(final KeyDigest digest) throws ExecutionException, InterruptedException
+    private void reconcile() throws ExecutionException, InterruptedException, IOException
     {
-        final ApiKey key = keys.file().find(digest);
-        if (null == key)
+        final KeyFileReconciler reconciler = keys.reconciler();
+        if (null == reconciler)
         {
-            send(KeyCommands.revoke(digest)).get();
+            return;
         }
-        else if (importer.ensure(KeyImporter.BACKGROUND, key).get() && fits(key) &&
-            IMPORTED_VERSION == keys.sealed(digest).version() && !key.isSameAs(keys.sealer().open(keys.sealed(digest))))
+        reconciler.recordNewKeys(keys.allSealed(), keys::sealed);
+        try
         {
-            send(KeyCommands.put("RotateApiKey", ApiKeyAction.ROTATE, key, keys.sealer().seal(key), IMPORTED_VERSION))
-                .get();
+            for (final KeyDigest digest : keys.isReplicated() ? reconciler.unsettled() : List.<KeyDigest>of())
+            {
+                if (apply(digest, reconciler))
+                {
+                    // The model has the result once a read returns.
+                    port.read(KeyImporter.BACKGROUND, (model) -> true, () -> false, Runnable::run).get();
+                    reconciler.reconcile(digest, keys.sealed(digest));
+                }
+            }
         }
-        if (port.read(KeyImporter.BACKGROUND, (model) -> true, () -> false, Runnable::run).get())
+        finally
         {
-            keys.onFileChangeReplicated(digest);
+            // A key whose edit has not arrived is rejected, so the others need not wait for it.
+            keys.onReconciled();
         }
+        reconciler.flush();
     }
 
-    private void settle(final ApiKey key)
+    /** Returns whether it has sent a command. */
+    private boolean apply(final KeyDigest digest, final KeyFileReconciler reconciler)
+        throws ExecutionException, InterruptedException
     {
-        final SealedKey sealed = keys.sealed(key.digest());
-        if (null == sealed)
+        final SealedKey sealed = keys.sealed(digest);
+        final Decision decision = reconciler.reconcile(digest, sealed);
+        final Action action = decision.action();
+        if (Action.REJECT == action)
         {
-            LOGGER.warn(
-                "the cluster cannot store API key {}, so it is valid at this gateway only; shorten its address list",
-                key.name());
+            logOnce(Level.ERROR, digest, "is rejected at this gateway: " + decision.reason());
+            return false;
         }
-        else if (IMPORTED_VERSION == sealed.version() && keys.sealer().hasSealingKeyOf(sealed) &&
-            !key.isSameAs(keys.sealer().open(sealed)))
+        if (Action.NONE == action)
         {
-            LOGGER.warn("API key {} differs from the one that was imported first, which is in force", key.name());
+            if (null != decision.reason())
+            {
+                logOnce(Level.WARN, digest, "is unchanged: " + decision.reason());
+            }
+            return false;
         }
-        settled.add(key.digest());
+        logOnce(Level.WARN, digest, "is being " + (Action.REVOKE == action ? "revoked: " : "changed: ") +
+            decision.reason());
+        send(Action.REVOKE == action ? KeyCommands.revoke(digest) : KeyCommands.put(
+            "EditApiKey", Action.ROTATE == action ? ApiKeyAction.ROTATE : ApiKeyAction.CONFIGURE, decision.key(),
+            keys.sealer().seal(decision.key()), sealed.version())).get();
+        return true;
+    }
+
+    private void logOnce(final Level level, final KeyDigest digest, final String text)
+    {
+        final String line = "API key " + ApiKey.nameOf(digest) + ' ' + text;
+        if (logged.add(line))
+        {
+            LOGGER.atLevel(level).log(line);
+        }
     }
 
     private CompletableFuture<Void> reseal(final SealedKey sealed)
@@ -207,6 +248,7 @@ public final class KeyMigrator
             try
             {
                 keys.file().drop(revoked);
+                LOGGER.info("dropped {} revoked API keys from the key file; a revocation is final", revoked.size());
             }
             catch (final IOException ex)
             {

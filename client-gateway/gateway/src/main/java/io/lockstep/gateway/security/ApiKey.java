@@ -32,6 +32,8 @@ public final class ApiKey
     private final KeyDigest digest;
     private final Credential credential;
     private final long accountId;
+    /** The permissions with which the key was issued. The cluster never changes them. */
+    private final Set<Permission> issued;
     private final Set<Permission> permissions;
     private final KeyOptions options;
 
@@ -48,12 +50,29 @@ public final class ApiKey
         final Set<Permission> permissions,
         final KeyOptions options)
     {
+        this(key, credential, accountId, copyOf(permissions), copyOf(permissions), options);
+    }
+
+    private ApiKey(
+        final String key,
+        final Credential credential,
+        final long accountId,
+        final Set<Permission> issued,
+        final Set<Permission> permissions,
+        final KeyOptions options)
+    {
         this.key = key;
         this.digest = KeyDigest.of(key);
         this.credential = credential;
         this.accountId = accountId;
-        this.permissions = permissions.isEmpty() ? EnumSet.noneOf(Permission.class) : EnumSet.copyOf(permissions);
+        this.issued = issued;
+        this.permissions = permissions;
         this.options = options;
+    }
+
+    private static Set<Permission> copyOf(final Set<Permission> permissions)
+    {
+        return permissions.isEmpty() ? EnumSet.noneOf(Permission.class) : EnumSet.copyOf(permissions);
     }
 
     /** Text for a new key or secret. */
@@ -76,14 +95,28 @@ public final class ApiKey
             KeyDigest.parse(keyOrName, DIGEST_PREFIX.length()) : KeyDigest.of(keyOrName);
     }
 
+    /** A name for any key, which {@link #digestOf} takes. */
+    public static String nameOf(final KeyDigest digest)
+    {
+        return DIGEST_PREFIX + digest.hex();
+    }
+
     public ApiKey with(final Credential newCredential)
     {
-        return new ApiKey(key, newCredential, accountId, permissions, options);
+        return new ApiKey(key, newCredential, accountId, issued, permissions, options);
     }
 
     public ApiKey with(final KeyOptions newOptions)
     {
-        return new ApiKey(key, credential, accountId, permissions, newOptions);
+        return new ApiKey(key, credential, accountId, issued, permissions, newOptions);
+    }
+
+    /** Withdraws all other permissions. The key keeps its {@link #name()}, and so stays the same person. */
+    ApiKey limitedTo(final Set<Permission> allowed)
+    {
+        final Set<Permission> kept = permissions();
+        kept.retainAll(allowed);
+        return new ApiKey(key, credential, accountId, issued, kept, options);
     }
 
     /** The key's public identifier, as sent in the X-MBX-APIKEY header. */
@@ -103,11 +136,11 @@ public final class ApiKey
      */
     public String name()
     {
-        final boolean isShown = !permits(Permission.READ) &&
-            (permits(Permission.ADMIN) || permits(Permission.CASHIER)) && FORMAT.matcher(key).matches();
+        final boolean isShown = !issued.contains(Permission.READ) &&
+            (issued.contains(Permission.ADMIN) || issued.contains(Permission.CASHIER)) && FORMAT.matcher(key).matches();
         return isShown ?
             key.substring(0, Math.min(key.length(), AttributedCommandEncoder.requestedByLength())) :
-            DIGEST_PREFIX + digest.hex();
+            nameOf(digest);
     }
 
     /** Whether the other key, which may be null, admits exactly the same requests. */
@@ -117,8 +150,18 @@ public final class ApiKey
             Arrays.equals(ApiKeyCodec.encode(this), ApiKeyCodec.encode(other));
     }
 
-    /** The permissions as the cluster stores them: one bit for each ordinal. */
+    /** The permissions as the cluster stores them: one bit for each ordinal, also for a withdrawn one. */
     public int permissionBits()
+    {
+        return bitsOf(issued);
+    }
+
+    int withdrawnBits()
+    {
+        return bitsOf(issued) & ~bitsOf(permissions);
+    }
+
+    private static int bitsOf(final Set<Permission> permissions)
     {
         return permissions.stream().mapToInt((permission) -> 1 << permission.ordinal()).sum();
     }
@@ -188,7 +231,7 @@ public final class ApiKey
     /** Returns a copy. */
     public Set<Permission> permissions()
     {
-        return permissions.isEmpty() ? EnumSet.noneOf(Permission.class) : EnumSet.copyOf(permissions);
+        return copyOf(permissions);
     }
 
     public AddressAllowList addresses()

@@ -23,6 +23,8 @@ final class ApiKeyCodec
     private static final List<KeyType> TYPES = List.of(KeyType.HMAC, KeyType.ED25519, KeyType.RSA);
     private static final int BINANCE_RULE = 1;
     private static final int ROUTE_SIGNATURE = 2;
+    /** The other six bits of the flags are the withdrawn permissions. */
+    private static final int WITHDRAWN_SHIFT = 2;
 
     private ApiKeyCodec()
     {
@@ -35,7 +37,7 @@ final class ApiKeyCodec
         {
             final String credential = key.credential().text();
             out.writeByte(TYPES.indexOf(key.type()));
-            out.writeByte(
+            out.writeByte(key.withdrawnBits() << WITHDRAWN_SHIFT |
                 (key.hasBinanceRule() ? BINANCE_RULE : 0) | (key.requiresRouteSignature() ? ROUTE_SIGNATURE : 0));
             write(out, key.key().getBytes(StandardCharsets.UTF_8));
             write(out, KeyType.HMAC == key.type() ?
@@ -61,7 +63,7 @@ final class ApiKeyCodec
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes)))
         {
             final KeyType type = TYPES.get(in.readByte());
-            final int flags = in.readByte();
+            final int flags = in.readUnsignedByte();
             final String key = new String(read(in), StandardCharsets.UTF_8);
             final Credential credential = KeyType.HMAC == type ?
                 HmacSecret.of(new String(read(in), StandardCharsets.UTF_8)) :
@@ -69,7 +71,7 @@ final class ApiKeyCodec
             return new ApiKey(key, credential, accountId, permissions, new KeyOptions(
                 0 == in.available() ? AddressAllowList.ANYWHERE : addresses(in),
                 0 != (flags & BINANCE_RULE) ? ClientOrderIdRule.BINANCE : ClientOrderIdRule.IDEMPOTENT,
-                0 != (flags & ROUTE_SIGNATURE)));
+                0 != (flags & ROUTE_SIGNATURE))).limitedTo(ApiKey.permissionsOf(~(flags >> WITHDRAWN_SHIFT)));
         }
         catch (final IOException ex)
         {

@@ -31,6 +31,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -39,8 +40,8 @@ import java.util.stream.Stream;
 
 /**
  * The gateway's key file, which only its owner may read. It has the sealing keys, and API keys: all of them below
- * feature level 7, and from then on those to import. Lookups are thread-safe. Changes are serialized, and block until
- * the file is fsynced; only then do they take effect.
+ * feature level 7, and from then on those to import or edit. Lookups are thread-safe. Changes are serialized, and block
+ * until the file is fsynced; only then do they take effect.
  */
 public final class ApiKeyFile
 {
@@ -73,6 +74,8 @@ public final class ApiKeyFile
     private final List<Consumer<ApiKey>> voidListeners = new CopyOnWriteArrayList<>();
     private List<String> sealingKeys = List.of();
     private boolean isIgnored;
+    private KeyFileJournal journal;
+    private long modifiedTimeNs;
 
     private ApiKeyFile(final Path file)
     {
@@ -88,6 +91,7 @@ public final class ApiKeyFile
     public static ApiKeyFile load(final Path file) throws IOException
     {
         final ApiKeyFile keyFile = new ApiKeyFile(file);
+        keyFile.journal = new KeyFileJournal(file);
         if (!Files.exists(file))
         {
             return keyFile;
@@ -96,6 +100,7 @@ public final class ApiKeyFile
         {
             throw new IllegalArgumentException(file + ": must be readable by its owner only (chmod 600)");
         }
+        keyFile.modifiedTimeNs = Files.getLastModifiedTime(file).to(TimeUnit.NANOSECONDS);
         final Map<String, Map<String, PropertiesParser.Entry>> partsByKey = new TreeMap<>();
         for (final PropertiesParser.Entry entry : PropertiesParser.parse(TextFile.read(file)))
         {
@@ -160,6 +165,18 @@ public final class ApiKeyFile
         return isIgnored;
     }
 
+    /** Null for keys that are only in memory, or ignored. */
+    KeyFileJournal journal()
+    {
+        return journal;
+    }
+
+    /** The epoch time of the file's last change before it was loaded. */
+    long modifiedTimeNs()
+    {
+        return modifiedTimeNs;
+    }
+
     private void put(final ApiKey key)
     {
         keys.put(key.key(), key);
@@ -211,7 +228,7 @@ public final class ApiKeyFile
      */
     public synchronized String add(final ApiKey key) throws IOException
     {
-        write(contentWith(Set.of(key.key()), key), ".new");
+        write(file, contentWith(Set.of(key.key()), key), ".new");
         put(key);
         return key.key();
     }
@@ -229,7 +246,7 @@ public final class ApiKeyFile
     /** Removes keys that the cluster has revoked. Several gateways may do so in one file at the same time. */
     public synchronized void drop(final Set<String> revoked) throws IOException
     {
-        write(contentWith(revoked, null), "." + ProcessHandle.current().pid() + ".new");
+        write(file, contentWith(revoked, null), "." + ProcessHandle.current().pid() + ".new");
         revoked.forEach(this::remove);
     }
 
@@ -246,7 +263,7 @@ public final class ApiKeyFile
             return false;
         }
         final ApiKey changed = change.apply(old);
-        write(contentWith(Set.of(name), changed), ".new");
+        write(file, contentWith(Set.of(name), changed), ".new");
         if (null == changed)
         {
             remove(name);
@@ -354,7 +371,7 @@ public final class ApiKeyFile
     }
 
     /** Replaces the file atomically and fsyncs it. A symbolic link is followed, not replaced. */
-    private void write(final byte[] content, final String temporarySuffix) throws IOException
+    static void write(final Path file, final byte[] content, final String temporarySuffix) throws IOException
     {
         final Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         try

@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,22 +22,27 @@ import java.util.stream.Stream;
 /**
  * The API keys that are in force at this gateway. The cluster's record of a key decides, even if it says that the key
  * is revoked. The key file decides for keys that the cluster does not know, which below feature level 7 is all of them.
- * It also stands in for an imported key that another gateway has sealed under a key that this one lacks.
+ * It also stands in for an imported key that another gateway has sealed under a key that this one lacks. A key
+ * whose record may lack an edit of the file is not in force.
  * <p>
  * A key stays the same object until it changes, so a session can tell whether its key is still in force. Thread-safe.
  */
 public final class ApiKeyStore
 {
+    /** The last reason why a starting gateway accepts no key. */
+    public static final String NOT_RECONCILED = "the key file has not been compared with the cluster yet";
+
     private final ApiKeyFile file;
+    private final KeyFileReconciler reconciler;
     private final KeySealer sealer;
     private final KeyReplica replica;
     private final long maxAgeNs;
     /** The keys that have been used. The others stay sealed, which takes less memory. */
     private final Map<KeyDigest, Opened> opened = new ConcurrentHashMap<>();
-    private final Set<KeyDigest> changedInFile = ConcurrentHashMap.newKeySet();
     private final List<Consumer<ApiKey>> voidListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<String>> listenKeyListeners = new CopyOnWriteArrayList<>();
     private volatile boolean hasClusterKeys;
+    private volatile boolean isReconciled;
 
     private record Opened(ApiKey key, long version)
     {
@@ -54,7 +58,9 @@ public final class ApiKeyStore
         this.sealer = sealer;
         this.replica = replica;
         this.maxAgeNs = maxAgeNs;
-        file.whenVoid(this::onFileChange);
+        reconciler = null == replica || null == file.journal() ? null : new KeyFileReconciler(file, sealer);
+        isReconciled = null == reconciler;
+        file.whenVoid((old) -> voidListeners.forEach((listener) -> listener.accept(old)));
         if (null != replica)
         {
             replica.listenToKeys(this::onClusterChange);
@@ -90,7 +96,7 @@ public final class ApiKeyStore
         hasClusterKeys = true;
     }
 
-    /** Returns null for a key that is unknown, revoked or unreadable. It does not check the replica's age. */
+    /** Returns null for a key that is unknown, revoked, withheld or unreadable. It ignores the replica's age. */
     public ApiKey find(final String apiKey)
     {
         return null == replica ? file.find(apiKey) : find(KeyDigest.of(apiKey));
@@ -99,9 +105,13 @@ public final class ApiKeyStore
     public ApiKey find(final KeyDigest digest)
     {
         final SealedKey sealed = sealed(digest);
-        if (null == sealed || !sealed.isRevoked() && changedInFile.contains(digest))
+        if (null == sealed)
         {
             return file.find(digest);
+        }
+        if (isWithheld(sealed))
+        {
+            return null;
         }
         if (!sealer.hasSealingKeyOf(sealed))
         {
@@ -109,6 +119,11 @@ public final class ApiKeyStore
         }
         final Opened known = opened.get(digest);
         return null != known && known.version() == sealed.version() ? known.key() : refresh(digest, true);
+    }
+
+    private boolean isWithheld(final SealedKey sealed)
+    {
+        return null != reconciler && reconciler.withholds(sealed);
     }
 
     private ApiKey open(final SealedKey sealed)
@@ -218,9 +233,12 @@ public final class ApiKeyStore
             return "api.keys.import is false, and the cluster has no API keys: they need feature level 7";
         }
         // The limit also holds below feature level 7, because the level may have been raised since.
-        return ageNs <= maxAgeNs ? null :
-            "the cluster last confirmed the API keys " + TimeUnit.NANOSECONDS.toMillis(ageNs) +
-            " ms ago; api.keys.max.age.ms is " + TimeUnit.NANOSECONDS.toMillis(maxAgeNs);
+        if (ageNs > maxAgeNs)
+        {
+            return "the cluster last confirmed the API keys " + TimeUnit.NANOSECONDS.toMillis(ageNs) +
+                " ms ago; api.keys.max.age.ms is " + TimeUnit.NANOSECONDS.toMillis(maxAgeNs);
+        }
+        return isReconciled ? null : NOT_RECONCILED;
     }
 
     /** Throws a busy error if the gateway may have missed a revocation. */
@@ -243,6 +261,15 @@ public final class ApiKeyStore
         }
     }
 
+    /** Why {@link #find} has no key with this digest. */
+    public String whyAbsent(final KeyDigest digest)
+    {
+        final SealedKey sealed = sealed(digest);
+        return null != sealed && isWithheld(sealed) ?
+            "this gateway's key file and the cluster disagree on the key; the gateway's log names the cure" :
+            "no such key";
+    }
+
     /** The record whose listen key this is, even an expired one; null if there is none. */
     public SealedKey findByListenKey(final String listenKey)
     {
@@ -261,19 +288,16 @@ public final class ApiKeyStore
         return null == sealed ? null : sealer.listenKeyOf(sealed);
     }
 
-    /**
-     * The keys that were changed or revoked in the file since the start. Another gateway's file may still have the old
-     * key, so this file decides until the cluster has the change.
-     */
-    public Set<KeyDigest> changedInFile()
+    /** Null if the gateway ignores the keys of its file. */
+    public KeyFileReconciler reconciler()
     {
-        return Set.copyOf(changedInFile);
+        return reconciler;
     }
 
-    public void onFileChangeReplicated(final KeyDigest digest)
+    /** Records that the file's keys are in the journal, and its edits have been sent to the cluster. */
+    public void onReconciled()
     {
-        changedInFile.remove(digest);
-        refresh(digest, false);
+        isReconciled = true;
     }
 
     /** Registers a listener for revoked or changed API keys. It gets the old key, on any thread. */
@@ -286,15 +310,6 @@ public final class ApiKeyStore
     void whenListenKeyClosed(final Consumer<String> listener)
     {
         listenKeyListeners.add(listener);
-    }
-
-    private void onFileChange(final ApiKey old)
-    {
-        if (null != replica)
-        {
-            changedInFile.add(old.digest());
-        }
-        voidListeners.forEach((listener) -> listener.accept(old));
     }
 
     private void onClusterChange(final SealedKey old, final SealedKey key)

@@ -32,6 +32,8 @@ public final class KeySealer
 
     private static final String HMAC = "HmacSHA256";
     private static final byte FORMAT = 1;
+    /** For a key with withdrawn permissions. Release 0.6.0 would overlook them, so it must not open such a key. */
+    private static final byte LIMITED_FORMAT = 2;
     private static final int ID_OFFSET = 1;
     private static final int NONCE_OFFSET = ID_OFFSET + Integer.BYTES;
     private static final int NONCE_LENGTH = 12;
@@ -67,7 +69,7 @@ public final class KeySealer
         final byte[] nonce = new byte[NONCE_LENGTH];
         random.nextBytes(nonce);
         final byte[] sealed = ByteBuffer.allocate(HEADER_LENGTH + plain.length + TAG_LENGTH)
-            .put(FORMAT).putInt(keys.get(0).id()).put(nonce).array();
+            .put(0 == key.withdrawnBits() ? FORMAT : LIMITED_FORMAT).putInt(keys.get(0).id()).put(nonce).array();
         try
         {
             final Cipher cipher = cipher(Cipher.ENCRYPT_MODE, keys.get(0), sealed);
@@ -79,6 +81,12 @@ public final class KeySealer
         {
             throw new IllegalStateException("AES-GCM is part of every JDK", ex);
         }
+    }
+
+    /** Whether the cluster can store the key. */
+    public boolean fits(final ApiKey key)
+    {
+        return seal(key).length <= MAX_SEALED_LENGTH;
     }
 
     /** Returns null if none of the sealing keys has sealed exactly this key. */
@@ -146,7 +154,7 @@ public final class KeySealer
     private SealingKey sealingKeyOf(final SealedKey key)
     {
         final byte[] sealed = key.sealed();
-        if (sealed.length >= HEADER_LENGTH + TAG_LENGTH && FORMAT == sealed[0])
+        if (sealed.length >= HEADER_LENGTH + TAG_LENGTH && (FORMAT == sealed[0] || LIMITED_FORMAT == sealed[0]))
         {
             final int id = ByteBuffer.wrap(sealed).getInt(ID_OFFSET);
             for (final SealingKey candidate : keys)
@@ -166,6 +174,10 @@ public final class KeySealer
         final Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(
             mode, key.cipherKey(), new GCMParameterSpec(TAG_LENGTH * Byte.SIZE, sealed, NONCE_OFFSET, NONCE_LENGTH));
+        if (FORMAT != sealed[0])
+        {
+            cipher.updateAAD(sealed, 0, 1);
+        }
         return cipher;
     }
 

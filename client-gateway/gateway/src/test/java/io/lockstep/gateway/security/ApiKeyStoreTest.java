@@ -1,52 +1,30 @@
 package io.lockstep.gateway.security;
 
-import io.lockstep.gateway.model.keys.SealedKey;
-import io.lockstep.gateway.model.keys.SealedKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 
+import static io.lockstep.gateway.security.TestReplica.MAX_AGE_NS;
+import static io.lockstep.gateway.security.TestReplica.SEALER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 class ApiKeyStoreTest
 {
-    /** The replica of a gateway that has seen no key in the cluster. */
-    private static final class EmptyReplica implements KeyReplica
-    {
-        private final SealedKeys keys = new SealedKeys();
-        private long ageNs;
-
-        @Override
-        public SealedKeys sealedKeys()
-        {
-            return keys;
-        }
-
-        @Override
-        public long keysAgeNs()
-        {
-            return ageNs;
-        }
-
-        @Override
-        public void listenToKeys(final BiConsumer<SealedKey, SealedKey> listener)
-        {
-        }
-    }
+    @TempDir
+    private Path directory;
+    private final TestReplica replica = new TestReplica();
 
     @Test
-    void shouldDoubtTheFileOfAGatewayThatWasCutOffBelowLevel7(@TempDir final Path directory) throws IOException
+    void shouldDoubtTheFileOfAGatewayThatWasCutOffBelowLevel7() throws IOException
     {
-        final EmptyReplica replica = new EmptyReplica();
-        final ApiKeyStore store = new ApiKeyStore(
-            ApiKeyFile.load(directory.resolve("keys")), new KeySealer(List.of(new byte[32])), replica,
-            TimeUnit.SECONDS.toNanos(10));
+        final ApiKeyStore store =
+            new ApiKeyStore(ApiKeyFile.load(directory.resolve("keys")), SEALER, replica, MAX_AGE_NS);
+        assertEquals(ApiKeyStore.NOT_RECONCILED, store.whyStale());
+        store.onReconciled();
 
         replica.ageNs = TimeUnit.SECONDS.toNanos(10);
         assertNull(store.whyStale());

@@ -14,6 +14,7 @@ import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -89,6 +90,44 @@ class KeySealerTest
         assertFalse(both.needsResealing(resealed));
         assertNull(sealer.open(resealed));
         assertTrue(KEY.isSameAs(new KeySealer(List.of(NEW)).open(resealed)));
+    }
+
+    @Test
+    void shouldNeverRepeatANonce()
+    {
+        assertNotEquals(HexFormat.of().formatHex(sealer.seal(KEY)), HexFormat.of().formatHex(sealer.seal(KEY)));
+    }
+
+    @Test
+    void shouldDeriveListenKeysAndApiKeysFromTheSealingKey()
+    {
+        final KeySealer other = new KeySealer(List.of(NEW));
+
+        assertNotEquals(listenKey(sealer, 6), listenKey(other, 6));
+        assertNotEquals(listenKey(sealer, 6), listenKey(sealer, 7));
+        assertEquals(listenKey(sealer, 6), listenKey(new KeySealer(List.of(OLD)), 6));
+        assertNull(listenKey(sealer, 0));
+        assertNotEquals(sealer.apiKeyFor(1, 2), other.apiKeyFor(1, 2));
+        assertNotEquals(sealer.apiKeyFor(1, 2), sealer.apiKeyFor(1, 3));
+    }
+
+    private static String listenKey(final KeySealer sealer, final long openedTimeNs)
+    {
+        return sealer.listenKeyOf(new SealedKey(KEY.digest(), 1001, 1, 3, sealer.seal(KEY), "", 0, openedTimeNs, 9));
+    }
+
+    @Test
+    void shouldHideAKeyWithAWithdrawnPermissionFromRelease060AndKeepItsName()
+    {
+        final ApiKey key = new ApiKey("alice", "s", 1, EnumSet.allOf(Permission.class));
+        final byte[] sealed = sealer.seal(key.limitedTo(Set.of(Permission.ADMIN)));
+        final ApiKey opened = sealer.open(stored(key, sealed));
+
+        assertEquals(Set.of(Permission.ADMIN), opened.permissions());
+        assertEquals(key.name(), opened.name());
+        assertEquals(List.of(1, 2), List.of((int)sealer.seal(key)[0], (int)sealed[0]), "0.6.0 opens only format 1");
+        sealed[0] = 1;
+        assertNull(sealer.open(stored(key, sealed)));
     }
 
     @Test

@@ -4,9 +4,13 @@ import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
+import io.lockstep.sbe.client.GenesisAtLevelEncoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
+import org.agrona.ExpandableArrayBuffer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +25,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A gateway with a key file of its own, and a client for it. */
 public final class KeyGateway implements AutoCloseable
@@ -74,6 +83,33 @@ public final class KeyGateway implements AutoCloseable
         final String timed = query + (query.isEmpty() ? "" : "&") + "recvWindow=60000&timestamp=" +
             LAST_TIME_MS.updateAndGet((last) -> Math.max(last + 1, System.currentTimeMillis()));
         return path + '?' + timed + "&signature=" + HttpFixture.sign(timed, key);
+    }
+
+    static String ok(final HttpResponse<String> response)
+    {
+        assertEquals(200, response.statusCode(), response.body());
+        return response.body();
+    }
+
+    static String field(final String json, final String name)
+    {
+        final Matcher value = Pattern.compile('"' + name + "\":\"([^\"]*)\"").matcher(json);
+        assertTrue(value.find(), name + " in " + json);
+        return value.group(1);
+    }
+
+    /** Creates an exchange with the asset BTC and the account 1001. */
+    void createExchange(final TestCluster cluster, final int featureLevel, final NewKey admin)
+    {
+        try (TestClient client = cluster.connect(TestPrincipals.ADMIN))
+        {
+            final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+            new GenesisAtLevelEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .correlationId(client.nextCorrelationId()).chainId(42).featureLevel(featureLevel);
+            client.call(buffer, MessageHeaderEncoder.ENCODED_LENGTH + GenesisAtLevelEncoder.BLOCK_LENGTH);
+        }
+        ok(signed("POST", "/api/v1/admin/assets", "assetId=1&code=BTC&scale=8", admin));
+        ok(signed("POST", "/api/v1/admin/accounts", "accountId=1001", admin));
     }
 
     public KeyGateway awaitReady()

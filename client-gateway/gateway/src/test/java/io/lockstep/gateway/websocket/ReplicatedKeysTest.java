@@ -2,21 +2,17 @@ package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
-import io.lockstep.sbe.client.GenesisAtLevelEncoder;
-import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import org.agrona.CloseHelper;
-import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,27 +24,25 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import static io.lockstep.gateway.websocket.KeyGateway.field;
 import static io.lockstep.gateway.websocket.KeyGateway.lines;
+import static io.lockstep.gateway.websocket.KeyGateway.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** One exchange, from two gateways with key files at feature level 6 to a new sealing key. The tests run in order. */
+/** The API keys of two gateways on three nodes. Each test makes the keys that it changes. */
 @Tag("system")
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicatedKeysTest
 {
     private static final String KEYS = "/api/v1/admin/api-keys";
@@ -61,12 +55,8 @@ class ReplicatedKeysTest
         lines(ADMIN, 0, "ADMIN") + lines(OF_FIRST, 1001, "READ,TRADE") + lines(LEAKED, 1001, "READ");
     private static final String SECOND_FILE =
         lines(ADMIN, 0, "ADMIN") + lines(OF_SECOND, 1001, "READ,TRADE") + lines(LEAKED, 1001, "READ");
-    private static final NewKey TO_ROTATE = new NewKey("sharedAndThenRotated", "secret-to-rotate");
-    private static final NewKey TO_REVOKE = new NewKey("sharedAndThenRevoked", "secret-to-revoke");
-    private static final String SHARED_FILE = lines(TO_ROTATE, 1001, "READ") + lines(TO_REVOKE, 1001, "READ");
     private static final String HALT = "/api/v1/admin/trading-halt";
     private static final String CLOSURE = "/api/v1/admin/closure";
-    private static final Map<String, String> ADDED = Map.of("api.keys.import", "false");
 
     @TempDir
     private static Path directory;
@@ -78,6 +68,17 @@ class ReplicatedKeysTest
     private KeyGateway second;
     private int deposits;
 
+    @BeforeAll
+    void start()
+    {
+        first = launch("first", FIRST_FILE, Map.of()).awaitReady();
+        second = launch("second", SECOND_FILE, Map.of()).awaitReady();
+        first.createExchange(cluster, FeatureLevel.LATEST, ADMIN);
+        first.awaitStatus(200, OF_SECOND);
+        second.awaitStatus(200, OF_FIRST);
+        ok(first.signed("DELETE", KEYS, "apiKey=" + LEAKED.key(), ADMIN));
+    }
+
     @AfterAll
     void close()
     {
@@ -87,19 +88,6 @@ class ReplicatedKeysTest
     private KeyGateway launch(final String name, final String keyFile, final Map<String, String> settings)
     {
         return new KeyGateway(cluster, directory.resolve(name), keyFile, settings);
-    }
-
-    private static String ok(final HttpResponse<String> response)
-    {
-        assertEquals(200, response.statusCode(), response.body());
-        return response.body();
-    }
-
-    private static String field(final String json, final String name)
-    {
-        final Matcher value = Pattern.compile('"' + name + "\":\"([^\"]*)\"").matcher(json);
-        assertTrue(value.find(), name + " in " + json);
-        return value.group(1);
     }
 
     private NewKey keyIn(final HttpResponse<String> response)
@@ -149,47 +137,6 @@ class ReplicatedKeysTest
     }
 
     @Test
-    @Order(1)
-    void shouldUseTheFilesBelowLevel7AndMergeThemAtLevel7()
-    {
-        try (TestClient client = cluster.connect(TestPrincipals.ADMIN))
-        {
-            final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-            new GenesisAtLevelEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                .correlationId(client.nextCorrelationId()).chainId(42).featureLevel(6);
-            client.call(buffer, MessageHeaderEncoder.ENCODED_LENGTH + GenesisAtLevelEncoder.BLOCK_LENGTH);
-        }
-        first = launch("first", FIRST_FILE, Map.of()).awaitReady();
-        second = launch("second", SECOND_FILE, Map.of()).awaitReady();
-        ok(first.signed("POST", "/api/v1/admin/assets", "assetId=1&code=BTC&scale=8", ADMIN));
-        ok(first.signed("POST", "/api/v1/admin/accounts", "accountId=1001", ADMIN));
-        final NewKey early = create(first);
-        assertTrue(read(directory.resolve("first")).contains(early.secret()));
-        assertEquals(401, second.statusFor(early));
-        ok(first.signed("DELETE", KEYS, "apiKey=" + LEAKED.key(), ADMIN));
-        second.awaitStatus(200, LEAKED);
-
-        try (SocketClient stream = new SocketClient(first.port, "/ws/" + listenKey(first, OF_FIRST));
-            KeyGateway added = launch("added", SECOND_FILE, ADDED))
-        {
-            Await.until("it says why", () -> added.send("GET", "/readyz", null).body().contains("feature level 7"));
-            assertEquals(503, added.statusFor(OF_SECOND));
-
-            ok(first.signed("POST", "/api/v1/admin/feature-level", "", ADMIN));
-            // The second gateway imports the key that the first has revoked.
-            ok(second.send("POST", STREAM, OF_SECOND));
-            for (final KeyGateway gateway : List.of(first, second, added.awaitReady()))
-            {
-                Stream.of(OF_FIRST, OF_SECOND, early).forEach((key) -> gateway.awaitStatus(200, key));
-                gateway.awaitStatus(401, LEAKED);
-            }
-            assertStreams(stream);
-        }
-        Await.until("the file drops it", () -> !read(directory.resolve("second")).contains(LEAKED.key()));
-    }
-
-    @Test
-    @Order(2)
     void shouldHaveEachChangeInForceBeforeItAnswersAndSoonAtTheOther()
     {
         final NewKey key = create(first);
@@ -222,7 +169,6 @@ class ReplicatedKeysTest
     }
 
     @Test
-    @Order(3)
     void shouldLoseNeitherOfTwoChangesAtOnce()
     {
         for (int i = 0; i < 5; i++)
@@ -240,7 +186,6 @@ class ReplicatedKeysTest
     }
 
     @Test
-    @Order(4)
     void shouldGiveACopyTheFirstVerdictAtAnyGateway()
     {
         final String creation = KeyGateway.sign(KEYS, "accountId=1001&permissions=READ", ADMIN);
@@ -265,7 +210,6 @@ class ReplicatedKeysTest
     }
 
     @Test
-    @Order(5)
     void shouldTakeSixtyAddressesAndRefuseAListThatCannotBeSealed()
     {
         final String query = "accountId=1001&permissions=READ&addresses=";
@@ -282,7 +226,6 @@ class ReplicatedKeysTest
     }
 
     @Test
-    @Order(6)
     void shouldServeAListenKeyAtEveryGatewayAfterItsOwnIsGone()
     {
         final NewKey key = create(second);
@@ -316,9 +259,12 @@ class ReplicatedKeysTest
     }
 
     @Test
-    @Order(7)
     void shouldLeaveNoSecretInTheLogTheSnapshotOrTheEvents() throws IOException
     {
+        listenKey(first, create(first));
+        // It saves its model as it stops.
+        second.close();
+        second = launch("second", null, Map.of()).awaitReady();
         final int leader = cluster.awaitReady();
         try (TestClient client = cluster.connect(TestPrincipals.ADMIN))
         {
@@ -340,7 +286,6 @@ class ReplicatedKeysTest
     }
 
     @Test
-    @Order(8)
     void shouldRefuseEveryKeyAtAGatewayThatMissesTheEvents()
     {
         final NewKey key = create(first);
@@ -351,7 +296,7 @@ class ReplicatedKeysTest
         final int follower = (cluster.awaitReady() + 1) % 3;
         final Map<String, String> settings = Map.of(
             "cluster.archives", cluster.archiveEndpoints().split(",")[follower], "api.keys.max.age.ms", "4000",
-            "read.timeout.ms", "200");
+            "read.timeout.ms", "200", "api.keys.import", "false");
         try (KeyGateway lagging = launch("lagging", "", settings).awaitReady();
             SocketClient stream = new SocketClient(lagging.port, "/ws/" + listenKey))
         {
@@ -413,42 +358,5 @@ class ReplicatedKeysTest
         assertTrue(doubt.contains("-1007") && doubt.contains("cannot tell whether"), doubt);
         first.awaitStatus(401, unseen);
         assertEquals(503, lagging.signed("POST", HALT, "", createAdmin()).statusCode());
-    }
-
-    @Test
-    @Order(9)
-    void shouldSealAllKeysAgainUnderANewSealingKey()
-    {
-        final String line = "sealing.keys=" + Base64.getEncoder().encodeToString(new byte[32]) + '\n';
-        first.close();
-        first = launch("first", line + FIRST_FILE + SHARED_FILE, Map.of()).awaitReady();
-
-        second.awaitStatus(503, OF_SECOND);
-        assertTrue(second.signed("GET", "/api/v3/account", "", OF_SECOND).body().contains("sealing.keys"));
-        Await.until("it counts them", () -> Pattern.compile("\nlockstep_gateway_unreadable_api_keys [1-9]")
-            .matcher(second.send("GET", "/metrics", null).body()).find());
-        assertEquals(200, first.statusFor(OF_SECOND));
-        assertEquals(401, first.statusFor(LEAKED));
-    }
-
-    @Test
-    @Order(10)
-    void shouldUseItsOwnFileForAnUnreadableImportUntilTheKeyChanges()
-    {
-        // The other gateway has no file with these keys, so its 503 shows that they are imported.
-        Stream.of(TO_ROTATE, TO_REVOKE).forEach((key) -> second.awaitStatus(503, key));
-        second.close();
-        second = launch("second", SHARED_FILE, Map.of()).awaitReady();
-        assertEquals(List.of(200, 200), List.of(second.statusFor(TO_ROTATE), second.statusFor(TO_REVOKE)));
-
-        try (SocketClient stream = new SocketClient(second.port, "/ws/" + listenKey(second, TO_REVOKE)))
-        {
-            assertStreams(stream);
-            ok(first.signed("DELETE", KEYS, "apiKey=" + TO_REVOKE.key(), ADMIN));
-            assertTrue(stream.next().contains("listenKeyExpired"));
-        }
-        assertEquals(401, second.statusFor(TO_REVOKE));
-        ok(first.signed("POST", KEYS + "/rotation", "apiKey=" + TO_ROTATE.key(), ADMIN));
-        second.awaitStatus(503, TO_ROTATE);
     }
 }

@@ -1,0 +1,138 @@
+package io.lockstep.gateway.security;
+
+import io.lockstep.gateway.model.keys.KeyDigest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Remembers what the key file has said about each key, so that an edit can be told from a stale copy. A line has a
+ * key's digest and the fingerprints of its attributes. A digest alone puts the key in doubt: it may have come from
+ * this file, in an unknown state. Lines are only appended, so gateways can share a key file. Thread-safe.
+ */
+final class KeyFileJournal
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(KeyFileJournal.class);
+    private static final Pattern LINE = Pattern.compile(
+        "[0-9a-f]{" + KeyDigest.HEX_LENGTH + "}(( [0-9a-f]{16}){" + KeyAttribute.values().length + "})?");
+
+    private final Path path;
+    private final Map<KeyDigest, List<List<Long>>> histories = new ConcurrentHashMap<>();
+    private final StringBuilder unwritten = new StringBuilder();
+    private final boolean isNew;
+    private boolean mayCreate;
+
+    KeyFileJournal(final Path keyFile) throws IOException
+    {
+        path = Path.of(keyFile + ".journal");
+        isNew = !Files.exists(path);
+        mayCreate = isNew;
+        if (!isNew)
+        {
+            // A crash may have torn a line. Nothing was done on the strength of such a line.
+            Files.readAllLines(path, StandardCharsets.ISO_8859_1).stream().filter(LINE.asMatchPredicate())
+                .forEach((line) -> put(KeyDigest.parse(line, 0),
+                Stream.of(line.split(" ")).skip(1).map(HexFormat::fromHexDigitsToLong).toList()));
+        }
+    }
+
+    Path path()
+    {
+        return path;
+    }
+
+    /** Whether there was no journal at the start, so that any imported key may have come from this key file. */
+    boolean isNew()
+    {
+        return isNew;
+    }
+
+    Set<KeyDigest> digests()
+    {
+        return Collections.unmodifiableSet(histories.keySet());
+    }
+
+    /** The fingerprints of each state that the key had in the file, oldest first. Empty in doubt, null if unknown. */
+    List<List<Long>> history(final KeyDigest digest)
+    {
+        return histories.get(digest);
+    }
+
+    void record(final ApiKey key)
+    {
+        add(key.digest(), KeyAttribute.fingerprints(key));
+    }
+
+    void recordDoubt(final KeyDigest digest)
+    {
+        add(digest, List.of());
+    }
+
+    private synchronized void add(final KeyDigest digest, final List<Long> state)
+    {
+        final List<List<Long>> history = histories.get(digest);
+        if (null == history || !state.equals(history.isEmpty() ? List.of() : history.get(history.size() - 1)))
+        {
+            put(digest, state);
+            unwritten.append(digest.hex());
+            state.forEach((fingerprint) -> unwritten.append(' ').append(HexFormat.of().toHexDigits(fingerprint)));
+            unwritten.append('\n');
+        }
+    }
+
+    private void put(final KeyDigest digest, final List<Long> state)
+    {
+        histories.put(digest, state.isEmpty() ? List.of() :
+            Stream.concat(histories.getOrDefault(digest, List.of()).stream(), Stream.of(state)).toList());
+    }
+
+    /**
+     * Makes the recorded states durable.
+     *
+     * @throws IOException if a journal exists and lacks them, because the next start would trust it.
+     */
+    synchronized void flush() throws IOException
+    {
+        final boolean exists = Files.exists(path);
+        if (!exists && mayCreate)
+        {
+            create();
+        }
+        else if (exists && !unwritten.isEmpty())
+        {
+            // The newline ends a torn line.
+            Files.writeString(path, "\n" + unwritten, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+        }
+        // Later lines alone would make a journal that lacks keys.
+        mayCreate = false;
+        unwritten.setLength(0);
+    }
+
+    private void create()
+    {
+        try
+        {
+            ApiKeyFile.write(
+                path, unwritten.toString().getBytes(StandardCharsets.US_ASCII),
+                "." + ProcessHandle.current().pid() + ".new");
+        }
+        catch (final IOException ex)
+        {
+            LOGGER.warn("cannot create {}, so a key that is edited in the key file will be rejected instead of " +
+                "changed; make the folder writable: {}", path, ex.toString());
+        }
+    }
+}

@@ -1,0 +1,274 @@
+package io.lockstep.gateway.security;
+
+import io.lockstep.gateway.model.keys.KeyDigest;
+import io.lockstep.gateway.model.keys.SealedKey;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Decides what an edit of the key file means for a key that the cluster has. It is a three-way merge of the file, the
+ * cluster's key, and the file's earlier state in the journal. So a stale file that nobody edits changes nothing, except
+ * that it may withdraw a permission. Thread-safe.
+ */
+public final class KeyFileReconciler
+{
+    /** A revocation is final, and a larger deletion is more likely a wrong file. */
+    static final int MAX_DELETED_KEYS = 100;
+
+    private static final Decision AGREED = new Decision(Action.NONE, null, null);
+
+    private final ApiKeyFile file;
+    private final KeyFileJournal journal;
+    private final KeySealer sealer;
+    /** The file's keys that need no more work. From then on they follow the cluster. */
+    private final Map<KeyDigest, ApiKey> settled = new ConcurrentHashMap<>();
+    private volatile boolean hasBegun;
+
+    /** What to do with a key. Unless it is {@code NONE}, the gateway rejects the key meanwhile. */
+    public enum Action
+    {
+        NONE,
+        /** Store other options or fewer permissions. */
+        CONFIGURE,
+        /** Store another credential, and perhaps other options. */
+        ROTATE,
+        REVOKE,
+        /** An operator must decide. */
+        REJECT
+    }
+
+    /**
+     * @param key the key to store, for {@code CONFIGURE} and {@code ROTATE}.
+     * @param reason for the log; null if there is nothing to say.
+     */
+    public record Decision(Action action, ApiKey key, String reason)
+    {
+    }
+
+    KeyFileReconciler(final ApiKeyFile file, final KeySealer sealer)
+    {
+        this.file = file;
+        this.journal = file.journal();
+        this.sealer = sealer;
+        file.whenVoid((old) ->
+        {
+            if (null == journal.history(old.digest()))
+            {
+                journal.record(old);
+            }
+        });
+    }
+
+    /**
+     * Journals the keys that the cluster does not have yet, and those in doubt. Call it before importing a key, and
+     * only while the cluster's records are up to date. It blocks.
+     */
+    public void recordNewKeys(final Collection<SealedKey> records, final Function<KeyDigest, SealedKey> recordOf)
+        throws IOException
+    {
+        if (!hasBegun)
+        {
+            doubtIfFileWasLost(recordOf);
+            records.stream().filter(this::mayHaveBeenDeleted).map(SealedKey::digest).forEach(journal::recordDoubt);
+            hasBegun = true;
+        }
+        file.unordered().stream()
+            .filter((key) -> null == journal.history(key.digest()) && null == recordOf.apply(key.digest()))
+            .forEach(journal::record);
+        journal.flush();
+    }
+
+    private void doubtIfFileWasLost(final Function<KeyDigest, SealedKey> recordOf)
+    {
+        final List<KeyDigest> deleted = journal.digests().stream()
+            .filter((digest) -> null == file.find(digest) && !journal.history(digest).isEmpty())
+            .filter((digest) -> !isRevoked(recordOf.apply(digest))).toList();
+        if (deleted.size() > MAX_DELETED_KEYS ||
+            journal.digests().stream().allMatch((digest) -> null == file.find(digest)))
+        {
+            deleted.forEach(journal::recordDoubt);
+        }
+    }
+
+    /** Without a journal, a key that was deleted from this file looks like one of another gateway's file. */
+    private boolean mayHaveBeenDeleted(final SealedKey sealed)
+    {
+        return journal.isNew() && !hasBegun && !sealed.isRevoked() && !wasIssuedByApi(sealed) &&
+            null == file.find(sealed.digest());
+    }
+
+    /** An import names no issuer, and nor does a key that rotates itself, which shows only until its next change. */
+    private static boolean wasIssuedByApi(final SealedKey sealed)
+    {
+        return !sealed.issuedBy().isEmpty() || sealed.version() == sealed.issuedTimeNs();
+    }
+
+    private static boolean isRevoked(final SealedKey sealed)
+    {
+        return null != sealed && sealed.isRevoked();
+    }
+
+    /** The keys that the file has or had, unless they are settled. */
+    public List<KeyDigest> unsettled()
+    {
+        return Stream.concat(
+            file.unordered().stream().filter((key) -> key != settled.get(key.digest())).map(ApiKey::digest),
+            journal.digests().stream().filter((digest) -> null == file.find(digest))).toList();
+    }
+
+    /** Whether the gateway must reject a key, because the cluster's record may lack an edit. */
+    boolean withholds(final SealedKey sealed)
+    {
+        return Action.NONE != decide(sealed.digest(), file.find(sealed.digest()), sealed).action();
+    }
+
+    /**
+     * Decides on a key, and journals the result. Call it again once the decision has been applied.
+     *
+     * @param sealed null if the cluster does not know the key.
+     */
+    public Decision reconcile(final KeyDigest digest, final SealedKey sealed)
+    {
+        final ApiKey ofFile = file.find(digest);
+        final Decision decision = decide(digest, ofFile, sealed);
+        if (null == ofFile || null == sealed)
+        {
+            return decision;
+        }
+        if (Action.NONE == decision.action() && sealer.hasSealingKeyOf(sealed))
+        {
+            journal.record(ofFile);
+            settled.put(digest, ofFile);
+        }
+        else if (null == journal.history(digest) ||
+            Action.REJECT == decision.action() && SealedKey.IMPORTED_VERSION == sealed.version())
+        {
+            // So that sealing the key again, which is a change of it, does not end the rejection.
+            journal.recordDoubt(digest);
+        }
+        return decision;
+    }
+
+    /** Makes the results of {@link #reconcile} durable. It blocks. */
+    public void flush() throws IOException
+    {
+        journal.flush();
+    }
+
+    private Decision decide(final KeyDigest digest, final ApiKey ofFile, final SealedKey sealed)
+    {
+        if (isRevoked(sealed))
+        {
+            return AGREED;
+        }
+        if (null == ofFile)
+        {
+            return decideAbsent(digest, sealed);
+        }
+        final ApiKey ofCluster = null == sealed || ofFile == settled.get(digest) ? null : sealer.open(sealed);
+        return null == ofCluster ? AGREED : merge(ofFile, ofCluster, sealed);
+    }
+
+    private Decision decideAbsent(final KeyDigest digest, final SealedKey sealed)
+    {
+        // In this order, because the first pass journals the doubt before it ends it.
+        final boolean isInDoubt = null != sealed && mayHaveBeenDeleted(sealed);
+        final List<List<Long>> history = journal.history(digest);
+        if (null != history && !history.isEmpty())
+        {
+            return new Decision(Action.REVOKE, null, "it was deleted from the key file");
+        }
+        if (null == sealed || null == history && !isInDoubt)
+        {
+            return AGREED;
+        }
+        return new Decision(Action.REJECT, null, "it came from a key file, and api.keys.file lacks it. To end it, " +
+            "run: lockstep admin revoke-key " + ApiKey.nameOf(digest) + ". To keep it, put its lines back " +
+            "and restart. To keep all such keys, stop the gateway and run: truncate -s 0 " + journal.path());
+    }
+
+    private Decision merge(final ApiKey ofFile, final ApiKey ofCluster, final SealedKey sealed)
+    {
+        final List<List<Long>> history = journal.history(ofFile.digest());
+        ApiKey merged = ofCluster.limitedTo(ofFile.permissions());
+        String conflict = null;
+        for (final KeyAttribute attribute : KeyAttribute.values())
+        {
+            if (!attribute.differs(ofFile, ofCluster))
+            {
+                continue;
+            }
+            final List<Long> earlier = null == history ? List.of() :
+                history.stream().map((state) -> state.get(attribute.ordinal())).toList();
+            final long value = attribute.fingerprint(ofFile);
+            if (earlier.isEmpty() || value == earlier.get(earlier.size() - 1))
+            {
+                final boolean isConflict = SealedKey.IMPORTED_VERSION == sealed.version() ||
+                    earlier.isEmpty() && mayBeWithdrawal(attribute, ofFile, sealed, null != history);
+                conflict = isConflict ? attribute.words() : conflict;
+            }
+            else if (attribute.fingerprint(ofCluster) != earlier.get(earlier.size() - 1) ||
+                KeyAttribute.DIALECT != attribute && earlier.contains(value))
+            {
+                // Both have changed, or the file is back at a value that was withdrawn, as an old copy would be.
+                conflict = attribute.words();
+            }
+            else if (KeyAttribute.ACCOUNT == attribute)
+            {
+                return new Decision(Action.REVOKE, null, "the key file gives it another account, which a key cannot " +
+                    "change. For a new key, run: lockstep admin create-key");
+            }
+            else
+            {
+                merged = attribute.copy(merged, ofFile);
+            }
+        }
+        return decisionOf(ofFile, ofCluster, merged, conflict);
+    }
+
+    /**
+     * Whether a difference of unknown age may be an attempt to restrict the key. Otherwise it stems from a change
+     * through the admin API, which leaves the file as it was.
+     */
+    private boolean mayBeWithdrawal(
+        final KeyAttribute attribute, final ApiKey ofFile, final SealedKey sealed, final boolean isInDoubt)
+    {
+        // The version of a changed key is the time of the change.
+        final boolean mayBeLater = isInDoubt || file.modifiedTimeNs() > sealed.version();
+        return switch (attribute)
+        {
+            case ACCOUNT -> true;
+            case CREDENTIAL -> !wasIssuedByApi(sealed) && (mayBeLater || !ofFile.permits(Permission.ADMIN));
+            case ADDRESSES -> mayBeLater && !ofFile.addresses().texts().isEmpty();
+            case ROUTE_SIGNATURE -> mayBeLater && ofFile.requiresRouteSignature();
+            case DIALECT -> false;
+        };
+    }
+
+    private Decision decisionOf(final ApiKey ofFile, final ApiKey ofCluster, final ApiKey merged, final String conflict)
+    {
+        if (!merged.isSameAs(ofCluster))
+        {
+            return sealer.fits(merged) ?
+                new Decision(KeyAttribute.CREDENTIAL.differs(merged, ofCluster) ? Action.ROTATE : Action.CONFIGURE,
+                merged, "it was edited in the key file") :
+                new Decision(Action.REJECT, null, "as edited in the key file, it is too long for the cluster. " +
+                "Shorten its address list, and restart");
+        }
+        if (null != conflict)
+        {
+            return new Decision(Action.REJECT, null, "the key file and the cluster disagree on its " + conflict +
+                ", and either may be stale. Make them agree, in the file or with lockstep admin update-key, or run: " +
+                "lockstep admin revoke-key " + ApiKey.nameOf(ofFile.digest()));
+        }
+        return ofCluster.permissions().containsAll(ofFile.permissions()) ? AGREED : new Decision(Action.NONE, null,
+            "it keeps " + ofCluster.permissions() + " although the key file has " + ofFile.permissions() +
+            ", because a key never gains a permission. For a new key, run: lockstep admin create-key");
+    }
+}
