@@ -33,6 +33,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -158,6 +159,12 @@ public final class HttpFixture implements AutoCloseable
     public int port()
     {
         return server.port();
+    }
+
+    /** The method and path of each route. */
+    public List<String> routes()
+    {
+        return gate.routes();
     }
 
     /** Creates a SUPPORT key. */

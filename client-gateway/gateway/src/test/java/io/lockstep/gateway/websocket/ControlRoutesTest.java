@@ -118,6 +118,23 @@ class ControlRoutesTest
             "it loosens the asset's approval rule, and waits for a second person as approval " +
             send(second, "GET v1/admin/approvals", "", 200).at("/0/approvalId"), looser.get("detail").asText());
         send(second, "POST v1/admin/approvals", "decision=DECLINE&approvalId=" + looser.get("approvalId"), 200);
+        assertEquals(0, send(second, "GET v1/admin/approvals", "", 200).size());
+        assertEquals(
+            "0.00000000", send(second, "GET v1/admin/approval-rules", "", 200).at("/0/adjustmentsAbove").asText());
+    }
+
+    @Test
+    void shouldPayOutASettledWithdrawalAndReturnAReleasedOne()
+    {
+        for (final String decision : List.of("SETTLE", "RELEASE"))
+        {
+            final BigDecimal before = freeBitcoin();
+            send(CASHIER, "POST v1/withdraw_hold", "user_id=1001&asset=BTC&amount=1&request_id=" + decision, 200);
+            send(ADMIN, "POST v1/admin/withdrawals",
+                "accountId=1001&transferId=" + decision + "&decision=" + decision, 200);
+
+            assertEquals("SETTLE".equals(decision) ? before.subtract(BigDecimal.ONE) : before, freeBitcoin(), decision);
+        }
     }
 
     @Test
