@@ -72,6 +72,8 @@
 
     <!-- Plugins -->
     <surefire.version>3.5.6</surefire.version>
+    <pitest.version>1.22.1</pitest.version>
+    <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <checkstyle.version>10.26.1</checkstyle.version>
 
     <!-- One line to open what Agrona, the archive's checksums and Chronicle Queue reach into. -->
@@ -284,6 +286,57 @@
         <test.excludedGroups></test.excludedGroups>
         <skipITs>true</skipITs>
       </properties>
+    </profile>
+    <profile>
+      <!-- Mutation testing of the classes that decide identity, permission, approval and money. -->
+      <id>mutation</id>
+      <properties>
+        <mutation.core>io.lockstep.core.ApiKeyHandler,io.lockstep.core.Approval*,io.lockstep.core.ClosureHandler,io.lockstep.core.MoneyCommandHandler</mutation.core>
+        <mutation.gateway>io.lockstep.gateway.security.*,io.lockstep.gateway.api.ApiRequestFilter,io.lockstep.gateway.api.SignerVerifier</mutation.gateway>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId><artifactId>pitest-maven</artifactId><version>${pitest.version}</version>
+            <dependencies>
+              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>${pitest-junit5.version}</version></dependency>
+            </dependencies>
+            <executions>
+              <execution><phase>test-compile</phase><goals><goal>mutationCoverage</goal></goals></execution>
+            </executions>
+            <configuration>
+              <targetClasses>${mutation.core},${mutation.gateway}</targetClasses>
+              <targetTests>
+                <test>io.lockstep.core.reference.OracleTest</test>
+                <test>io.lockstep.core.MoneyCommandHandlerTest</test>
+                <test>io.lockstep.*.ApprovalTest</test>
+                <test>io.lockstep.*.RestoreClosureTest</test>
+                <test>io.lockstep.*.ApiKeyCommandsTest</test>
+                <test>io.lockstep.core.scenario.MoneyScenarioTest</test>
+                <test>io.lockstep.core.scenario.TransferScenarioTest</test>
+                <test>io.lockstep.core.scenario.WithdrawalScenarioTest</test>
+                <test>io.lockstep.gateway.security.*</test>
+                <test>io.lockstep.gateway.api.AuthenticationTest</test>
+                <test>io.lockstep.gateway.api.Ed25519Test</test>
+                <test>io.lockstep.gateway.api.RouteSignatureTest</test>
+                <test>io.lockstep.gateway.api.SessionKeyTest</test>
+                <test>io.lockstep.gateway.api.admin.ApiKeysTest</test>
+                <test>io.lockstep.gateway.websocket.ApiConnectionTest</test>
+              </targetTests>
+              <excludedTestClasses><test>*FuzzTest</test></excludedTestClasses>
+              <excludedMethods><method>toString</method></excludedMethods>
+              <!-- Surefire's line has properties that only Surefire resolves. -->
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <argLine>${jvm.opens} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g -Dagrona.strict.alignment.checks=false</argLine>
+              <timeoutConstant>15000</timeoutConstant>
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <historyInputFile>${project.build.directory}/pit-history</historyInputFile>
+              <historyOutputFile>${project.build.directory}/pit-history</historyOutputFile>
+              <outputFormats>HTML,CSV</outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- The engine that ours is compared with: only bench and CI need it. -->
