@@ -91,7 +91,7 @@ public final class ApiRequestFilter implements RequestDispatcher
      *
      * @param identity differs from that of every other request.
      * @param expiresAtUs the time since the epoch after which no command of it may be sent.
-     * @param waivesBinanceRule whether it is handled as if its key lacked Binance's rule.
+     * @param waivesDialect whether it is handled as if its key had the default dialect.
      */
     public record SessionRequest(
         String method,
@@ -101,7 +101,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         InetAddress address,
         String identity,
         long expiresAtUs,
-        boolean waivesBinanceRule)
+        boolean waivesDialect)
     {
     }
 
@@ -246,7 +246,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         final ResultSink sink = new ResultSink(consumer);
         final RequestMetrics.Measured measured = counts.begin(sink);
         final HttpCall call = new HttpCall(request.method(), request.path(), request.params(), measured);
-        call.takeResults(sink::result, request.waivesBinanceRule());
+        call.takeResults(sink::result, request.waivesDialect());
         call.cameFrom(request.address());
         call.names(request.key());
         call.run(() ->

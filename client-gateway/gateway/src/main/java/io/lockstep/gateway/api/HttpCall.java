@@ -14,6 +14,7 @@ import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.RejectCode;
@@ -77,7 +78,7 @@ public final class HttpCall
     private int reservedRows;
     /** Null unless the client takes results instead of JSON. */
     private Consumer<CallResult> resultConsumer;
-    private boolean isBinanceRuleWaived;
+    private boolean isDialectWaived;
 
     /** The JSON format of an error. */
     public enum ErrorStyle
@@ -151,7 +152,7 @@ public final class HttpCall
         part.expiresAtUs = expiresAtUs;
         part.answerTimes = answerTimes;
         part.fillLimits = fillLimits;
-        part.isBinanceRuleWaived = isBinanceRuleWaived;
+        part.isDialectWaived = isDialectWaived;
         // A part's error reaches the caller through its sink.
         part.resultConsumer = takesResults() ? IGNORES_RESULTS : null;
         part.admitted(caller, renderQueue, readTimeLimits);
@@ -255,11 +256,10 @@ public final class HttpCall
         return key;
     }
 
-    /** Whether the API key gets Binance's answer where that differs from a released one. */
-    public boolean hasBinanceRule()
+    public Dialect dialect()
     {
         final ApiKey known = null == key ? namedKey : key;
-        return null != known && known.hasBinanceRule() && !isBinanceRuleWaived;
+        return null == known || isDialectWaived ? Dialect.IDEMPOTENT : known.dialect();
     }
 
     public boolean permits(final Permission permission)
@@ -373,7 +373,7 @@ public final class HttpCall
         final String origin = key.key() + ' ' + method + ' ' + canonicalPath() + ' ' + partNumber + ' ' + step;
         return RequestKey.of(
             signedAtNs,
-            hasBinanceRule() ? ClientOrderIdReuse.AFTER_CLOSE : ClientOrderIdReuse.AS_COMMAND,
+            dialect().reusesIdOfClosedOrder() ? ClientOrderIdReuse.AFTER_CLOSE : ClientOrderIdReuse.AS_COMMAND,
             origin.getBytes(StandardCharsets.UTF_8), signedBytes.get());
     }
 
@@ -508,10 +508,10 @@ public final class HttpCall
     }
 
     /** Makes the handler pass its result to the consumer, just before an empty response is sent. */
-    void takeResults(final Consumer<CallResult> consumer, final boolean waivesBinanceRule)
+    void takeResults(final Consumer<CallResult> consumer, final boolean waivesDialect)
     {
         resultConsumer = consumer;
-        isBinanceRuleWaived = waivesBinanceRule;
+        isDialectWaived = waivesDialect;
     }
 
     /** Whether the client takes a {@link CallResult}, and no JSON. */
@@ -601,7 +601,7 @@ public final class HttpCall
 
     public void fail(final ApiException cause)
     {
-        final ApiException error = cause.variant(hasBinanceRule());
+        final ApiException error = cause.variant(dialect().usesBinanceErrors());
         if (error.retryAfterSeconds() > 0)
         {
             header("Retry-After", error.retryAfterSeconds());

@@ -96,7 +96,8 @@ public final class RequestRateLimiter
     /** The order rate bounds these requests, except for a duplicate and a mass cancel that finds nothing. */
     private static boolean isFreeIfApplied(final HttpCall call)
     {
-        return call.hasBinanceRule() && ("POST".equals(call.method()) ? NEW_ORDERS.containsKey(call.path()) :
+        return call.dialect().refundsWeightOfOrders() &&
+            ("POST".equals(call.method()) ? NEW_ORDERS.containsKey(call.path()) :
             "DELETE".equals(call.method()) && CANCELS.contains(call.path()));
     }
 

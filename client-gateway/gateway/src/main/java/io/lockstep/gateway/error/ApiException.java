@@ -107,10 +107,10 @@ public final class ApiException extends RuntimeException
         return this;
     }
 
-    /** This error as a key with or without Binance's rule gets it. */
-    public ApiException variant(final boolean hasBinanceRule)
+    /** This error as a key of either dialect gets it. */
+    public ApiException variant(final boolean usesBinanceErrors)
     {
-        return hasBinanceRule && null != binanceError ? binanceError : this;
+        return usesBinanceErrors && null != binanceError ? binanceError : this;
     }
 
     /** The epoch time from which the client may retry, if {@link #retryAfterSeconds()} is not 0. */

@@ -239,14 +239,9 @@ public final class ApiKey
         return options.addresses();
     }
 
-    public ClientOrderIdRule clientOrderIdRule()
+    public Dialect dialect()
     {
-        return options.clientOrderIdRule();
-    }
-
-    public boolean hasBinanceRule()
-    {
-        return ClientOrderIdRule.BINANCE == clientOrderIdRule();
+        return options.dialect();
     }
 
     public boolean requiresRouteSignature()

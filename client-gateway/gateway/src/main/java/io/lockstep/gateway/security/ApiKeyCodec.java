@@ -21,7 +21,7 @@ import java.util.zip.InflaterInputStream;
 final class ApiKeyCodec
 {
     private static final List<KeyType> TYPES = List.of(KeyType.HMAC, KeyType.ED25519, KeyType.RSA);
-    private static final int BINANCE_RULE = 1;
+    private static final int BINANCE_DIALECT = 1;
     private static final int ROUTE_SIGNATURE = 2;
     /** The other six bits of the flags are the withdrawn permissions. */
     private static final int WITHDRAWN_SHIFT = 2;
@@ -38,7 +38,8 @@ final class ApiKeyCodec
             final String credential = key.credential().text();
             out.writeByte(TYPES.indexOf(key.type()));
             out.writeByte(key.withdrawnBits() << WITHDRAWN_SHIFT |
-                (key.hasBinanceRule() ? BINANCE_RULE : 0) | (key.requiresRouteSignature() ? ROUTE_SIGNATURE : 0));
+                (Dialect.BINANCE == key.dialect() ? BINANCE_DIALECT : 0) |
+                (key.requiresRouteSignature() ? ROUTE_SIGNATURE : 0));
             write(out, key.key().getBytes(StandardCharsets.UTF_8));
             write(out, KeyType.HMAC == key.type() ?
                 credential.getBytes(StandardCharsets.UTF_8) : Base64.getDecoder().decode(credential));
@@ -70,7 +71,7 @@ final class ApiKeyCodec
                 PublicKeyCredential.of(type, Base64.getEncoder().encodeToString(read(in)));
             return new ApiKey(key, credential, accountId, permissions, new KeyOptions(
                 0 == in.available() ? AddressAllowList.ANYWHERE : addresses(in),
-                0 != (flags & BINANCE_RULE) ? ClientOrderIdRule.BINANCE : ClientOrderIdRule.IDEMPOTENT,
+                0 != (flags & BINANCE_DIALECT) ? Dialect.BINANCE : Dialect.IDEMPOTENT,
                 0 != (flags & ROUTE_SIGNATURE))).limitedTo(ApiKey.permissionsOf(~(flags >> WITHDRAWN_SHIFT)));
         }
         catch (final IOException ex)

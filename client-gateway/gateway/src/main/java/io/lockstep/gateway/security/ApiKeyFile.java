@@ -49,7 +49,7 @@ public final class ApiKeyFile
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final Pattern NAME = Pattern.compile(
         "(?i:key)\\.(.+)\\." +
-        "((?i)secret|ed25519|rsa|account|permissions|addresses|clientOrderIdRule|requireRouteSignature)");
+        "((?i)secret|ed25519|rsa|account|permissions|addresses|dialect|clientOrderIdRule|requireRouteSignature)");
     private static final Rule<Long> ACCOUNT = Rule.number(0, Long.MAX_VALUE, "");
     private static final Rule<Set<Permission>> PERMISSIONS =
         Rule.of("one or more of READ, TRADE, CASHIER, ADMIN, SUPPORT", ApiKeyFile::permissionsOf);
@@ -61,8 +61,8 @@ public final class ApiKeyFile
         (pem) -> PublicKeyCredential.of(KeyType.RSA, pem));
     private static final Rule<AddressAllowList> ADDRESSES =
         Rule.of(AddressAllowList.RULE, (text) -> AddressAllowList.of(List.of(text.split(",", -1))));
-    private static final Rule<ClientOrderIdRule> ID_RULE =
-        Rule.of(ClientOrderIdRule.CHOICES, (text) -> ClientOrderIdRule.named(text.toUpperCase(Locale.ROOT)));
+    private static final Rule<Dialect> DIALECT =
+        Rule.of(Dialect.CHOICES, (text) -> Dialect.named(text.toUpperCase(Locale.ROOT)));
     private static final Rule<Boolean> FLAG = Rule.of(
         "true or false", (text) -> Map.of("true", true, "false", false).get(text.toLowerCase(Locale.ROOT)));
     private static final String SEALING_KEYS = "sealing.keys";
@@ -113,7 +113,7 @@ public final class ApiKeyFile
             if (!name.matches())
             {
                 throw entry.error("must be key.<apiKey>.secret, .ed25519, .rsa, .account, .permissions, " +
-                    ".addresses, .clientOrderIdRule or .requireRouteSignature; or " + SEALING_KEYS);
+                    ".addresses, .dialect, .clientOrderIdRule or .requireRouteSignature; or " + SEALING_KEYS);
             }
             partsByKey.computeIfAbsent(name.group(1), (key) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
@@ -365,8 +365,8 @@ public final class ApiKeyFile
             prefix + ".account=" + key.accountId() +
             prefix + ".permissions=" + permissions +
             (key.addresses().texts().isEmpty() ? "" : prefix + ".addresses=" + key.addresses()) +
-            (ClientOrderIdRule.IDEMPOTENT == key.clientOrderIdRule() ?
-            "" : prefix + ".clientOrderIdRule=" + key.clientOrderIdRule()) +
+            (Dialect.IDEMPOTENT == key.dialect() ?
+            "" : prefix + ".clientOrderIdRule=" + key.dialect()) +
             (key.requiresRouteSignature() ? prefix + ".requireRouteSignature=true" : "") + '\n';
     }
 
@@ -392,8 +392,19 @@ public final class ApiKeyFile
             valueOf(parts.get("permissions"), PERMISSIONS, Set.of()),
             new KeyOptions(
             valueOf(parts.get("addresses"), ADDRESSES, AddressAllowList.ANYWHERE),
-            valueOf(parts.get("clientorderidrule"), ID_RULE, ClientOrderIdRule.IDEMPOTENT),
+            dialectOf(parts),
             valueOf(parts.get("requireroutesignature"), FLAG, false)));
+    }
+
+    private static Dialect dialectOf(final Map<String, PropertiesParser.Entry> parts)
+    {
+        final Dialect old = valueOf(parts.get("clientorderidrule"), DIALECT, null);
+        final Dialect dialect = valueOf(parts.get("dialect"), DIALECT, null == old ? Dialect.IDEMPOTENT : old);
+        if (null != old && old != dialect)
+        {
+            throw parts.get("dialect").error("conflicts with clientOrderIdRule, which is its other name; keep one");
+        }
+        return dialect;
     }
 
     private static Credential credentialOf(

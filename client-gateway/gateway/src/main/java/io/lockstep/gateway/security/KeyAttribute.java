@@ -22,12 +22,12 @@ enum KeyAttribute
         "addresses", (key) -> key.addresses().toString(),
         (key, source) -> key.with(key.options().with(source.addresses()))),
     DIALECT(
-        "dialect", (key) -> key.clientOrderIdRule().name(),
-        (key, source) -> key.with(key.options().with(source.clientOrderIdRule()))),
+        "dialect", (key) -> key.dialect().name(),
+        (key, source) -> key.with(key.options().with(source.dialect()))),
     ROUTE_SIGNATURE(
         "requireRouteSignature", (key) -> Boolean.toString(key.requiresRouteSignature()),
         (key, source) ->
-        key.with(new KeyOptions(key.addresses(), key.clientOrderIdRule(), source.requiresRouteSignature())));
+        key.with(new KeyOptions(key.addresses(), key.dialect(), source.requiresRouteSignature())));
 
     private final String words;
     private final Function<ApiKey, String> text;

@@ -7,18 +7,18 @@ package io.lockstep.gateway.security;
  * @param requiresRouteSignature whether to reject signatures that do not cover method and path.
  */
 public record KeyOptions(
-    AddressAllowList addresses, ClientOrderIdRule clientOrderIdRule, boolean requiresRouteSignature)
+    AddressAllowList addresses, Dialect dialect, boolean requiresRouteSignature)
 {
     public static final KeyOptions DEFAULT =
-        new KeyOptions(AddressAllowList.ANYWHERE, ClientOrderIdRule.IDEMPOTENT, false);
+        new KeyOptions(AddressAllowList.ANYWHERE, Dialect.IDEMPOTENT, false);
 
     public KeyOptions with(final AddressAllowList newAddresses)
     {
-        return new KeyOptions(newAddresses, clientOrderIdRule, requiresRouteSignature);
+        return new KeyOptions(newAddresses, dialect, requiresRouteSignature);
     }
 
-    public KeyOptions with(final ClientOrderIdRule newRule)
+    public KeyOptions with(final Dialect newDialect)
     {
-        return new KeyOptions(addresses, newRule, requiresRouteSignature);
+        return new KeyOptions(addresses, newDialect, requiresRouteSignature);
     }
 }

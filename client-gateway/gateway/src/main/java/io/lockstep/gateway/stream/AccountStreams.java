@@ -161,7 +161,7 @@ final class AccountStreams
             json.writeStringField("C", list.clientListId());
             json.writeNumberField("T", times.of(updateTimeNs));
             json.writeArrayFieldStart("O");
-            for (final OrderInfo order : list.orders(times.hasBinanceRule()))
+            for (final OrderInfo order : list.orders(times.dialect().listsStopLossFirst()))
             {
                 json.writeStartObject();
                 json.writeStringField("s", symbol);

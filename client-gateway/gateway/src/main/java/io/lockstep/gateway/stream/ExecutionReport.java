@@ -151,15 +151,16 @@ final class ExecutionReport
         final int quoteScale = instrument.quote().scale();
 
         final boolean isExpired =
-            OrderChange.ENDED == change && ExpiryReasonMapper.isExpired(order, times.hasBinanceRule());
+            OrderChange.ENDED == change && ExpiryReasonMapper.isExpired(order, times.dialect().expiresOnStatusChange());
         json.writeStringField("e", "executionReport");
         json.writeNumberField("E", times.of(timeNs));
         json.writeStringField("s", instrument.compactSymbol());
-        json.writeStringField("c", !cancelId.isEmpty() && times.hasBinanceRule() ? cancelId : clientOrderId);
+        json.writeStringField(
+            "c", !cancelId.isEmpty() && times.dialect().reportsIdOfCancel() ? cancelId : clientOrderId);
         json.writeStringField("S", order.side().name());
         json.writeStringField("o", order.orderType().name());
         json.writeStringField("f", order.timeInForce().name());
-        decimal(json, "q", reportedQuantity(times.hasBinanceRule()), quantityScale);
+        decimal(json, "q", reportedQuantity(times.dialect().countsPreventedQuantity()), quantityScale);
         decimal(json, "p", isPegged() ? 0 : price, priceScale);
         decimal(json, "P", order.stopPrice(), priceScale);
         if (0 != order.trailingDelta())

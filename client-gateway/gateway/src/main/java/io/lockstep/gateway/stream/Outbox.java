@@ -3,6 +3,8 @@ package io.lockstep.gateway.stream;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 
+import io.lockstep.gateway.security.Dialect;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,8 +64,8 @@ final class Outbox
         }
     }
 
-    /** The subscriber's format: times in milliseconds or microseconds, and on an account stream its key's rule. */
-    record Times(TimeUnit unit, boolean hasBinanceRule)
+    /** The subscriber's format: the unit of times, and on an account stream its key's dialect. */
+    record Times(TimeUnit unit, Dialect dialect)
     {
         long of(final long timeNs)
         {
@@ -125,7 +127,7 @@ final class Outbox
         try (JsonGenerator json = FACTORY.createGenerator(bytes))
         {
             json.writeStartObject();
-            event.write(json, new Times(topic.timeUnit(), topic.hasBinanceRule()));
+            event.write(json, new Times(topic.timeUnit(), topic.dialect()));
             json.writeEndObject();
         }
         catch (final IOException ex)

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.stream;
 
+import io.lockstep.gateway.security.Dialect;
 import io.netty.util.concurrent.EventExecutor;
 
 import java.util.List;
@@ -35,13 +36,13 @@ public final class StreamHub
         return topics(name).get(UNITS.indexOf(timeUnit));
     }
 
-    /** Returns the canonical topic of an account's user data stream, for a time unit and an API key's rule. */
-    public Topic accountTopic(final long accountId, final TimeUnit timeUnit, final boolean hasBinanceRule)
+    /** Returns the canonical topic of an account's user data stream, for a time unit and a dialect. */
+    public Topic accountTopic(final long accountId, final TimeUnit timeUnit, final Dialect dialect)
     {
         final List<Topic> formats = accountTopics.computeIfAbsent(accountId, (id) ->
-            Stream.concat(both("account " + id, false).stream(), both("account " + id, true).stream()).toList());
+            Stream.of(Dialect.values()).flatMap((each) -> both("account " + id, each).stream()).toList());
 
-        return formats.get(UNITS.indexOf(timeUnit) + (hasBinanceRule ? UNITS.size() : 0));
+        return formats.get(UNITS.indexOf(timeUnit) + dialect.ordinal() * UNITS.size());
     }
 
     /** Must be called on the subscriber's event loop. */
@@ -80,7 +81,7 @@ public final class StreamHub
     {
         return topics.computeIfAbsent(name, (key) ->
         {
-            final List<Topic> created = both(key, false);
+            final List<Topic> created = both(key, Dialect.IDEMPOTENT);
             newTopics.add(created);
             return created;
         });
@@ -142,8 +143,8 @@ public final class StreamHub
         });
     }
 
-    private static List<Topic> both(final String name, final boolean hasBinanceRule)
+    private static List<Topic> both(final String name, final Dialect dialect)
     {
-        return UNITS.stream().map((unit) -> new Topic(name, unit, hasBinanceRule)).toList();
+        return UNITS.stream().map((unit) -> new Topic(name, unit, dialect)).toList();
     }
 }

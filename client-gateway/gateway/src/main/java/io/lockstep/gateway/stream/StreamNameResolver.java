@@ -61,7 +61,7 @@ public final class StreamNameResolver
             {
                 throw ApiErrors.noListenKey();
             }
-            return hub.accountTopic(owner.accountId(), timeUnit, owner.hasBinanceRule());
+            return hub.accountTopic(owner.accountId(), timeUnit, owner.dialect());
         }
         // Some libraries append the update speed to the name of an all-markets stream.
         final String plain = name.endsWith(StreamKindParser.SLOW) ? StreamKindParser.withoutSpeed(name) : name;

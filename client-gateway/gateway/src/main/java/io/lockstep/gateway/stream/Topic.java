@@ -1,5 +1,7 @@
 package io.lockstep.gateway.stream;
 
+import io.lockstep.gateway.security.Dialect;
+
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,15 +16,15 @@ public final class Topic
 {
     private final String name;
     private final TimeUnit timeUnit;
-    private final boolean hasBinanceRule;
+    private final Dialect dialect;
     private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasNewReader = new AtomicBoolean();
 
-    Topic(final String name, final TimeUnit timeUnit, final boolean hasBinanceRule)
+    Topic(final String name, final TimeUnit timeUnit, final Dialect dialect)
     {
         this.name = name;
         this.timeUnit = timeUnit;
-        this.hasBinanceRule = hasBinanceRule;
+        this.dialect = dialect;
     }
 
     public String name()
@@ -36,10 +38,10 @@ public final class Topic
         return timeUnit;
     }
 
-    /** Whether it is an account's stream for API keys with Binance's rule. */
-    boolean hasBinanceRule()
+    /** Only an account's stream depends on it. */
+    Dialect dialect()
     {
-        return hasBinanceRule;
+        return dialect;
     }
 
     /** Whether the topic has subscribers. */

@@ -320,7 +320,7 @@ final class ApiConnection extends WebSocketConnection
             throw ApiErrors.notPermitted("userDataStream.subscribe: session.logon comes first");
         }
         ApiRequestFilter.require(key, Permission.READ);
-        final Topic topic = hub.accountTopic(key.accountId(), timeUnit, key.hasBinanceRule());
+        final Topic topic = hub.accountTopic(key.accountId(), timeUnit, key.dialect());
         if (reads(topic))
         {
             throw ApiErrors.badRequest(
@@ -412,7 +412,7 @@ final class ApiConnection extends WebSocketConnection
 
     private void reject(final ClientMessage message, final ApiException error)
     {
-        answer(message, error.httpStatus(), errorOf(error.variant(session.hasBinanceRule())), List.of());
+        answer(message, error.httpStatus(), errorOf(error.variant(session.dialect().usesBinanceErrors())), List.of());
     }
 
     /** There are no headers here, so the error of a rate limit says when to retry. */

@@ -4,6 +4,7 @@ import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.ApiRequestFilter.NamedRequest;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.gateway.security.SignedPayload;
 import io.lockstep.gateway.websocket.ClientMessage.Value;
@@ -30,7 +31,7 @@ final class ApiSession
     private final InetAddress address;
     private final LongSupplier epochMicros;
     private ApiKey key;
-    private boolean hasBinanceRule;
+    private Dialect dialect = Dialect.IDEMPOTENT;
 
     /** {@code address} is the client's; null exempts it from address limits. */
     ApiSession(
@@ -86,10 +87,10 @@ final class ApiSession
         return !message.named().containsKey(API_KEY) && isLoggedOn() ? key.key() : text(message, API_KEY);
     }
 
-    /** Whether the key that last signed a session method gets Binance's error codes. */
-    boolean hasBinanceRule()
+    /** That of the key that last signed a session method. */
+    Dialect dialect()
     {
-        return hasBinanceRule;
+        return dialect;
     }
 
     /**
@@ -115,7 +116,7 @@ final class ApiSession
     ApiKey authenticateInWindow(final ClientMessage message)
     {
         final ApiKey signer = verifySignature(message);
-        hasBinanceRule = signer.hasBinanceRule();
+        dialect = signer.dialect();
         final long nowUs = epochMicros.getAsLong() + gate.interceptor().clockOffsetUs(signer);
         RecvWindowValidator.check(text(message, "timestamp"), text(message, "recvWindow"), nowUs);
         gate.interceptor().admit(message.method(), signer, address);

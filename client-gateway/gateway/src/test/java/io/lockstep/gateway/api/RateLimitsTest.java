@@ -5,7 +5,7 @@ import io.lockstep.gateway.api.order.OrderRoutesTest;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.EventScript;
-import io.lockstep.gateway.security.ClientOrderIdRule;
+import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.TestKeys;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.sbe.common.OrderStatus;
@@ -203,7 +203,7 @@ class RateLimitsTest
         final String weight = "X-MBX-USED-WEIGHT-1M";
         http.cluster.answer = (command) -> OrderRoutesTest.applied(command, OrderStatus.NEW, 0, List.of());
         assertEquals("1", header(signed("POST", "/api/v3/order", ORDER), weight));
-        TestKeys.configure(http.keys, "alice", (options) -> options.with(ClientOrderIdRule.BINANCE));
+        TestKeys.configure(http.keys, "alice", (options) -> options.with(Dialect.BINANCE));
         assertEquals("1", header(signed("POST", "/api/v3/order", ORDER), weight));
         assertEquals("2", header(signed("POST", "/api/v3/order", "symbol=NONE"), weight));
         assertEquals("3", header(signed("DELETE", "/api/v3/openOrders", "symbol=BTCUSDT"), weight));

@@ -82,7 +82,7 @@ class ApiKeyFileFuzzTest
         try
         {
             TestKeys.configure(
-                keys, keys.all().get(before.length % keys.size()).key(), (old) -> old.with(ClientOrderIdRule.BINANCE));
+                keys, keys.all().get(before.length % keys.size()).key(), (old) -> old.with(Dialect.BINANCE));
             accepted.incrementAndGet();
         }
         catch (final IOException ex)

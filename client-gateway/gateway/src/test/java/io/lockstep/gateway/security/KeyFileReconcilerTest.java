@@ -221,7 +221,7 @@ class KeyFileReconcilerTest
     private static String describe(final ApiKey key)
     {
         return null == key ? "rejected" : key + " " + key.credential().text() + ' ' + key.addresses() + ' ' +
-            key.clientOrderIdRule() + ' ' + key.requiresRouteSignature();
+            key.dialect() + ' ' + key.requiresRouteSignature();
     }
 
     @Test

@@ -23,7 +23,7 @@ class KeySealerTest
     private static final byte[] OLD = {1};
     private static final byte[] NEW = {2};
     private static final KeyOptions OPTIONS =
-        new KeyOptions(AddressAllowList.of(List.of("10.0.0.0/8", "::1")), ClientOrderIdRule.BINANCE, true);
+        new KeyOptions(AddressAllowList.of(List.of("10.0.0.0/8", "::1")), Dialect.BINANCE, true);
     private static final ApiKey KEY = new ApiKey(
         "alice", Credential.ofSecret("s\u00e9cret"), 1001, EnumSet.of(Permission.READ, Permission.TRADE), OPTIONS);
 
@@ -43,7 +43,7 @@ class KeySealerTest
             "fb808ace03ad3b2ab9b766d389581e54b9d0361163435a6f551cd26fad82ecc823bc")));
 
         assertEquals("alice s\u00e9cret 10.0.0.0/8,::1 BINANCE true", String.join(
-            " ", key.key(), key.credential().text(), key.addresses().toString(), key.clientOrderIdRule().name(),
+            " ", key.key(), key.credential().text(), key.addresses().toString(), key.dialect().name(),
             "" + key.requiresRouteSignature()));
         assertEquals(
             "[READ, TRADE, CASHIER, ADMIN, SUPPORT]", ApiKey.permissionsOf(31).toString(), "bits 1, 2, 4, 8, 16");

@@ -6,6 +6,7 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ModelWriterTest;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.security.Dialect;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.CloseReason;
@@ -78,7 +79,7 @@ class StreamPublisherTest
 
         private Client subscribe(final long accountId)
         {
-            return subscribe(hub.accountTopic(accountId, TimeUnit.MILLISECONDS, false));
+            return subscribe(hub.accountTopic(accountId, TimeUnit.MILLISECONDS, Dialect.IDEMPOTENT));
         }
 
         private void cycles(final int count)
@@ -318,7 +319,7 @@ class StreamPublisherTest
     {
         final StreamHub hub = new StreamHub();
         final Client early = new Client();
-        hub.subscribe(new Subscription(hub.accountTopic(ALICE, TimeUnit.MILLISECONDS, false), early, ""),
+        hub.subscribe(new Subscription(hub.accountTopic(ALICE, TimeUnit.MILLISECONDS, Dialect.IDEMPOTENT), early, ""),
             ImmediateEventExecutor.INSTANCE);
 
         new StreamPublisher(hub, () -> 0).onReady(new ReadModel(), 0);

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.api.HttpFixture;
-import io.lockstep.gateway.security.ClientOrderIdRule;
+import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.TestKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +26,7 @@ class BinanceErrorCodesTest
     void start(@TempDir final Path directory) throws IOException
     {
         http = new HttpFixture(directory);
-        TestKeys.configure(http.keys, "alice", (options) -> options.with(ClientOrderIdRule.BINANCE));
+        TestKeys.configure(http.keys, "alice", (options) -> options.with(Dialect.BINANCE));
     }
 
     @AfterEach

@@ -130,7 +130,7 @@ public final class WalletHistoryResource
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_MOVEMENTS, MAX_MOVEMENTS);
         // A program written for an earlier release takes every entry for money that entered or left the exchange.
         final boolean hasInternal = call.params().has("includeInternal") ?
-            call.params().optionalBoolean("includeInternal") : call.hasBinanceRule();
+            call.params().optionalBoolean("includeInternal") : call.dialect().listsInternalTransfers();
         call.params().requireAllRead();
         final MovementSelection wanted =
             new MovementSelection(isDeposit, hasInternal, null == coin ? 0 : coin.assetId(), filter);

@@ -12,8 +12,8 @@ import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;
-import io.lockstep.gateway.security.ClientOrderIdRule;
 import io.lockstep.gateway.security.Credential;
+import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.Permission;
 
@@ -38,9 +38,11 @@ public final class ApiKeyResource
     private static final String PATH = "/api/v1/admin/api-keys";
     private static final long MAX_ID = (1L << 53) - 1;
     private static final String ANYWHERE = "ANY";
+    private static final String DIALECT = "dialect";
+    /** The released name of the dialect. */
     private static final String ID_RULE = "clientOrderIdRule";
     private static final String ROUTE_SIGNATURE = "requireRouteSignature";
-    private static final List<String> OPTIONS = List.of("addresses", ID_RULE, ROUTE_SIGNATURE);
+    private static final List<String> OPTIONS = List.of("addresses", DIALECT, ID_RULE, ROUTE_SIGNATURE);
 
     private final ClusterFacade cluster;
     private final ApiKeyStore keys;
@@ -245,22 +247,28 @@ public final class ApiKeyResource
     private static UnaryOperator<KeyOptions> sentOptions(final Params params)
     {
         final AddressAllowList addresses = params.has("addresses") ? addresses(params) : null;
-        final ClientOrderIdRule rule = params.has(ID_RULE) ? clientOrderIdRule(params.mandatory(ID_RULE)) : null;
+        final Dialect rule = dialect(params, ID_RULE);
+        final Dialect dialect = params.has(DIALECT) ? dialect(params, DIALECT) : rule;
+        if (null != rule && rule != dialect)
+        {
+            throw ApiErrors.invalid(DIALECT, "conflicts with " + ID_RULE + ", which is its other name; send one");
+        }
         final Boolean isRequired = params.has(ROUTE_SIGNATURE) ? params.optionalBoolean(ROUTE_SIGNATURE) : null;
         return (old) -> new KeyOptions(
             null == addresses ? old.addresses() : addresses,
-            null == rule ? old.clientOrderIdRule() : rule,
+            null == dialect ? old.dialect() : dialect,
             null == isRequired ? old.requiresRouteSignature() : isRequired);
     }
 
-    private static ClientOrderIdRule clientOrderIdRule(final String name)
+    /** Null if the parameter is absent. */
+    private static Dialect dialect(final Params params, final String name)
     {
-        final ClientOrderIdRule rule = ClientOrderIdRule.named(name);
-        if (null == rule)
+        final Dialect dialect = params.has(name) ? Dialect.named(params.mandatory(name)) : null;
+        if (null == dialect && params.has(name))
         {
-            throw ApiErrors.invalid(ID_RULE, "must be " + ClientOrderIdRule.CHOICES);
+            throw ApiErrors.invalid(name, "must be " + Dialect.CHOICES);
         }
-        return rule;
+        return dialect;
     }
 
     private static AddressAllowList addresses(final Params params)
@@ -294,7 +302,7 @@ public final class ApiKeyResource
         key.addresses().texts().forEach(json::value);
         json.endArray()
             .field("signature", key.type().name())
-            .field(ID_RULE, key.clientOrderIdRule().name())
+            .field(ID_RULE, key.dialect().name())
             .field(ROUTE_SIGNATURE, key.requiresRouteSignature())
             .field("name", call.shownKey(key.name()));
         final SealedKey sealed = keys.sealed(key.digest());

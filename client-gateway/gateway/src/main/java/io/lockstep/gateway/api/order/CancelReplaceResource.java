@@ -114,7 +114,7 @@ public final class CancelReplaceResource
             OrderParams.changeId(call, "cancelNewClientOrderId"),
             CancelRestriction.of(params));
         final NewOrder order = orderParams.newOrder(call, instrument);
-        final boolean isAtomic = stopsOnFailure && !isCancelOnly && !call.hasBinanceRule();
+        final boolean isAtomic = stopsOnFailure && !isCancelOnly && !call.dialect().replacesInTwoCommands();
         if (isAtomic)
         {
             requirePlain(order.terms());
@@ -135,7 +135,7 @@ public final class CancelReplaceResource
         }
         // As at Binance, the old order stays if the new one breaks a filter.
         final Failure ofPeg = OrderOptionParams.dropPeggedPrices(List.of(order), instrument);
-        final Failure failure = null == ofPeg && (isCancelOnly || call.hasBinanceRule()) ?
+        final Failure failure = null == ofPeg && (isCancelOnly || call.dialect().replacesInTwoCommands()) ?
             OrderFilterChecker.firstFailure(order.terms(), instrument) : ofPeg;
 
         return null == failure ? cancelAndPlace(call, wanted, isCancelOnly) :
@@ -184,7 +184,7 @@ public final class CancelReplaceResource
     private CompletableFuture<Void> cancelAndPlace(
         final HttpCall call, final Replacement wanted, final boolean isCancelOnly)
     {
-        if (!isCancelOnly && call.hasBinanceRule())
+        if (!isCancelOnly && call.dialect().replacesInTwoCommands())
         {
             meter.requireClusterRoom(call.accountId());
         }

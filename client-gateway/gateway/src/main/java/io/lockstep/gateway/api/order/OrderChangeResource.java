@@ -74,7 +74,7 @@ public final class OrderChangeResource
         final long quantity = OrderParams.quantity(params, "newQty", instrument);
         final String newClientOrderId = OrderParams.changeId(call, "newClientOrderId");
         params.requireAllRead();
-        if (!call.hasBinanceRule() && (null == newClientOrderId || null != name.clientOrderId()))
+        if (!call.dialect().namesEveryChange() && (null == newClientOrderId || null != name.clientOrderId()))
         {
             return amend(call, instrument, name, quantity, newClientOrderId, name.clientOrderId());
         }
@@ -85,7 +85,7 @@ public final class OrderChangeResource
         return known.thenCompose((old) ->
         {
             final long prevented =
-                null != old && call.hasBinanceRule() ? old.extras().decrementedQuantity() : 0;
+                null != old && call.dialect().countsPreventedQuantity() ? old.extras().decrementedQuantity() : 0;
             final String oldId = null == old || null != name.clientOrderId() ? name.clientOrderId() :
                 old.clientOrderId();
 
@@ -128,7 +128,7 @@ public final class OrderChangeResource
 
     private static Outcome requireChange(final HttpCall call, final Outcome outcome)
     {
-        if (outcome.isRedundant() && (call.hasBinanceRule() || call.takesResults()))
+        if (outcome.isRedundant() && (call.dialect().rejectsRedundantAmendment() || call.takesResults()))
         {
             throw ApiErrors.badRequest(
                 -2038, "The requested action would change no state; rejecting", "newQty: is the order's quantity");

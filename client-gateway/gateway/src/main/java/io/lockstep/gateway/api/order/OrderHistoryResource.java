@@ -59,7 +59,7 @@ public final class OrderHistoryResource
             instrument.instrumentId(), HistoryQuery.ANY_ORDER, fromOrderId, times.startNs(), times.endNs(), !isById,
             NO_ID != fromOrderId || times.hasStart(), limit);
 
-        return (isById || !call.hasBinanceRule() ? page(call, query) : createdOrChanged(call, query))
+        return (isById || !call.dialect().pagesOrdersByCreation() ? page(call, query) : createdOrChanged(call, query))
             .thenAccept((orders) ->
                 call.replyList(orders, (json, order) -> OrderJsonWriter.queried(call, json, order, instrument)));
     }

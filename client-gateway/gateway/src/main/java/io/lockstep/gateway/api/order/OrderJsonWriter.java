@@ -289,7 +289,8 @@ public final class OrderJsonWriter
             .field("executedQty", order.cumQuantity(), instrument.quantityScale())
             .field("origQuoteOrderQty", orZero(order.quoteQuantity()), instrument.quote().scale())
             .field("cummulativeQuoteQty", order.cumQuoteAmount(), instrument.quote().scale())
-            .field("status", ExpiryReasonMapper.isExpired(order, call.hasBinanceRule()) ? "EXPIRED" : status(order))
+            .field("status",
+                ExpiryReasonMapper.isExpired(order, call.dialect().expiresOnStatusChange()) ? "EXPIRED" : status(order))
             .field("timeInForce", order.timeInForce().name())
             .field("type", order.orderType().name())
             .field("side", order.side().name());
@@ -313,7 +314,7 @@ public final class OrderJsonWriter
         {
             json.field("trailingTime", call.time(order.trailingTimeNs()));
         }
-        else if (0 != order.trailingDelta() && call.hasBinanceRule())
+        else if (0 != order.trailingDelta() && call.dialect().reportsUnsetTrailingTime())
         {
             // Without a stop price, an order outside a list trails from its creation.
             final boolean hasTrailed =
@@ -374,7 +375,7 @@ public final class OrderJsonWriter
         {
             json.field("preventedQuantity", order.preventedQuantity(), instrument.quantityScale());
         }
-        if (ExpiryReasonMapper.isExpired(order, call.hasBinanceRule()))
+        if (ExpiryReasonMapper.isExpired(order, call.dialect().expiresOnStatusChange()))
         {
             json.field("expiryReason", ExpiryReasonMapper.expiryReason(order));
         }
@@ -408,8 +409,8 @@ public final class OrderJsonWriter
     /** At Binance, self-trade prevention never changes an order's quantity. */
     private static long originalQuantity(final HttpCall call, final OrderInfo order)
     {
-        return call.hasBinanceRule() && OrderInfo.NONE != order.quantity() ? order.originalQuantity() :
-            quantityOf(order);
+        return call.dialect().countsPreventedQuantity() && OrderInfo.NONE != order.quantity() ?
+            order.originalQuantity() : quantityOf(order);
     }
 
     private static long quantityOf(final OrderInfo order)

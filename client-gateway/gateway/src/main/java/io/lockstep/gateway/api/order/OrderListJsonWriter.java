@@ -28,7 +28,7 @@ final class OrderListJsonWriter
         begin(
             call, json, list.orderListId(), list.contingencyType(), list.isDone(), list.statusName(),
             list.clientListId(), instrument, transactionTimeNs);
-        orders(json, list.orders(call.hasBinanceRule()), instrument);
+        orders(json, list.orders(call.dialect().listsStopLossFirst()), instrument);
     }
 
     static void begin(
@@ -71,7 +71,7 @@ final class OrderListJsonWriter
     {
         begin(call, json, list, instrument, outcome.clusterTimeNs());
         OrderJsonWriter.duplicate(json, outcome).beginArray("orderReports");
-        for (final OrderInfo listed : list.orders(call.hasBinanceRule()))
+        for (final OrderInfo listed : list.orders(call.dialect().listsStopLossFirst()))
         {
             orders.stream().filter((order) -> order.orderId() == listed.orderId())
                 .forEach((order) -> OrderJsonWriter.cancelled(call, json, order, outcome, instrument, cancelId));

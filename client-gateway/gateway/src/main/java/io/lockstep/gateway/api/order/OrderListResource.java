@@ -112,7 +112,7 @@ public final class OrderListResource
         final JsonWriter json = new JsonWriter();
         OrderListJsonWriter.begin(call, json, list, instrument, outcome.clusterTimeNs());
         OrderJsonWriter.duplicate(json, outcome).beginArray("orderReports");
-        for (final OrderInfo order : list.orders(call.hasBinanceRule()))
+        for (final OrderInfo order : list.orders(call.dialect().listsStopLossFirst()))
         {
             final FillLookup.Placement placement = new FillLookup.Placement(
                 outcome, order, OrderJsonWriter.Detail.FULL == detail ? FillLookup.fillsOf(account, order) : null,
@@ -141,8 +141,8 @@ public final class OrderListResource
             command.terms().clientListId().toString(), instrument, outcome.clusterTimeNs());
         json.beginArray("orders");
         final List<NewOrder> orders = command.orders();
-        for (final NewOrder order :
-            call.hasBinanceRule() ? OrderListView.stopLossFirst(command.terms().contingencyType(), orders) : orders)
+        for (final NewOrder order : call.dialect().listsStopLossFirst() ?
+            OrderListView.stopLossFirst(command.terms().contingencyType(), orders) : orders)
         {
             OrderListJsonWriter.order(json, orderId + orders.indexOf(order), order.requestId(), instrument);
         }

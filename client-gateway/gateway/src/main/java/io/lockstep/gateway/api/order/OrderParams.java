@@ -74,7 +74,7 @@ public final class OrderParams
     {
         final String given = call.params().optionalRequestId(name);
 
-        return null != given || !call.hasBinanceRule() ? given :
+        return null != given || !call.dialect().namesEveryChange() ? given :
             "lk" + Long.toUnsignedString(call.requestKey(name).high(), Character.MAX_RADIX);
     }
 
@@ -155,7 +155,8 @@ public final class OrderParams
         final boolean isByQuoteOnly = params.has("quoteOrderQty") && !params.has("quantity");
         requireEither(params, "quantity", "quoteOrderQty");
         // Binance reports GTC. Without a limit price it means IOC, but a capped order does not take it.
-        final boolean isGtc = call.hasBinanceRule() && (isByQuoteOnly || !params.has("quoteOrderQty"));
+        final boolean isGtc =
+            call.dialect().reportsMarketOrderAsGtc() && (isByQuoteOnly || !params.has("quoteOrderQty"));
         order.timeInForce(isGtc ? TimeInForce.GTC : TimeInForce.IOC)
             .selfTradePrevention(selfTradePrevention(params))
             .quantity(isByQuoteOnly ? OrderInfo.NONE : quantity(params, "quantity", instrument))

@@ -114,7 +114,7 @@ public final class OrderPreconditions
      */
     private CompletableFuture<Boolean> isRetry(final HttpCall call, final NewOrder order, final CancelOrder cancel)
     {
-        if (call.hasBinanceRule())
+        if (call.dialect().reusesIdOfClosedOrder())
         {
             return completedFuture(false);
         }

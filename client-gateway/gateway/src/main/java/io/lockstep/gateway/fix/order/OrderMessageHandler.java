@@ -448,7 +448,7 @@ final class OrderMessageHandler
         shared.gate.dispatch(
             new ApiRequestFilter.SessionRequest(
                 route.method(), route.path(), route.params(), session.key(), session.address(), rejects.idOf(message),
-                expiresAtUs, route.waivesBinanceRule()),
+                expiresAtUs, route.waivesDialect()),
             (result) -> queue.guard(() ->
             {
                 consumer.accept(result);

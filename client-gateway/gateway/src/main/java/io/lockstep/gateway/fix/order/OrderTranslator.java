@@ -61,7 +61,7 @@ final class OrderTranslator
     private static final String ORDER = "/api/v3/order";
 
     /** A request to an HTTP route. */
-    record Route(String method, String path, Params params, boolean waivesBinanceRule)
+    record Route(String method, String path, Params params, boolean waivesDialect)
     {
         Route(final String method, final String path, final Params params)
         {

@@ -190,7 +190,7 @@ final class RejectWriter
             return message.add(TEXT, error.code() + " " + describe(error));
         }
         return message.add(ERROR_CODE, error.code())
-            .add(TEXT, session.key().hasBinanceRule() ? error.getMessage() : describe(error));
+            .add(TEXT, session.key().dialect().usesBinanceErrors() ? error.getMessage() : describe(error));
     }
 
     private static String describe(final ApiException error)

@@ -21,12 +21,13 @@ public final class ExpiryReasonMapper
      * Whether the order is reported as EXPIRED. Self-trade prevention has a status of its own. Binance also reports an
      * order that the operator cancelled as expired.
      */
-    public static boolean isExpired(final OrderInfo order, final boolean hasBinanceRule)
+    public static boolean isExpired(final OrderInfo order, final boolean expiresOnStatusChange)
     {
         final CloseReason reason = order.closeReason();
 
         return OrderStatus.EXPIRED == order.status() ? CloseReason.SELF_TRADE != reason :
-            hasBinanceRule && (CloseReason.ACCOUNT_STATUS == reason || CloseReason.INSTRUMENT_STATUS == reason);
+            expiresOnStatusChange &&
+            (CloseReason.ACCOUNT_STATUS == reason || CloseReason.INSTRUMENT_STATUS == reason);
     }
 
     /** Only for an order that {@link #isExpired}. */

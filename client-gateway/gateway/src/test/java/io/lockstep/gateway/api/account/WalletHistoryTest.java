@@ -3,7 +3,7 @@ package io.lockstep.gateway.api.account;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.history.MoneyMovement;
-import io.lockstep.gateway.security.ClientOrderIdRule;
+import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.TestKeys;
 import io.lockstep.sbe.common.BalanceReason;
 import org.junit.jupiter.api.AfterEach;
@@ -172,7 +172,7 @@ class WalletHistoryTest
         assertEquals(List.of("w1"), ids(WITHDRAWALS, ""));
         assertEquals(List.of("debit", "w1", "out"), ids(WITHDRAWALS, "includeInternal=true&status=6"));
 
-        TestKeys.configure(http.keys, "reader", (options) -> options.with(ClientOrderIdRule.BINANCE));
+        TestKeys.configure(http.keys, "reader", (options) -> options.with(Dialect.BINANCE));
         assertEquals(List.of("credit", "in", "d1"), ids(DEPOSITS, ""));
         assertEquals(List.of("in"), ids(DEPOSITS, "offset=1&limit=1"));
         assertEquals(List.of("credit", "d1"), ids(DEPOSITS, "coin=BTC"));

@@ -3,7 +3,7 @@ package io.lockstep.gateway.api.admin;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.api.order.OrderRoutesTest;
 import io.lockstep.gateway.security.ApiKeyFile;
-import io.lockstep.gateway.security.ClientOrderIdRule;
+import io.lockstep.gateway.security.Dialect;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
 import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The admin routes for API keys. */
@@ -186,12 +188,29 @@ class ApiKeysTest
         final String name = body.replaceFirst(".*\"apiKey\":\"(\\w+)\".*", "$1");
         assertEquals(200, http.signed("POST", PATH + "/rotation", "apiKey=" + name, http.admin).statusCode());
         assertEquals(200, http.signed("PUT", PATH, "apiKey=" + name + "&addresses=::1", http.admin).statusCode());
-        assertEquals(ClientOrderIdRule.BINANCE, stored().find(name).clientOrderIdRule());
-        assertEquals(ClientOrderIdRule.IDEMPOTENT, stored().find("alice").clientOrderIdRule());
+        assertEquals(Dialect.BINANCE, stored().find(name).dialect());
+        assertEquals(Dialect.IDEMPOTENT, stored().find("alice").dialect());
 
         http.signed("PUT", PATH, "apiKey=" + name + "&clientOrderIdRule=IDEMPOTENT", http.admin);
-        assertEquals(ClientOrderIdRule.IDEMPOTENT, stored().find(name).clientOrderIdRule());
+        assertEquals(Dialect.IDEMPOTENT, stored().find(name).dialect());
         assertEquals(1, stored().find(name).addresses().texts().size());
+    }
+
+    @Test
+    void shouldTakeTheDialectUnderEitherNameButNotTwoDialects() throws IOException
+    {
+        assertEquals(200, http.signed("PUT", PATH, "apiKey=alice&dialect=BINANCE", http.admin).statusCode());
+        assertEquals(Dialect.BINANCE, stored().find("alice").dialect());
+        for (final String options : List.of("dialect=BINANCE&clientOrderIdRule=IDEMPOTENT", "dialect=KRAKEN"))
+        {
+            assertError(400, -1130, http.signed("PUT", PATH, "apiKey=alice&" + options, http.admin));
+        }
+
+        final Path file = directory.resolve("api.keys");
+        Files.writeString(file, Files.readString(file) + "key.reader.dialect=binance\n");
+        assertEquals(Dialect.BINANCE, stored().find("reader").dialect());
+        Files.writeString(file, Files.readString(file) + "key.alice.dialect=IDEMPOTENT\n");
+        assertTrue(assertThrows(IllegalArgumentException.class, this::stored).getMessage().contains("conflicts"));
     }
 
     private ApiKeyFile stored() throws IOException
