@@ -85,6 +85,8 @@
     <!-- Many tests wait for a timeout or a process, so two JVMs share a module's test classes. -->
     <test.forks>2</test.forks>
     <test.jit></test.jit>
+    <!-- The tests of the profile mutation. A module sets its own. -->
+    <mutation.tests>none</mutation.tests>
   </properties>
 
   <dependencyManagement>
@@ -306,23 +308,7 @@
             </executions>
             <configuration>
               <targetClasses>${mutation.core},${mutation.gateway}</targetClasses>
-              <targetTests>
-                <test>io.lockstep.core.reference.OracleTest</test>
-                <test>io.lockstep.core.MoneyCommandHandlerTest</test>
-                <test>io.lockstep.*.ApprovalTest</test>
-                <test>io.lockstep.*.RestoreClosureTest</test>
-                <test>io.lockstep.*.ApiKeyCommandsTest</test>
-                <test>io.lockstep.core.scenario.MoneyScenarioTest</test>
-                <test>io.lockstep.core.scenario.TransferScenarioTest</test>
-                <test>io.lockstep.core.scenario.WithdrawalScenarioTest</test>
-                <test>io.lockstep.gateway.security.*</test>
-                <test>io.lockstep.gateway.api.AuthenticationTest</test>
-                <test>io.lockstep.gateway.api.Ed25519Test</test>
-                <test>io.lockstep.gateway.api.RouteSignatureTest</test>
-                <test>io.lockstep.gateway.api.SessionKeyTest</test>
-                <test>io.lockstep.gateway.api.admin.ApiKeysTest</test>
-                <test>io.lockstep.gateway.websocket.ApiConnectionTest</test>
-              </targetTests>
+              <targetTests>${mutation.tests}</targetTests>
               <excludedTestClasses><test>*FuzzTest</test></excludedTestClasses>
               <excludedMethods><method>toString</method></excludedMethods>
               <!-- Surefire's line has properties that only Surefire resolves. -->

@@ -6,6 +6,9 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.7.0</version></parent>
   <artifactId>cluster-node</artifactId>
   <name>Lockstep :: Cluster Node</name>
+  <properties>
+    <mutation.tests>*.MoneyCommandHandlerTest,*.ApprovalTest,*.RestoreClosureTest,*.ApiKeyCommandsTest,*.MoneyScenarioTest,*.TransferScenarioTest,*.WithdrawalScenarioTest</mutation.tests>
+  </properties>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>sbe-schemas</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>

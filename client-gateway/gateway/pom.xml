@@ -6,6 +6,9 @@
   <parent><groupId>io.lockstep</groupId><artifactId>client-gateway</artifactId><version>0.7.0</version></parent>
   <artifactId>gateway</artifactId>
   <name>Lockstep :: Gateway</name>
+  <properties>
+    <mutation.tests>*.gateway.security.*,*.AuthenticationTest,*.Ed25519Test,*.RouteSignatureTest,*.SessionKeyTest,*.ApiKeysTest,*.ApiConnectionTest</mutation.tests>
+  </properties>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
