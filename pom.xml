@@ -294,7 +294,7 @@
       <id>mutation</id>
       <properties>
         <mutation.core>io.lockstep.core.ApiKeyHandler,io.lockstep.core.Approval*,io.lockstep.core.ClosureHandler,io.lockstep.core.MoneyCommandHandler</mutation.core>
-        <mutation.gateway>io.lockstep.gateway.security.*,io.lockstep.gateway.api.ApiRequestFilter,io.lockstep.gateway.api.SignerVerifier</mutation.gateway>
+        <mutation.gateway>io.lockstep.gateway.security.ApiKeyStore,io.lockstep.gateway.security.KeySealer,io.lockstep.gateway.security.KeyFileReconciler,io.lockstep.gateway.security.KeyFileJournal,io.lockstep.gateway.api.SignerVerifier</mutation.gateway>
       </properties>
       <build>
         <plugins>

@@ -7,7 +7,7 @@
   <artifactId>gateway</artifactId>
   <name>Lockstep :: Gateway</name>
   <properties>
-    <mutation.tests>*.gateway.security.*,*.AuthenticationTest,*.Ed25519Test,*.RouteSignatureTest,*.SessionKeyTest,*.ApiKeysTest,*.ApiConnectionTest</mutation.tests>
+    <mutation.tests>*.ApiKeyStoreTest,*.KeySealerTest,*.KeyFileReconcilerTest,*.SessionKeyTest,*.SignerVerifierTest</mutation.tests>
   </properties>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
