@@ -1,6 +1,8 @@
 package io.lockstep.service;
 
+import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ApprovalStatus;
@@ -80,6 +82,16 @@ class ControlEdgesTest
         assertEquals(NONE, operate(exchange.complete("paid", true)));
         assertEquals(NONE, exchange.correct(exchange.complete("returned", false)));
         assertEquals(funds - 5, exchange.available());
+        assertEquals(
+            List.of(BalanceReason.WITHDRAWAL_SETTLE, BalanceReason.WITHDRAWAL_RELEASE),
+            List.of(stateOf("paid"), stateOf("returned")));
+    }
+
+    private BalanceReason stateOf(final String transferId)
+    {
+        final RequestId id = new RequestId();
+        id.set(transferId);
+        return exchange.service.core.withdrawalState(ControlFixture.CUSTOMER, id);
     }
 
     @Test

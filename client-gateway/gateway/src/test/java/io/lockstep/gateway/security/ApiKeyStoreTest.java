@@ -133,6 +133,20 @@ class ApiKeyStoreTest
         assertEquals(names(keys.subList(4, 6)), names(store.page(-1, keys.get(4).digest().rank(), 3)));
     }
 
+    @Test
+    void shouldListAndVoidTheKeysOfAFileWithoutACluster() throws IOException
+    {
+        final ApiKeyStore store = ApiKeyStore.of(TestReplica.write(
+            directory.resolve("keys"), "key.a.secret=s\nkey.b.secret=s\nkey.b.account=7\n"));
+        final List<ApiKey> voided = new ArrayList<>();
+        store.whenVoid(voided::add);
+
+        assertNull(store.whyStale());
+        assertEquals(List.of(List.of("a"), List.of("b")), List.of(names(store.all(0)), names(store.all(7))));
+        store.file().revoke("a");
+        assertEquals(List.of("a"), names(voided));
+    }
+
     private static List<String> names(final List<ApiKey> keys)
     {
         return keys.stream().map(ApiKey::key).toList();

@@ -259,6 +259,7 @@ class KeyFileReconcilerTest
     {
         run("same");
         assertEquals("REJECT", start(""));
+        assertTrue(reasons.get(0).endsWith("truncate -s 0 " + journal()), reasons::toString);
         assertEquals("NONE", run("same"));
         assertEquals("REJECT", start("key.fresh.secret=s\n"));
         assertEquals("REJECT", start("key.fresh.secret=s\n"));
