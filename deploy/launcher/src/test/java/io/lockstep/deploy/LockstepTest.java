@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 class LockstepTest
 {
@@ -22,6 +26,22 @@ class LockstepTest
             .filter((name) -> !WITH_HELP_OF_ANOTHER.contains(name))
             .map((name) -> DynamicTest.dynamicTest(name, () -> explain(name)))
             .toList();
+    }
+
+    @Test
+    void shouldPassOnOptionsThatPrecedeTheNameOfABenchmark()
+    {
+        assertEquals(7, bench("--rounds=7 regression old").matchedOptionValue("--rounds", 0));
+        assertEquals(List.of("--rounds=7", "--part", "latency"), bench("--rounds=7 core --part latency").unmatched());
+
+        final ParseResult idle = bench("--dir core --rate=9 idle");
+        assertEquals(Path.of("core"), idle.matchedOptionValue("--dir", null));
+        assertEquals(9, idle.matchedOptionValue("--rate", 0));
+    }
+
+    private static ParseResult bench(final String arguments)
+    {
+        return Lockstep.commandLine().parseArgs(("bench " + arguments).split(" ")).subcommand().subcommand();
     }
 
     private static void explain(final String name)

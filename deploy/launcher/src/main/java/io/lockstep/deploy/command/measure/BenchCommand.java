@@ -14,6 +14,8 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -24,7 +26,9 @@ import picocli.CommandLine.Unmatched;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -35,6 +39,7 @@ import java.util.function.Function;
     name = "bench",
     mixinStandardHelpOptions = true,
     description = "Run a benchmark of the core, the cluster, the gateway, the feed or the bridge.",
+    preprocessor = BenchCommand.NameFirst.class,
     subcommands = {
         BenchCommand.Core.class, BenchCommand.Latency.class, BenchCommand.Cluster.class, BenchCommand.Gateway.class,
         BenchCommand.Isolation.class, BenchCommand.Settlement.class, RegressionBench.class})
@@ -63,6 +68,26 @@ public final class BenchCommand
     /** The options of {@code bench feed}. */
     public record FeedOptions(int seconds, List<Integer> readerCounts, List<Profile> profiles)
     {
+    }
+
+    /** Moves the benchmark's name to the front, because its options may also precede it. */
+    static final class NameFirst implements IParameterPreprocessor
+    {
+        @Override
+        public boolean preprocess(
+            final Stack<String> arguments, final CommandSpec bench, final ArgSpec none, final Map<String, Object> info)
+        {
+            // The first argument is on top.
+            for (int i = arguments.size() - 1; i >= 0; i -= "--dir".equals(arguments.get(i)) ? 2 : 1)
+            {
+                if (bench.subcommands().containsKey(arguments.get(i)))
+                {
+                    arguments.push(arguments.remove(i));
+                    break;
+                }
+            }
+            return false;
+        }
     }
 
     @Option(names = "--dir", paramLabel = "DIR", scope = ScopeType.INHERIT,
