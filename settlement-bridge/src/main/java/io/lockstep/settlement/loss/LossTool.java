@@ -99,6 +99,18 @@ public final class LossTool
         }
     }
 
+    /** Surplus words are ignored, because scripts for release 0.6.0 may pass them. A mistyped option is not. */
+    private static void requireNoOption(final List<String> surplus)
+    {
+        for (final String word : null == surplus ? List.<String>of() : surplus)
+        {
+            if (word.startsWith("--"))
+            {
+                throw new ConfigurationException(word + ": is not an option of this command; see --help");
+            }
+        }
+    }
+
     private static void requireName(final String name)
     {
         require("--by", name, "[!-~&&[^,\"=+@-]][ -~&&[^,\"]]{0,63}",
@@ -107,12 +119,14 @@ public final class LossTool
 
     @Command(name = "record", description = "Record what the sources hold beyond the restored cluster's history.")
     int record(
-        @Parameters(paramLabel = CONFIG) final SettlementConfiguration bridge,
+        @Parameters(index = "0", paramLabel = CONFIG) final SettlementConfiguration bridge,
+        @Parameters(index = "1..*", hidden = true) final List<String> surplus,
         @Option(names = "--shared-seq", paramLabel = "N") final Long sharedSeq,
         @Option(names = "--sources", paramLabel = "LIST", defaultValue = "journal,kafka,cql,archive")
         final String wanted,
         @Option(names = "--journal", paramLabel = "DIR,...", defaultValue = "") final String others) throws IOException
     {
+        requireNoOption(surplus);
         openLocked(bridge);
         require("--sources", wanted, "(journal|kafka|cql|archive)(,(journal|kafka|cql|archive))*",
             "journal, kafka, cql or archive, separated by commas");
@@ -186,9 +200,11 @@ public final class LossTool
 
     @Command(name = "status", description = "List the open corrections.")
     int status(
-        @Parameters(paramLabel = CONFIG) final SettlementConfiguration bridge,
+        @Parameters(index = "0", paramLabel = CONFIG) final SettlementConfiguration bridge,
+        @Parameters(index = "1..*", hidden = true) final List<String> surplus,
         @Option(names = "--shared-seq", paramLabel = "N") final Long sharedSeq) throws IOException
     {
+        requireNoOption(surplus);
         open(bridge);
         return status(null == sharedSeq ? LossRecorder.UNKNOWN : sharedSeq);
     }
@@ -324,7 +340,9 @@ public final class LossTool
     }
 
     @Command(name = "realign", description = "Have the bridge rebuild its journal and both stores.")
-    int realign(@Parameters(paramLabel = CONFIG) final SettlementConfiguration bridge) throws IOException
+    int realign(
+        @Parameters(index = "0", paramLabel = CONFIG) final SettlementConfiguration bridge,
+        @Parameters(index = "1..*", hidden = true) final List<String> ignored) throws IOException
     {
         openLocked(bridge);
         final List<LossRecord> all = records.all();

@@ -35,10 +35,13 @@ public final class ToolCommandLine
             .registerConverter(SettlementConfiguration.class, ToolCommandLine::configuration)
             .registerConverter(Long.class, ToolCommandLine::wholeNumber)
             .registerConverter(long.class, ToolCommandLine::wholeNumber)
-            // A value such as a reason is text, even if it looks like an @file or an option.
+            // A value such as a reason or a file name is text, even if it looks like an @file or an option.
             .setExpandAtFiles(false)
             .setAllowOptionsAsOptionParameters(true)
             .setAllowSubcommandsAsOptionParameters(true)
+            .setUnmatchedOptionsArePositionalParams(true)
+            // No argument can contain this character, so -- is text too.
+            .setEndOfOptionsDelimiter("\0")
             .setOverwrittenOptionsAllowed(true)
             .setParameterExceptionHandler((failure, args) -> reportUsage(failure))
             .setExecutionExceptionHandler((failure, failed, parsed) ->
@@ -70,7 +73,7 @@ public final class ToolCommandLine
 
     private static long wholeNumber(final String text)
     {
-        if (!text.matches("0*[1-9][0-9]{0,18}"))
+        if (!text.matches("\\+?0*[1-9][0-9]{0,18}"))
         {
             throw new TypeConversionException("must be a whole number from 1, not " + text);
         }
