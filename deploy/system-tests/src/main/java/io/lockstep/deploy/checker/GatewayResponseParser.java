@@ -123,7 +123,11 @@ final class GatewayResponseParser
                 new StreamRecording.BalanceUpdate(Markets.assetId(event.get("a")), number(event.get("d"))));
             case "listStatus" -> stream.lists.add(
                 new StreamRecording.ListStatus(number(event.get("g")), "ALL_DONE".equals(event.get("l"))));
-            default -> throw new IllegalArgumentException("unknown user data stream event");
+            case "serverShutdown" ->
+            {
+                // The gateway closes the connection next, and that ends the recording.
+            }
+            default -> throw new IllegalArgumentException("unexpected user data stream event: " + event.get("e"));
         }
     }
 
