@@ -8,6 +8,7 @@ import io.lockstep.net.StatusServer;
 import io.lockstep.node.storage.EventArchiveStatus;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.RestoreGuard;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.service.status.ServiceStatus;
 
 import java.io.File;
@@ -120,6 +121,7 @@ final class NodeStatusPages implements AutoCloseable
             ",\"chainHash\":\"" + Long.toUnsignedString(status.chainHash()) + '"' +
             ",\"agreedEventSeq\":" + agreedEventSeq.getAsLong() +
             ",\"featureLevel\":" + status.featureLevel() +
+            ",\"latestFeatureLevel\":" + FeatureLevel.LATEST +
             ",\"closure\":\"" + status.closure() + "\"" +
             ",\"stateHash\":\"" + Long.toUnsignedString(status.stateHash()) + '"' +
             ",\"stateHashLogPosition\":" + status.stateHashLogPosition() +

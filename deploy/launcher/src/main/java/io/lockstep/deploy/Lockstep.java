@@ -100,7 +100,8 @@ public final class Lockstep implements Runnable
         System.exit(commandLine().setExpandAtFiles(!hasUsersText).execute(arguments));
     }
 
-    static CommandLine commandLine()
+    /** Builds the command with all its subcommands. */
+    public static CommandLine commandLine()
     {
         return new CommandLine(new Lockstep())
             .addSubcommand(AdminCommand.create())

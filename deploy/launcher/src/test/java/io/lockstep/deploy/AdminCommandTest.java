@@ -3,6 +3,7 @@ package io.lockstep.deploy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.deploy.parts.Json;
+import io.lockstep.sbe.FeatureLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,6 +190,22 @@ class AdminCommandTest
     }
 
     @Test
+    void shouldNameTheProgramsToUpgradeBeforeItRaisesTheLevel()
+    {
+        assertEquals(0, admin("feature-level", "5", "--dry-run"));
+        assertTrue(err.toString().contains("to 0.6.0 or later: nodes"), err.toString());
+        assertTrue(err.toString().contains("client of 0.4.0 or later: your consumers"), err.toString());
+        assertEquals(1, admin("feature-level", "99"));
+        assertEquals(List.of(), requests);
+
+        responses.add(OK);
+        assertEquals(0, admin("feature-level", "--json"));
+        assertTrue(err.toString().startsWith("Feature level " + FeatureLevel.LATEST + " cannot be undone"));
+        assertEquals(true, Json.asObject(Json.parse(out.toString())).get("success"));
+        assertEquals(List.of(new Request("POST", "/api/v1/admin/feature-level", Map.of())), requests);
+    }
+
+    @Test
     void shouldKeepASecretInItsFile() throws IOException
     {
         final Path file = dir.resolve("new.key");
@@ -258,7 +275,7 @@ class AdminCommandTest
         command.positionalParameters().forEach((positional) -> arguments.add("1"));
         for (final CommandLine.Model.OptionSpec option : command.options())
         {
-            if (!option.inherited() && !Set.of("--all", "--out").contains(option.longestName()))
+            if (!option.inherited() && !Set.of("--all", "--out", "--dry-run").contains(option.longestName()))
             {
                 arguments.add(option.longestName());
                 if (0 != option.arity().max())

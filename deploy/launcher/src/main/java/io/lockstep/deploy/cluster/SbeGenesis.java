@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Sends the Genesis command to a cluster that has no event yet. Repeating the command with the same chain id has no
- * effect. A cluster with events is raised to the latest feature level instead, which is safe because all nodes of an
- * instance run this release.
+ * effect. A cluster with events keeps its feature level: a higher one cannot be undone, and may stop the venue's own
+ * programs.
  */
 public final class SbeGenesis implements GenesisSender
 {
@@ -26,7 +26,8 @@ public final class SbeGenesis implements GenesisSender
             if (node.get("eventSeq") instanceof Number eventSeq && 0 < eventSeq.longValue())
             {
                 return node.get("featureLevel") instanceof Number level && level.intValue() < FeatureLevel.LATEST ?
-                    raiseFeatureLevel(instance) : "";
+                    "feature level " + level + " kept; for level " + FeatureLevel.LATEST +
+                    ", see admin feature-level --dry-run" : "";
             }
         }
         final long chainId = instance.settings().chainId();
@@ -39,20 +40,6 @@ public final class SbeGenesis implements GenesisSender
                     "; the data in " + instance.dir() + " belongs to another chain");
             }
             return "chain " + chainId + (reply.duplicate() ? " already exists" : " created");
-        }
-    }
-
-    private static String raiseFeatureLevel(final Instance instance)
-    {
-        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
-        {
-            final Reply reply = client.send((exchange) -> exchange.setFeatureLevel(FeatureLevel.LATEST));
-            if (!reply.applied())
-            {
-                throw new CommandFailure("the cluster rejects feature level " + FeatureLevel.LATEST + ": " +
-                    reply.code());
-            }
-            return "feature level raised to " + FeatureLevel.LATEST;
         }
     }
 }

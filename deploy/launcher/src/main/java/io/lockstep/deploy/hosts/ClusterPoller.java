@@ -1,9 +1,12 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.process.Supervisor;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +18,13 @@ public final class ClusterPoller
 
     private ClusterPoller()
     {
+    }
+
+    /** Polls the cluster, or the local instance if the cluster has no process. */
+    public static SystemStatus poll(final List<ClusterProcess> cluster, final Instance local)
+    {
+        return cluster.isEmpty() ?
+            new SystemStatus(local, new Supervisor(local.pids(), new Progress(System.out))) : poll(cluster);
     }
 
     /** Asks all at once, so that lost hosts cost one timeout in all. The entries have the order of the processes. */

@@ -2,9 +2,11 @@ package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.Instance;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A process of an exchange on several hosts, and where its status pages are.
@@ -25,6 +27,19 @@ public record ClusterProcess(Role role, int index, String host, URI uri)
                 uri(role, cluster.address(host), RoleSettings.of(cluster, host, role)))));
         }
         return processes;
+    }
+
+    /** All processes, if the directory is one of {@code cluster init}; otherwise none. */
+    public static List<ClusterProcess> in(final Path dir)
+    {
+        return ClusterDescription.in(dir).map(ClusterProcess::of).orElse(List.of());
+    }
+
+    /** The address of the first gateway, if there is one. */
+    public static Optional<URI> gatewayOf(final List<ClusterProcess> processes)
+    {
+        return processes.stream().filter((process) -> Role.GATEWAY == process.role).findFirst()
+            .map(ClusterProcess::uri);
     }
 
     static URI uri(final Role role, final String address, final Map<String, String> settings)

@@ -1,14 +1,15 @@
 package io.lockstep.deploy.released;
 
 import static io.lockstep.deploy.released.ReleasedFiles.NODES;
+import static io.lockstep.deploy.released.ReleasedFiles.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lockstep.deploy.Lockstep;
 import io.lockstep.deploy.demo.HttpApi;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.sbe.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +25,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /**
  * The instance that release 089c10d9 left has every kind of state, once in its snapshots and once in the log after
- * them. It opens, gives the answers that the release gave, and trades on as the release did, at the latest feature
- * level.
+ * them. It opens, gives the answers that the release gave, and trades on as the release did, at its own feature
+ * level and at the latest.
  */
 @Tag("system")
 @Timeout(600)
@@ -77,6 +77,9 @@ class ReleasedAnswersTest
         exchange.up(Set.of(Instance.GATEWAY));
         assertAnswersAtOpening();
         assertCountdowns();
+        assertEquals(4, client.featureLevel());
+        run("admin", "feature-level", "--dir", instance.dir());
+        client.awaitFeatureLevel(FeatureLevel.LATEST);
         assertTradingOn();
 
         run("verify", "--dir", instance.dir());
@@ -98,6 +101,7 @@ class ReleasedAnswersTest
         exchange.up(Set.of(Instance.GATEWAY));
         assertAnswersAtOpening();
         assertTradingOn();
+        assertEquals(4, client.featureLevel());
     }
 
     @Test
@@ -107,12 +111,6 @@ class ReleasedAnswersTest
         run("verify-balance", dir.resolve("balance-1002.json"), "--root", plan.get("root"));
         run("prove-balance", 1003, "--from", dir.resolve("liabilities"), "--out", renewed);
         run("verify-balance", renewed, "--root", plan.get("root"));
-    }
-
-    private static void run(final Object... arguments)
-    {
-        final String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
-        assertEquals(0, new CommandLine(Lockstep.class).execute(words), String.join(" ", words));
     }
 
     private void assertAnswersAtOpening() throws Exception

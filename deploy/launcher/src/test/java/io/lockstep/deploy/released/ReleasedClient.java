@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** An HTTP client as it was written for release 089c10d9: it signs the query alone, on every route. */
+/** An HTTP client as it was written for a release. Unless told otherwise, it signs the query alone, on every route. */
 final class ReleasedClient
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -54,16 +54,46 @@ final class ReleasedClient
 
     Object nodeStatus(final int node) throws Exception
     {
-        return send(HttpRequest.newBuilder(uri(instance.settings().ports().nodeHttp(node), "/status"))).body();
+        return status(instance.settings().ports().nodeHttp(node));
     }
 
-    /** Asks again while the gateway or its store catches up. {@code who} names a key file; null sends no key. */
+    Object status(final int port) throws Exception
+    {
+        return send(HttpRequest.newBuilder(uri(port, "/status"))).body();
+    }
+
+    long featureLevel() throws Exception
+    {
+        return Json.number(Json.asObject(nodeStatus(0)).get("featureLevel"));
+    }
+
+    /** The test's timeout ends the wait. */
+    void awaitFeatureLevel(final int level) throws Exception
+    {
+        while (level != featureLevel())
+        {
+            LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+        }
+    }
+
     HttpApi.Reply ask(final String who, final String method, final String path, final String query) throws Exception
+    {
+        return ask(who, "query", method, path, query);
+    }
+
+    /**
+     * Asks again while the gateway or its store catches up.
+     *
+     * @param who names a key file; null sends no key.
+     * @param signs "query" or "route"; null sends no signature.
+     */
+    HttpApi.Reply ask(final String who, final String signs, final String method, final String path, final String query)
+        throws Exception
     {
         final long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
         while (true)
         {
-            final HttpApi.Reply reply = send(request(who, path, query)
+            final HttpApi.Reply reply = send(request(who, signs, method, path, query)
                 .method(method, HttpRequest.BodyPublishers.noBody()));
             if (503 != reply.code() || NOT_NOW != Json.number(reply.json().get("code")))
             {
@@ -77,18 +107,23 @@ final class ReleasedClient
         }
     }
 
-    private HttpRequest.Builder request(final String who, final String path, final String query) throws Exception
+    private HttpRequest.Builder request(
+        final String who, final String signs, final String method, final String path, final String query)
+        throws Exception
     {
         if (null == who)
         {
             return HttpRequest.newBuilder(uri(gatewayPort, path + '?' + query));
         }
         final HttpApi.Key key = HttpApi.Key.read(
-            Character.isDigit(who.charAt(0)) ? fixture(who + ".key") : instance.apiKeyFile(who));
+            Files.exists(fixture(who + ".key")) ? fixture(who + ".key") : instance.apiKeyFile(who));
         final String timed =
             query + (query.isEmpty() ? "" : "&") + "recvWindow=60000&timestamp=" + System.currentTimeMillis();
-        return HttpRequest.newBuilder(uri(gatewayPort, path + '?' + timed + "&signature=" + sign(key.secret(), timed)))
-            .header("X-MBX-APIKEY", key.name());
+        final String signed = null == signs ? query : "query".equals(signs) ?
+            timed + "&signature=" + sign(key.secret(), timed) :
+            timed + "&routeSignature=" +
+            sign(key.secret(), String.join("\n", "lockstep-route", method, path, timed, ""));
+        return HttpRequest.newBuilder(uri(gatewayPort, path + '?' + signed)).header("X-MBX-APIKEY", key.name());
     }
 
     private HttpApi.Reply send(final HttpRequest.Builder request) throws IOException, InterruptedException
@@ -98,7 +133,7 @@ final class ReleasedClient
         return new HttpApi.Reply(response.statusCode(), Json.parse(response.body()));
     }
 
-    /** In place of its secret, an Ed25519 key names the file of its private key. */
+    /** In place of its secret, an Ed25519 or RSA key names the file of its private key. */
     private String sign(final String secret, final String text) throws GeneralSecurityException, IOException
     {
         if (!secret.endsWith(".pem"))
@@ -108,8 +143,10 @@ final class ReleasedClient
             return HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8)));
         }
         final byte[] der = Base64.getMimeDecoder().decode(Files.readString(fixture(secret)).replaceAll("--.*--", ""));
-        final Signature signer = Signature.getInstance("Ed25519");
-        signer.initSign(KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(der)));
+        final boolean isRsa = secret.contains("rsa");
+        final Signature signer = Signature.getInstance(isRsa ? "SHA256withRSA" : "Ed25519");
+        signer.initSign(
+            KeyFactory.getInstance(isRsa ? "RSA" : "Ed25519").generatePrivate(new PKCS8EncodedKeySpec(der)));
         signer.update(text.getBytes(UTF_8));
         return URLEncoder.encode(Base64.getEncoder().encodeToString(signer.sign()), UTF_8);
     }

@@ -1,7 +1,11 @@
 package io.lockstep.deploy.command.admin;
 
 import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.hosts.ClusterPoller;
+import io.lockstep.deploy.hosts.ClusterProcess;
+import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.Json;
+import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
 import picocli.CommandLine;
@@ -52,7 +56,7 @@ public final class AdminCommand implements Runnable
     private Path keyFile;
 
     @Option(names = "--dir", paramLabel = "DIR", scope = ScopeType.INHERIT, order = 103,
-        description = "The instance directory of the local exchange.")
+        description = "The instance directory of the local exchange, or the --dir of cluster init.")
     private Path dir;
 
     @Option(names = {"-h", "--help"}, usageHelp = true, scope = ScopeType.INHERIT, order = 104,
@@ -152,6 +156,24 @@ public final class AdminCommand implements Runnable
         }
     }
 
+    /** The exchange's processes; none if only a gateway's URL is known. */
+    List<SystemStatus.Entry> processes()
+    {
+        if (null != url && null == dir)
+        {
+            return List.of();
+        }
+        final Instance instance = InstanceOption.instanceIn(dir);
+        final List<ClusterProcess> cluster = ClusterProcess.in(instance.dir());
+        return cluster.isEmpty() && !instance.exists() ? List.of() : ClusterPoller.poll(cluster, instance).entries();
+    }
+
+    private static URI gatewayOf(final Instance instance)
+    {
+        return ClusterProcess.gatewayOf(ClusterProcess.in(instance.dir()))
+            .orElseGet(() -> URI.create("http://127.0.0.1:" + instance.settings().ports().gateway()));
+    }
+
     private AdminClient connect(final CommandLine command, final AdminRoute route)
     {
         if (null != url && (null == url.getHost() || !List.of("http", "https").contains("" + url.getScheme()) ||
@@ -164,8 +186,7 @@ public final class AdminCommand implements Runnable
         {
             throw new ParameterException(command, "--url needs --key-file");
         }
-        final URI gateway = null != url ? url :
-            URI.create("http://127.0.0.1:" + InstanceOption.instanceIn(dir).settings().ports().gateway());
+        final URI gateway = null != url ? url : gatewayOf(InstanceOption.instanceIn(dir));
         final String permission = route.path.startsWith("/api/v1/admin/") ? "ADMIN" : "CASHIER";
         try
         {

@@ -2,6 +2,7 @@ package io.lockstep.deploy.command.admin;
 
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.tools.ApiKey;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -19,6 +20,8 @@ final class AdminSubcommand implements Callable<Integer>
 {
     private static final long DEFAULT_LIMIT = 100;
     private static final String OUT = "--out";
+    private static final String DRY_RUN = "--dry-run";
+    private static final String FEATURE_LEVEL = "feature-level";
     private static final AdminArgument REASON =
         AdminArgument.of("reason", "[--reason TEXT]", "For the audit trail; at most 128 bytes.");
     private static final AdminArgument CURSOR =
@@ -59,6 +62,11 @@ final class AdminSubcommand implements Callable<Integer>
             spec.addOption(OptionSpec.builder(OUT).type(Path.class).paramLabel("FILE")
                 .description("Write the key and its secret to a new file, and do not show the secret.").build());
         }
+        if (FEATURE_LEVEL.equals(route.name))
+        {
+            spec.addOption(OptionSpec.builder(DRY_RUN).type(Boolean.class).arity("0")
+                .description("Only list the programs to upgrade, and check the nodes.").build());
+        }
         return spec;
     }
 
@@ -80,6 +88,14 @@ final class AdminSubcommand implements Callable<Integer>
                 parameters.put(argument.parameter(), convert(argument, value.toString()));
             }
         });
+        if (FEATURE_LEVEL.equals(route.name))
+        {
+            FeatureLevelGuard.check(parameters.get("featureLevel"), parent.processes(), spec.commandLine().getErr());
+            if (null != spec.findOption(DRY_RUN).getValue())
+            {
+                return ExitCode.OK;
+            }
+        }
         final long limit = route.isPaged ? limit() : 0;
         final Path keyFile = route.returnsSecret ? newKeyFile() : null;
 

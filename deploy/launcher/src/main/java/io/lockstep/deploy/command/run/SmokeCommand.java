@@ -7,7 +7,6 @@ import io.lockstep.deploy.demo.LocalSmokeTarget;
 import io.lockstep.deploy.demo.RemoteSmokeTarget;
 import io.lockstep.deploy.demo.SmokeScenario;
 import io.lockstep.deploy.demo.SmokeTarget;
-import io.lockstep.deploy.hosts.ClusterDescription;
 import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.Role;
@@ -79,13 +78,12 @@ public final class SmokeCommand implements Callable<Integer>
     private SmokeTarget here()
     {
         final Instance instance = instanceOption.instance();
-        final List<ClusterProcess> cluster =
-            ClusterDescription.in(instance.dir()).map(ClusterProcess::of).orElse(List.of());
+        final List<ClusterProcess> cluster = ClusterProcess.in(instance.dir());
         if (!cluster.isEmpty())
         {
             ClusterPoller.requireAnyAnswer(cluster);
             return new RemoteSmokeTarget(
-                cluster.stream().filter((process) -> Role.GATEWAY == process.role()).findFirst().orElseThrow().uri(),
+                ClusterProcess.gatewayOf(cluster).orElseThrow(),
                 cluster.stream().filter((process) -> Role.NODE == process.role() || Role.BRIDGE == process.role())
                     .map((process) -> process.uri().getAuthority()).toList(),
                 instance.apiKeysFile().getParent());

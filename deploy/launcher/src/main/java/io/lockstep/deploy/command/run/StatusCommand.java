@@ -2,15 +2,12 @@ package io.lockstep.deploy.command.run;
 
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.command.TextTable;
-import io.lockstep.deploy.hosts.ClusterDescription;
 import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.InstalledHost;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.SystemStatus;
-import io.lockstep.deploy.process.Progress;
-import io.lockstep.deploy.process.Supervisor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -52,11 +49,8 @@ public final class StatusCommand implements Callable<Integer>
     {
         final Instance instance = instanceOption.instance();
         final InstalledHost host = instance.isOnInstalledHost() ? new InstalledHost(Path.of("/")) : null;
-        final List<ClusterProcess> cluster = null != host ? host.processes() :
-            ClusterDescription.in(instance.dir()).map(ClusterProcess::of).orElse(List.of());
-        final SystemStatus status = cluster.isEmpty() ?
-            new SystemStatus(instance, new Supervisor(instance.pids(), new Progress(System.out))) :
-            ClusterPoller.poll(cluster);
+        final List<ClusterProcess> cluster = null != host ? host.processes() : ClusterProcess.in(instance.dir());
+        final SystemStatus status = ClusterPoller.poll(cluster, instance);
         final PrintWriter out = spec.commandLine().getOut();
         if (json)
         {

@@ -199,6 +199,8 @@ public final class InstalledTopology extends Topology
             awaitRecovery.run();
             progress.say(next + " is upgraded");
         }
+        commands.lockstep("admin", "feature-level", "--dir", exchangeDir.dir().toString());
+        progress.say("the feature level is raised");
     }
 
     private List<Optional<ProcessHandle>> mainProcesses(final String host)

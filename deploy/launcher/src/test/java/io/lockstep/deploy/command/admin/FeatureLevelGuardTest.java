@@ -1,0 +1,68 @@
+package io.lockstep.deploy.command.admin;
+
+import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.sbe.FeatureLevel;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class FeatureLevelGuardTest
+{
+    private static final List<SystemStatus.Entry> HALF_UPGRADED = List.of(
+        process("node0", Map.of("featureLevel", 7L, "latestFeatureLevel", 8L)),
+        process("node1", Map.of("featureLevel", 7L)),
+        process("node2", Map.of()),
+        process("gateway", Map.of("ready", true)));
+
+    private static SystemStatus.Entry process(final String name, final Map<String, Object> page)
+    {
+        return new SystemStatus.Entry(name, "", 0, 0, "", page, true);
+    }
+
+    private static String check(final int level, final List<SystemStatus.Entry> processes)
+    {
+        final StringWriter err = new StringWriter();
+        FeatureLevelGuard.check(Integer.toString(level), processes, new PrintWriter(err));
+        return err.toString();
+    }
+
+    @Test
+    void shouldRejectALevelThatANodeDoesNotKnow()
+    {
+        assertEquals("level 8 is not raised, because the replicas would diverge: node1 knows levels up to 7. " +
+            "Upgrade the nodes, or give a lower LEVEL",
+            assertThrows(CommandFailure.class, () -> check(8, HALF_UPGRADED)).getMessage());
+    }
+
+    @Test
+    void shouldSayWhichNodesWereNotChecked()
+    {
+        assertTrue(check(7, HALF_UPGRADED).contains("node2 does not answer"));
+        assertTrue(check(7, List.of()).contains("The nodes were not checked"));
+    }
+
+    @Test
+    void shouldNameTheReleaseThatTheChangelogNames() throws IOException
+    {
+        final String changelog = Files.readString(Path.of("../../docs/CHANGELOG.md"));
+        for (int level = 0; level <= FeatureLevel.LATEST; level++)
+        {
+            final Matcher row = Pattern.compile("\n\\| " + level + " \\| ([\\d.]+) \\|").matcher(changelog);
+            assertTrue(row.find(), "level " + level);
+            assertTrue(check(level, List.of()).contains("to " + row.group(1) + " or later: nodes"), "level " + level);
+        }
+    }
+}
