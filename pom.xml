@@ -63,6 +63,7 @@
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <selenium.version>4.53.0</selenium.version>
     <japicmp.version>0.27.0</japicmp.version>
+    <xz.version>1.12</xz.version>
     <!-- Has Helm itself inside, in a native library of 28 MB. -->
     <helm-java.version>0.0.21</helm-java.version>
 
@@ -149,6 +150,7 @@
       </dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version><scope>test</scope></dependency>
       <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><version>${helm-java.version}</version><scope>test</scope></dependency>
+      <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
       <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version><scope>test</scope></dependency>
       <dependency><groupId>uk.co.real-logic</groupId><artifactId>sbe-tool</artifactId><version>${sbe.version}</version><scope>test</scope></dependency>
       <dependency><groupId>net.openhft</groupId><artifactId>zero-allocation-hashing</artifactId><version>${zero-allocation-hashing.version}</version></dependency>

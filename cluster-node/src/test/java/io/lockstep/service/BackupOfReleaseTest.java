@@ -22,7 +22,7 @@ class BackupOfReleaseTest
     @CsvSource({"node.tar.gz, ., 5736", "089c10d9/instance.tar.gz, run/data/node1, 739"})
     void shouldStartClosed(
         final String archive, final String folder, final long lastEventSeq, @TempDir final Path dir)
-        throws IOException, InterruptedException
+        throws IOException
     {
         final Path backup = ReleasedNode.unpack(archive, dir).resolve(folder);
         try (TestCluster cluster = TestCluster.prepare(1))

@@ -57,7 +57,7 @@ class ReleasedDataTest
     }
 
     @BeforeAll
-    static void unpack(@TempDir final Path dir) throws IOException, InterruptedException
+    static void unpack(@TempDir final Path dir) throws IOException
     {
         RELEASES.add(new Release("2e72cd1", ReleasedNode.of(ReleasedNode.unpack("node.tar.gz", dir), 2),
             5_736, 1_964_480, "17896346069155850007", "10242308882672258860"));
@@ -70,6 +70,11 @@ class ReleasedDataTest
             RELEASES.add(new Release("089c10d9, node " + node, ReleasedNode.of(data.resolve("node" + node), 3),
                 739, snapshotPositions[node], "10956168423200873618", "10115280133070724788"));
         }
+
+        final Path node = ReleasedNode.unpack("e7cff65d/instance.tar.xz", dir.resolve("format3"))
+            .resolve("run").resolve("data").resolve("node0");
+        RELEASES.add(new Release("e7cff65d", ReleasedNode.of(node, 7),
+            44_269, 15_011_488, "14309148779688583780", "17874985063197283784"));
     }
 
     static List<Release> releases()
@@ -186,6 +191,7 @@ class ReleasedDataTest
             case SessionCloseEventDecoder.TEMPLATE_ID:
                 final SessionCloseEventDecoder closed =
                     new SessionCloseEventDecoder().wrapAndApplyHeader(entry, 0, header);
+                service.verdicts.proofCounters.remove(closed.clusterSessionId());
                 final Principal gone = service.sessions.close(closed.clusterSessionId());
                 if (null != gone)
                 {

@@ -2,6 +2,7 @@ package io.lockstep.service;
 
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.restore.testing.TarExtractor;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -35,17 +36,9 @@ record ReleasedNode(List<Frame> events, List<Frame> log, List<Frame> snapshot)
     }
 
     /** Unpacks an archive of the released data into a folder. */
-    static Path unpack(final String name, final Path dir) throws IOException, InterruptedException
+    static Path unpack(final String name, final Path dir) throws IOException
     {
-        final Path data = Path.of(System.getProperty("basedir", "")).resolve(RESOURCES).resolve(name);
-        // The recordings have holes, which Java's own archives do not know.
-        final int exitCode = new ProcessBuilder("tar", "-xzf", data.toAbsolutePath().toString())
-            .directory(dir.toFile()).inheritIO().start().waitFor();
-        if (0 != exitCode)
-        {
-            throw new IOException("tar ended with " + exitCode + ": " + data);
-        }
-        return dir;
+        return TarExtractor.extract(Path.of(System.getProperty("basedir", "")).resolve(RESOURCES).resolve(name), dir);
     }
 
     static ReleasedNode of(final Path dataDir, final int snapshotRecordingId) throws IOException

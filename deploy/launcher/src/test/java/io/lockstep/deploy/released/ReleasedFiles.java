@@ -1,10 +1,7 @@
 package io.lockstep.deploy.released;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.deploy.Lockstep;
 import io.lockstep.deploy.cluster.SbeGenesis;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
@@ -12,14 +9,19 @@ import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.CommandFailure;
-import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.restore.testing.TarExtractor;
+
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 /** Unpacks and starts the instances that releases have left. */
 final class ReleasedFiles
@@ -27,7 +29,6 @@ final class ReleasedFiles
     static final Path FOLDER = Path.of("..", "..", "cluster-node", "src", "test", "resources", "released");
     static final Set<String> NODES = Set.of("node0", "node1", "node2");
 
-    private static final long TAR_TIMEOUT_MS = 120_000;
 
     private ReleasedFiles()
     {
@@ -35,10 +36,7 @@ final class ReleasedFiles
 
     static void unpack(final String name, final Path to) throws IOException
     {
-        Files.createDirectories(to);
-        final String archive = FOLDER.resolve(name).toAbsolutePath().normalize().toString();
-        assertEquals(0, Foreground.run(
-            "tar", new ProcessBuilder("tar", "-xzf", archive, "-C", to.toString()).inheritIO(), TAR_TIMEOUT_MS));
+        TarExtractor.extract(FOLDER.resolve(name), to);
     }
 
     /** No data depends on the ports or on the profile. */
@@ -62,8 +60,15 @@ final class ReleasedFiles
         }
     }
 
-    /** Starts all but the gateway, or skips the test on a machine without a Java for Cassandra. */
-    static void startWithStores(final LocalExchange exchange)
+    /** Runs a command of the launcher, which must succeed. */
+    static void run(final Object... arguments)
+    {
+        final String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
+        assertEquals(0, Lockstep.commandLine().execute(words), String.join(" ", words));
+    }
+
+    /** Skips the test on a machine without a Java for Cassandra. */
+    static void requireCassandra()
     {
         try
         {
@@ -73,6 +78,12 @@ final class ReleasedFiles
         {
             abort("no Java 17, on which alone Cassandra runs");
         }
+    }
+
+    /** Starts all but the gateway. */
+    static void startWithStores(final LocalExchange exchange)
+    {
+        requireCassandra();
         // One after the other: each has the time that the launcher gives to all.
         exchange.up(Set.of(Instance.CASSANDRA));
         exchange.up(Set.of(Instance.KAFKA));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,18 +36,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ReleasedHelpTest
 {
     /** Their help comes from the program that they run. */
-    private static final Set<String> WITH_HELP_OF_ANOTHER =
-        Set.of("load", "replay", "bench-core", "bench-cluster", "bench-gateway", "bench-settlement");
+    private static final Pattern WITH_HELP_OF_ANOTHER = Pattern.compile("load|replay|bench-.*");
     /** Defaults that were changed on purpose. A file that names the old value keeps it. */
     private static final Set<String> CHANGED_DEFAULTS =
         Set.of("idle is park by default", "snapshot.mode is pause by default");
     private static final Map<String, List<String>> PROCESSES = Map.of(
         "ExchangeNode", List.of("cluster-node", "io.lockstep.node.ExchangeNode"),
         "GatewayServer", List.of("client-gateway/gateway", "io.lockstep.gateway.GatewayServer"),
+        "FeedServer", List.of("client-gateway/gateway", "io.lockstep.gateway.feed.FeedServer"),
+        "StandbyProcess", List.of("cluster-node", "io.lockstep.node.standby.StandbyProcess"),
         "LiveMarket", List.of("client-gateway/market", "io.lockstep.market.LiveMarket"),
         "SettlementBridge", List.of("settlement-bridge", "io.lockstep.settlement.SettlementBridge"));
     /** Building the commands and starting a JVM take most of the time, and every release asks for the same help. */
-    private static final CommandLine LOCKSTEP = new CommandLine(Lockstep.class);
+    private static final CommandLine LOCKSTEP = Lockstep.commandLine();
     private static final Map<List<String>, String> OUTPUTS = new HashMap<>();
 
     @TempDir
@@ -60,6 +62,11 @@ class ReleasedHelpTest
     static List<Path> processes() throws IOException, URISyntaxException
     {
         return released(".properties");
+    }
+
+    static List<Path> metrics() throws IOException, URISyntaxException
+    {
+        return released(".metrics");
     }
 
     private static List<Path> released(final String suffix) throws IOException, URISyntaxException
@@ -95,7 +102,7 @@ class ReleasedHelpTest
 
     private String help(final String command) throws Exception
     {
-        if (WITH_HELP_OF_ANOTHER.contains(command))
+        if (WITH_HELP_OF_ANOTHER.matcher(command).matches())
         {
             final List<String> arguments = new ArrayList<>(List.of(command.split("-")));
             arguments.add("--help");
@@ -138,13 +145,29 @@ class ReleasedHelpTest
         assertTrue(keys.size() > 5, "keys: " + keys);
 
         final String name = released.getFileName().toString().replace(".properties", "");
+        final List<String> missing = ConfigurationHelp.missing(keys, runProcess(name, "--help"));
+        missing.removeAll(CHANGED_DEFAULTS);
+        assertEquals(List.of(), missing, "gone from " + name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("metrics")
+    void shouldKeepEveryMetricAndItsType(final Path released) throws Exception
+    {
+        final List<String> metrics = new ArrayList<>(Files.readAllLines(released));
+        assertTrue(metrics.size() > 5, "metrics: " + metrics);
+
+        final String name = released.getFileName().toString().replace(".metrics", "");
+        metrics.removeAll(runProcess(name, "--metrics").lines().toList());
+        assertEquals(List.of(), metrics, "gone from " + name);
+    }
+
+    private String runProcess(final String name, final String option) throws Exception
+    {
         final List<String> process = PROCESSES.get(name);
         final String classpath = SourceTree.find().processClasspath(process.get(0)).stream()
             .map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-        final String help = run(classpath, process.get(1), List.of("--help"));
-        final List<String> missing = ConfigurationHelp.missing(keys, help);
-        missing.removeAll(CHANGED_DEFAULTS);
-        assertEquals(List.of(), missing, "gone from " + name);
+        return run(classpath, process.get(1), List.of(option));
     }
 
     private String run(final String classpath, final String mainClass, final List<String> arguments) throws Exception

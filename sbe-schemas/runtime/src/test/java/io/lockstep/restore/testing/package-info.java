@@ -1,0 +1,2 @@
+/** Unpacks the data of earlier releases, for the tests that open it. */
+package io.lockstep.restore.testing;
