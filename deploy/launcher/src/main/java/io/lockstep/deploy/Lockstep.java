@@ -87,10 +87,6 @@ public final class Lockstep implements Runnable
     @Spec
     private CommandSpec spec;
 
-    Lockstep()
-    {
-    }
-
     public static void main(final String[] arguments)
     {
         // Rendered configuration and command lines must not depend on the user's locale.

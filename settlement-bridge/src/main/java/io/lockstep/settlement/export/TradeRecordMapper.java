@@ -18,10 +18,6 @@ public final class TradeRecordMapper implements RecordMapper
 
     private final MarketFormatter markets = new MarketFormatter();
 
-    TradeRecordMapper()
-    {
-    }
-
     @Override
     public void onEvent(final RecordedEvent event, final Consumer<String> target)
     {

@@ -4,30 +4,14 @@ import io.lockstep.deploy.command.BridgeToolCommand;
 import io.lockstep.deploy.command.InstanceOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The {@code archive} command: checks the folder that keeps the events which the nodes have deleted. */
 @Command(
     name = "archive",
     mixinStandardHelpOptions = true,
     description = "Check the event archive, which keeps the events that the nodes have deleted.")
-public final class ArchiveCommand implements Runnable
+public final class ArchiveCommand
 {
-    @Spec
-    private CommandSpec spec;
-
-    ArchiveCommand()
-    {
-    }
-
-    @Override
-    public void run()
-    {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: check");
-    }
-
     @Command(name = "check", mixinStandardHelpOptions = true,
         description = "Read every file, and name those that are missing, truncated, changed or foreign. Exit code 1 " +
             "if there is one, 2 if the folder or all nodes are unreadable.")

@@ -45,10 +45,6 @@ public final class CqlCommand implements Callable<Integer>
         description = "Maximum number of rows to print. Default: ${DEFAULT-VALUE}")
     private int limit;
 
-    CqlCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

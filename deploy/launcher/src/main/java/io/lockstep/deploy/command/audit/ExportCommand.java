@@ -65,10 +65,6 @@ public final class ExportCommand extends BridgeToolCommand
         description = "For order-book: the digital token identifiers of assets, comma-separated.")
     private List<String> dtis = List.of();
 
-    ExportCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

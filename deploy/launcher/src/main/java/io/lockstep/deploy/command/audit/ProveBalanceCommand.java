@@ -27,10 +27,6 @@ public final class ProveBalanceCommand extends BridgeToolCommand
     @Option(names = "--out", paramLabel = "FILE", description = "Output file. Default: balance-ACCOUNT.json")
     private Path out;
 
-    ProveBalanceCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -29,10 +29,6 @@ public final class ProveLiabilitiesCommand extends BridgeToolCommand
         description = "Output directory. Default: ${DEFAULT-VALUE}")
     private Path out;
 
-    ProveLiabilitiesCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

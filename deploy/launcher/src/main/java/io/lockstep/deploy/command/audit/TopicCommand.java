@@ -45,10 +45,6 @@ public final class TopicCommand implements Callable<Integer>
         description = "Maximum number of records to print. Default: ${DEFAULT-VALUE}")
     private int count;
 
-    TopicCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

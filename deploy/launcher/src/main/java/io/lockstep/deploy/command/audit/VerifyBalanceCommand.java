@@ -22,10 +22,6 @@ public final class VerifyBalanceCommand extends BridgeToolCommand
         description = "The published Merkle root. If omitted, the proof's root is printed for comparison.")
     private String root;
 
-    VerifyBalanceCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -56,10 +56,6 @@ public final class VerifyCommand implements Callable<Integer>
         description = "Also write the result in the Prometheus text format.")
     private Path metricsFile;
 
-    VerifyCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

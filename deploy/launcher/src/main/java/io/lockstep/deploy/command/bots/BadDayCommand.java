@@ -11,7 +11,6 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
@@ -26,7 +25,7 @@ import java.util.Map;
     name = "bad-day",
     mixinStandardHelpOptions = true,
     description = "Inject faults for one API key, and report what its bot did wrong. It needs up --testing.")
-public final class BadDayCommand implements Runnable
+public final class BadDayCommand
 {
     private static final String PATH = "/api/v1/admin/bad-days";
     private static final String KEY_HELP = "The bot's API key, or its key file.";
@@ -35,16 +34,6 @@ public final class BadDayCommand implements Runnable
 
     @Spec
     private CommandSpec spec;
-
-    BadDayCommand()
-    {
-    }
-
-    @Override
-    public void run()
-    {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: start, end or report");
-    }
 
     @Command(name = "start", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Start a bad day. It replaces the report of the key's last one.",

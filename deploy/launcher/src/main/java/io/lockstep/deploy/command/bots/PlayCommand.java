@@ -95,10 +95,6 @@ public final class PlayCommand implements Callable<Integer>
     @Mixin
     private PortOptions ports;
 
-    PlayCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

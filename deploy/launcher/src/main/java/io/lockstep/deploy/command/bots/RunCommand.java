@@ -42,10 +42,6 @@ public final class RunCommand implements Runnable
     @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "The program and its arguments, after --.")
     private List<String> command;
 
-    RunCommand()
-    {
-    }
-
     @Override
     public void run()
     {

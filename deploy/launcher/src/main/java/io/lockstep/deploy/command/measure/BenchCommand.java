@@ -97,10 +97,6 @@ public final class BenchCommand
     @Spec
     private CommandSpec spec;
 
-    BenchCommand()
-    {
-    }
-
     @Command(name = "capacity", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Start a temporary exchange and fill it with open orders over SBE. Then trade over HTTP while " +
             "the gateway saves its read model, after a restart from that file, and after a restart from a node's " +

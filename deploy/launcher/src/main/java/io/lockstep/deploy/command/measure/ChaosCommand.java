@@ -17,7 +17,7 @@ import java.util.Map;
     name = "chaos",
     mixinStandardHelpOptions = true,
     description = "Inject faults into a temporary exchange, and check for lost or duplicated data.")
-public final class ChaosCommand implements Runnable
+public final class ChaosCommand
 {
     /** Internal option, added when the command re-executes itself in private Linux namespaces. */
     public static final String ISOLATED = "--isolated";
@@ -36,17 +36,6 @@ public final class ChaosCommand implements Runnable
 
     @Spec
     private CommandSpec spec;
-
-    ChaosCommand()
-    {
-    }
-
-    @Override
-    public void run()
-    {
-        throw new ParameterException(
-            spec.commandLine(), "missing subcommand: settlement, cluster, clients, site or installed");
-    }
 
     @Command(name = "settlement", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Start a temporary exchange with a simulated market. Kill the bridge, Kafka, the database and " +

@@ -37,10 +37,6 @@ public final class LoadCommand implements Callable<Integer>
     @Unmatched
     private final List<String> loadOptions = new ArrayList<>();
 
-    LoadCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

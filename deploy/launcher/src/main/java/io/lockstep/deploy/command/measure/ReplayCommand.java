@@ -26,10 +26,6 @@ public final class ReplayCommand implements Callable<Integer>
     @Unmatched
     private final List<String> arguments = new ArrayList<>();
 
-    ReplayCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -51,10 +51,6 @@ public final class SoakCommand implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    SoakCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -39,10 +39,6 @@ public final class CheckStoresCommand extends BridgeToolCommand
     @Option(names = "--only", paramLabel = "STORE", description = "Check one store: cql or kafka.")
     private String only;
 
-    CheckStoresCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

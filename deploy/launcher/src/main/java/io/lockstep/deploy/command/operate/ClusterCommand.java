@@ -10,7 +10,4 @@ import picocli.CommandLine.Command;
     subcommands = {ClusterInitCommand.class, ClusterJoinCommand.class, ClusterReplaceCommand.class})
 public final class ClusterCommand
 {
-    ClusterCommand()
-    {
-    }
 }

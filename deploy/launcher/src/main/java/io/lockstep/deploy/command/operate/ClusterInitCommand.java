@@ -99,10 +99,6 @@ final class ClusterInitCommand implements Runnable
             "FILE, the bundle carries that file.")
     private List<String> settings = new ArrayList<>();
 
-    ClusterInitCommand()
-    {
-    }
-
     @Override
     public void run()
     {

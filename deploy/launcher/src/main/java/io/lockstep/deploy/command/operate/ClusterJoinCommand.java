@@ -34,10 +34,6 @@ final class ClusterJoinCommand implements Runnable
         description = "Start or restart no Lockstep process. Use it before a restore, and at a standby site.")
     private boolean isHeld;
 
-    ClusterJoinCommand()
-    {
-    }
-
     static void requireRoot()
     {
         if (!"root".equals(System.getProperty("user.name")))

@@ -48,10 +48,6 @@ final class ClusterReplaceCommand implements Runnable
         private Path deb;
     }
 
-    ClusterReplaceCommand()
-    {
-    }
-
     @Override
     public void run()
     {

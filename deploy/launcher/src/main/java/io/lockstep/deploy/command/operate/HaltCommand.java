@@ -54,10 +54,6 @@ public final class HaltCommand implements Callable<Integer>
         description = "How long to keep trying. Default: ${DEFAULT-VALUE}")
     private int timeoutSeconds;
 
-    HaltCommand()
-    {
-    }
-
     @Override
     public Integer call() throws InterruptedException
     {

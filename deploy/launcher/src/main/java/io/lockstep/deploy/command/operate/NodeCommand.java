@@ -21,20 +21,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     subcommands = MoveLeaderCommand.class,
     description = "Move the leader, kill a node to simulate a crash, or restart it.")
-public final class NodeCommand implements Runnable
+public final class NodeCommand
 {
     @Spec
     private CommandSpec spec;
-
-    NodeCommand()
-    {
-    }
-
-    @Override
-    public void run()
-    {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: kill, start or move-leader");
-    }
 
     @Command(name = "kill", mixinStandardHelpOptions = true, description = "Kill a node with SIGKILL.")
     int kill(

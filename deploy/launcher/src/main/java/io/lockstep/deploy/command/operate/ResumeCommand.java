@@ -35,10 +35,6 @@ public final class ResumeCommand implements Callable<Integer>
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit trail, at most 128 bytes.")
     private String reason;
 
-    ResumeCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

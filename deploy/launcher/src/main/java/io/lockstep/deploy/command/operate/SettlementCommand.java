@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
     mixinStandardHelpOptions = true,
     description = "Pause or resume writes to a store, or rebuild it from the nodes' recorded events. Trading and the " +
         "other store are unaffected.")
-public final class SettlementCommand implements Runnable
+public final class SettlementCommand
 {
     private static final String KAFKA = "kafka";
     private static final String CQL = "cql";
@@ -54,17 +54,6 @@ public final class SettlementCommand implements Runnable
 
     @Spec
     private CommandSpec spec;
-
-    SettlementCommand()
-    {
-    }
-
-    @Override
-    public void run()
-    {
-        throw new ParameterException(spec.commandLine(),
-            "missing subcommand: pause, resume, reset, skip, rebuild-db or rebuild-topic");
-    }
 
     @Command(name = "pause", mixinStandardHelpOptions = true,
         description = "Stop writing to a store until it is resumed. The pause survives restarts of the bridge.")

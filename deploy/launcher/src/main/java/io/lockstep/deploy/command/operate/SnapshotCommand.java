@@ -31,10 +31,6 @@ public final class SnapshotCommand implements Callable<Integer>
         description = "Timeout for all nodes together. Default: ${DEFAULT-VALUE}")
     private int timeoutSeconds;
 
-    SnapshotCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -52,10 +52,6 @@ public final class BackupCommand implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    BackupCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -26,10 +26,6 @@ public final class CloseCommand implements Callable<Integer>
     @Mixin
     private ClusterAccess cluster;
 
-    CloseCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -43,10 +43,6 @@ public final class DrillCommand implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    DrillCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
     description = "After a restore: record what the journal, the stores and the event archive know beyond the " +
         "backup, and correct the closed exchange.",
     footer = {"", "Exit codes: 3 while corrections are open, 4 when there is no record."})
-public final class LossCommand implements Runnable
+public final class LossCommand
 {
     /** The exit code while corrections are open. */
     public static final int OPEN = 3;
@@ -54,16 +54,6 @@ public final class LossCommand implements Runnable
 
     @Spec
     private CommandSpec spec;
-
-    public LossCommand()
-    {
-    }
-
-    @Override
-    public void run()
-    {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: record, status, apply, waive or realign");
-    }
 
     @Command(name = "record", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Record what the sources hold beyond the restored cluster. A second run adds only what is new.")

@@ -43,10 +43,6 @@ public final class OpenCommand implements Callable<Integer>
             "withdrawals, as after the command close.")
     private boolean isWithoutTrading;
 
-    OpenCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -58,10 +58,6 @@ public final class PromoteCommand implements Callable<Integer>
         description = "With --standby: write the new nodes' data into this new directory.")
     private Path into;
 
-    PromoteCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -80,10 +80,6 @@ public final class RestoreCommand implements Callable<Integer>
     @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command, or by --into.")
     private Path folder;
 
-    RestoreCommand()
-    {
-    }
-
     /** Writes a closed copy of a backup into a new directory. */
     static PreparedBackup prepare(final SourceTree sources, final Path backup, final Path target)
     {

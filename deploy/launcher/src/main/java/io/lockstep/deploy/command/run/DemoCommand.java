@@ -50,10 +50,6 @@ public final class DemoCommand implements Callable<Integer>
     @Option(names = "--keep", description = "Leave the exchange running afterwards.")
     private boolean keep;
 
-    DemoCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -35,10 +35,6 @@ public final class DownCommand implements Callable<Integer>
     @Option(names = "--purge", description = "Also delete the instance's data, keys and logs.")
     private boolean purge;
 
-    DownCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -42,10 +42,6 @@ public final class KeysCommand implements Runnable
             "include no example trader.")
     private boolean create;
 
-    KeysCommand()
-    {
-    }
-
     @Override
     public void run()
     {

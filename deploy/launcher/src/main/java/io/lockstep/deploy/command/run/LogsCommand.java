@@ -51,10 +51,6 @@ public final class LogsCommand implements Callable<Integer>
     @Option(names = {"-f", "--follow"}, description = "Keep printing new lines until Ctrl-C.")
     private boolean follow;
 
-    LogsCommand()
-    {
-    }
-
     @Override
     public Integer call() throws IOException
     {

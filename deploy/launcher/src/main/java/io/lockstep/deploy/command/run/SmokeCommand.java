@@ -62,10 +62,6 @@ public final class SmokeCommand implements Callable<Integer>
         private Path keys;
     }
 
-    SmokeCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

@@ -40,10 +40,6 @@ public final class StatusCommand implements Callable<Integer>
     @Option(names = "--json", description = "Print JSON, including each process's full status page.")
     private boolean json;
 
-    StatusCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {

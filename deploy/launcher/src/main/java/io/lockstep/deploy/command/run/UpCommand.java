@@ -122,10 +122,6 @@ public final class UpCommand implements Callable<Integer>
             "feed-a, feed-b, standby.")
     private List<String> only = List.of();
 
-    public UpCommand()
-    {
-    }
-
     @Override
     public Integer call()
     {
