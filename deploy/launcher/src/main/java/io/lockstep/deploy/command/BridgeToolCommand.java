@@ -9,13 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 
 /** Base class of commands that run one of the settlement bridge's tools in a child JVM. */
 public abstract class BridgeToolCommand implements Callable<Integer>
 {
-    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
-
     /** Path of the bridge's properties file, which names the nodes and the cluster key. */
     public static String configuration(final Instance instance)
     {
@@ -30,7 +27,7 @@ public abstract class BridgeToolCommand implements Callable<Integer>
 
     public static int run(final String mainClass, final String... arguments)
     {
-        return Foreground.run(mainClass.substring(mainClass.lastIndexOf('.') + 1), new ProcessBuilder(
-            ToolCommandFactory.settlement(SourceTree.find(), mainClass, List.of(arguments))).inheritIO(), TIMEOUT_MS);
+        return Foreground.attached(mainClass.substring(mainClass.lastIndexOf('.') + 1),
+            ToolCommandFactory.settlement(SourceTree.find(), mainClass, List.of(arguments)));
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.process;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a child process to completion, and terminates it if this JVM shuts down first. Thread-safe. */
@@ -30,6 +31,12 @@ public final class Foreground
         {
             throw new CommandFailure("cannot run " + name + ": " + ex.getMessage(), ex);
         }
+    }
+
+    /** Runs a tool on this process's input and output, for as long as any may take, and returns its exit code. */
+    public static int attached(final String name, final List<String> command)
+    {
+        return run(name, new ProcessBuilder(command).inheritIO(), TimeUnit.HOURS.toMillis(12));
     }
 
     private static int await(final String name, final Process process, final long timeoutMs)

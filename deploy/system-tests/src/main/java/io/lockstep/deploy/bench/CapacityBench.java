@@ -4,15 +4,12 @@ import io.lockstep.client.InstrumentRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
-import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.command.measure.BenchCommand.CapacityOptions;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
-import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SnapshotRequester;
-import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
@@ -21,7 +18,6 @@ import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,14 +33,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Fills a temporary exchange with open orders, and checks that the gateway responds before and after restarts. */
-public final class CapacityBench implements IntSupplier
+public final class CapacityBench extends ExchangeBench
 {
     private static final long FIRST_ACCOUNT_ID = 1_000;
     private static final int QUOTE_ASSET_ID = 1;
@@ -58,38 +53,24 @@ public final class CapacityBench implements IntSupplier
     private static final String SYMBOL = "A0_USD";
     private static final Pattern MODEL_SOURCE = Pattern.compile("the read model begins with ([^\"]*)");
 
-    private final CommandSpec spec;
     private final CapacityOptions options;
-    private final SourceTree sources = SourceTree.find();
-    private final Instance instance;
     private GatewayJsonClient http;
     private ApiKey trader;
 
     public CapacityBench(final CommandSpec spec, final CapacityOptions options)
     {
-        this.spec = spec;
+        super(spec, "capacity");
         this.options = options;
-        this.instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-capacity"));
     }
 
     @Override
     public int getAsInt()
     {
-        requireRange("--orders", options.orders(), 1, 11_999_000);
-        requireRange("--accounts", options.accounts(), 1, 3_999_000);
-        requireRange("--markets", options.markets(), 1, 4_095);
-        new TemporaryExchange(sources, instance).use(
-            InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), this::run);
+        requireRange("--orders", options.orders(), 11_999_000);
+        requireRange("--accounts", options.accounts(), 3_999_000);
+        requireRange("--markets", options.markets(), 4_095);
+        withExchange(InstanceSettings.Profile.FAST, this::run);
         return 0;
-    }
-
-    private void requireRange(final String option, final int value, final int min, final int max)
-    {
-        if (value < min || value > max)
-        {
-            throw new ParameterException(
-                spec.commandLine(), option + " must be " + min + " to " + max + ", not " + value);
-        }
     }
 
     private boolean run(final LocalExchange exchange)
@@ -98,7 +79,7 @@ public final class CapacityBench implements IntSupplier
         http = new GatewayJsonClient(instance.settings().ports().gateway());
         final long beginNs = System.nanoTime();
         final long filledEventSeq = fill();
-        say("%,d open orders of %,d accounts in %,d markets, placed in %.0f s",
+        print("%,d open orders of %,d accounts in %,d markets, placed in %.0f s",
             options.orders(), options.accounts(), options.markets(), secondsSince(beginNs));
         require(Await.until(Await.TIMEOUT_MS, () -> metric("lockstep_gateway_event_seq") >= filledEventSeq),
             "timed out waiting for the gateway to catch up");
@@ -113,7 +94,7 @@ public final class CapacityBench implements IntSupplier
         // The interval between saves grows with the read model, so kill the gateway after a timeout even if it has not
         // saved yet.
         trade("before the kill", () -> isSaved.getAsBoolean() || System.currentTimeMillis() - filledMs > SAVE_WAIT_MS);
-        say("model file: %,d MB, saved %s the last order of the fill", modelFile.toFile().length() >> 20,
+        print("model file: %,d MB, saved %s the last order of the fill", modelFile.toFile().length() >> 20,
             isSaved.getAsBoolean() ? "after" : "before");
 
         exchange.supervisor().kill(Instance.GATEWAY);
@@ -184,7 +165,7 @@ public final class CapacityBench implements IntSupplier
     {
         final long beginNs = System.nanoTime();
         exchange.up(Set.of(Instance.GATEWAY));
-        say("gateway killed, and ready again in %.1f s with %s", secondsSince(beginNs), modelSource());
+        print("gateway killed, and ready again in %.1f s with %s", secondsSince(beginNs), modelSource());
         trade("after that start", () -> true);
     }
 
@@ -228,7 +209,7 @@ public final class CapacityBench implements IntSupplier
             .get("bids")).stream().mapToLong((level) -> Long.parseLong(((List<?>)level).get(1).toString())).sum();
         require(expected == inBook, SYMBOL + " shows " + inBook + " orders, expected " + expected);
         Collections.sort(durationsNs);
-        say("  %s: %,d times placed, read and cancelled over HTTP; median %.1f ms, slowest %.0f ms; " +
+        print("  %s: %,d times placed, read and cancelled over HTTP; median %.1f ms, slowest %.0f ms; " +
             "heap needed %,.0f MB, used %,.0f MB, of %,.0f MB",
             phase, durationsNs.size(), durationsNs.get(durationsNs.size() / 2) / 1e6,
             durationsNs.get(durationsNs.size() - 1) / 1e6, metric("lockstep_gateway_heap_needed_bytes") / (1 << 20),
@@ -261,10 +242,5 @@ public final class CapacityBench implements IntSupplier
     private static double secondsSince(final long beginNs)
     {
         return (System.nanoTime() - beginNs) / 1e9;
-    }
-
-    private void say(final String format, final Object... arguments)
-    {
-        spec.commandLine().getOut().println(String.format(Locale.ROOT, format, arguments));
     }
 }

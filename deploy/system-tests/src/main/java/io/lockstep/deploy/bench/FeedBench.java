@@ -1,37 +1,26 @@
 package io.lockstep.deploy.bench;
 
-import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.command.measure.BenchCommand.FeedOptions;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
-import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.SourceTree;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 
 /** The {@code bench feed} command: runs a {@link FeedBenchClient} against a temporary exchange of each profile. */
-public final class FeedBench implements IntSupplier
+public final class FeedBench extends ExchangeBench
 {
     private static final int MAX_SECONDS = 600;
     private static final int MAX_READERS = 100;
 
-    private final CommandSpec spec;
     private final FeedOptions options;
-    private final SourceTree sources = SourceTree.find();
-    private final Instance instance;
 
     public FeedBench(final CommandSpec spec, final FeedOptions options)
     {
-        this.spec = spec;
+        super(spec, "feed");
         this.options = options;
-        this.instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-feed"));
     }
 
     @Override
@@ -42,17 +31,9 @@ public final class FeedBench implements IntSupplier
         for (final Profile profile : options.profiles())
         {
             print("profile %s", profile);
-            new TemporaryExchange(sources, instance).use(InstanceSettings.create(Ports.pickFree(), profile), this::run);
+            withExchange(profile, this::run);
         }
         return 0;
-    }
-
-    private void requireRange(final String option, final int value, final int max)
-    {
-        if (value < 1 || value > max)
-        {
-            throw new ParameterException(spec.commandLine(), option + " must be 1 to " + max + ", not " + value);
-        }
     }
 
     private boolean run(final LocalExchange exchange)
@@ -87,10 +68,5 @@ public final class FeedBench implements IntSupplier
     private static double percentileUs(final long[] sortedNs, final int percentile)
     {
         return sortedNs[(int)((long)sortedNs.length * percentile / 100)] / 1e3;
-    }
-
-    private void print(final String format, final Object... values)
-    {
-        spec.commandLine().getOut().println(String.format(Locale.ROOT, format, values));
     }
 }

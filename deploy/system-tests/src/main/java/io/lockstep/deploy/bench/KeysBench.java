@@ -4,21 +4,17 @@ import io.lockstep.client.ApiKeyRequest;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
-import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.command.measure.BenchCommand.KeysOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
-import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 import java.util.Arrays;
 import java.util.Locale;
@@ -26,11 +22,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 
 /** Measures how the time to make an API key depends on the number of keys that exist. */
-public final class KeysBench implements IntSupplier
+public final class KeysBench extends ExchangeBench
 {
     private static final int MAX_KEYS = 2_000_000;
     private static final int BATCH_KEYS = 5_000;
@@ -38,36 +33,23 @@ public final class KeysBench implements IntSupplier
     /** The length of a sealed HMAC key. */
     private static final int SEALED_LENGTH = 167;
 
-    private final CommandSpec spec;
     private final KeysOptions options;
-    private final SourceTree sources = SourceTree.find();
-    private final Instance instance;
     private final Random random = new Random(1);
     private int count;
 
     public KeysBench(final CommandSpec spec, final KeysOptions options)
     {
-        this.spec = spec;
+        super(spec, "keys");
         this.options = options;
-        this.instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-keys"));
     }
 
     @Override
     public int getAsInt()
     {
-        options.sizes().forEach((size) -> requireRange("--keys", size));
-        requireRange("--samples", options.samples());
-        new TemporaryExchange(sources, instance).use(
-            InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), this::run);
+        options.sizes().forEach((size) -> requireRange("--keys", size, MAX_KEYS));
+        requireRange("--samples", options.samples(), MAX_KEYS);
+        withExchange(InstanceSettings.Profile.FAST, this::run);
         return 0;
-    }
-
-    private void requireRange(final String option, final int value)
-    {
-        if (value < 1 || value > MAX_KEYS)
-        {
-            throw new ParameterException(spec.commandLine(), option + " must be 1 to " + MAX_KEYS + ", not " + value);
-        }
     }
 
     private boolean run(final LocalExchange exchange)
@@ -84,10 +66,9 @@ public final class KeysBench implements IntSupplier
             }
             final int before = count;
             final long[] durationsNs = create(http);
-            spec.commandLine().getOut().println(String.format(
-                Locale.ROOT, "with %,d keys, a new key takes %.2f ms at the median, %.2f ms at p99, %.2f ms at most",
+            print("with %,d keys, a new key takes %.2f ms at the median, %.2f ms at p99, %.2f ms at most",
                 before, durationsNs[options.samples() / 2] / 1e6, durationsNs[(int)(options.samples() * 0.99)] / 1e6,
-                durationsNs[options.samples() - 1] / 1e6));
+                durationsNs[options.samples() - 1] / 1e6);
         }
         return true;
     }

@@ -1,16 +1,15 @@
 package io.lockstep.deploy.command.audit;
 
+import io.lockstep.deploy.command.BridgeToolCommand;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,11 +60,8 @@ public final class VerifyCommand implements Callable<Integer>
     {
         final Instance instance = instanceOption.instance();
         instance.settings();
-        if (!Files.exists(instance.config("bridge.properties")))
-        {
-            throw new CommandFailure("the bridge never ran in " + instance.dir() +
-                "; " + instance.adviceToStart("up"));
-        }
+        // Fails if the bridge never ran.
+        BridgeToolCommand.configuration(instance);
         final ExchangeParts parts = new ExchangeParts(SourceTree.find(), instance);
         return Foreground.run("verify", new ProcessBuilder(parts.verifyCommand(options()))
             .directory(instance.dir().toFile())

@@ -12,7 +12,6 @@ import picocli.CommandLine.Unmatched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The {@code load} command: runs the load client with an instance's endpoints and keys, and passes on other options.
@@ -29,8 +28,6 @@ import java.util.concurrent.TimeUnit;
         "  deploy/lockstep load --find-max --rate 2000 --duration 60"})
 public final class LoadCommand implements Callable<Integer>
 {
-    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
-
     @Mixin
     private InstanceOption instanceOption;
 
@@ -42,7 +39,6 @@ public final class LoadCommand implements Callable<Integer>
     {
         final Instance instance = instanceOption.instance();
         final ExchangeParts parts = new ExchangeParts(SourceTree.find(), instance);
-        return Foreground.run(
-            "load", new ProcessBuilder(parts.loadCommand(loadOptions)).inheritIO(), TIMEOUT_MS);
+        return Foreground.attached("load", parts.loadCommand(loadOptions));
     }
 }

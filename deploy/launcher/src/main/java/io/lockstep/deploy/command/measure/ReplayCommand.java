@@ -9,7 +9,6 @@ import picocli.CommandLine.Unmatched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The {@code replay} command: runs another engine's command file through the core, in a child JVM that parses the
@@ -21,15 +20,13 @@ import java.util.concurrent.TimeUnit;
         "one, and time it. See replay --help.")
 public final class ReplayCommand implements Callable<Integer>
 {
-    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
-
     @Unmatched
     private final List<String> arguments = new ArrayList<>();
 
     @Override
     public Integer call()
     {
-        return Foreground.run("replay", new ProcessBuilder(ToolCommandFactory.engines(
-            SourceTree.find(), "io.lockstep.benchmarks.replay.Replay", arguments)).inheritIO(), TIMEOUT_MS);
+        return Foreground.attached("replay",
+            ToolCommandFactory.engines(SourceTree.find(), "io.lockstep.benchmarks.replay.Replay", arguments));
     }
 }

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 
 /** The {@code backup} command: copies the running nodes' data into a directory. */
 @Command(
@@ -33,8 +32,6 @@ import java.util.concurrent.TimeUnit;
         "Exit codes: 0 the backup is complete, 1 it is not, 2 usage error."})
 public final class BackupCommand implements Callable<Integer>
 {
-    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
-
     @Mixin
     private InstanceOption instanceOption;
 
@@ -58,7 +55,7 @@ public final class BackupCommand implements Callable<Integer>
         final Instance instance = instanceOption.instance();
         instance.settings();
         final ExchangeParts parts = new ExchangeParts(SourceTree.find(), instance);
-        return Foreground.run("backup", new ProcessBuilder(command(parts)).inheritIO(), TIMEOUT_MS);
+        return Foreground.attached("backup", command(parts));
     }
 
     private List<String> command(final ExchangeParts parts)

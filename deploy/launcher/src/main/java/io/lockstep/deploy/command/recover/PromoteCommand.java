@@ -24,7 +24,6 @@ import picocli.CommandLine.Spec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The {@code promote} command: turns a standby's copy into an exchange, by way of a restore. */
@@ -43,8 +42,6 @@ import java.util.stream.Stream;
         "Exit codes: 0 done, 1 failure, 2 usage error."})
 public final class PromoteCommand implements Callable<Integer>
 {
-    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
-
     @Spec
     private CommandSpec spec;
 
@@ -113,7 +110,7 @@ public final class PromoteCommand implements Callable<Integer>
     {
         final List<String> command = ToolCommandFactory.node(SourceTree.find(),
             "io.lockstep.node.standby.StandbyPromoter", Stream.of(arguments).map(Path::toString).toList());
-        if (0 != Foreground.run("promote", new ProcessBuilder(command).inheritIO(), TIMEOUT_MS))
+        if (0 != Foreground.attached("promote", command))
         {
             throw new CommandFailure("the promotion did not finish; remove the cause, and run this command again");
         }

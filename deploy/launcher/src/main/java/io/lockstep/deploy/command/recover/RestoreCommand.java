@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The {@code restore} command: all steps for a local instance, or one step for an exchange on several machines. */
@@ -50,7 +49,6 @@ import java.util.stream.Stream;
         "Exit codes: 0 done, 1 failure, 2 usage error."})
 public final class RestoreCommand implements Callable<Integer>
 {
-    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
     private static final long GATEWAY_PORT = 3001;
     private static final long BRIDGE_PORT = 3011;
 
@@ -85,7 +83,7 @@ public final class RestoreCommand implements Callable<Integer>
     {
         final List<String> command = ToolCommandFactory.node(
             sources, "io.lockstep.node.BackupPreparer", List.of(backup.toString(), target.toString()));
-        if (0 != Foreground.run("restore", new ProcessBuilder(command).inheritIO(), TIMEOUT_MS))
+        if (0 != Foreground.attached("restore", command))
         {
             throw new CommandFailure("the backup was not prepared, and no data has changed");
         }
