@@ -1,10 +1,8 @@
 package io.lockstep.benchmarks.gateway;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.benchmarks.load.LoadInstrument;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.SignedHttpClient;
@@ -22,7 +20,6 @@ import java.util.TreeMap;
 final class BalanceChecker
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final JsonFactory JSON = new JsonFactory();
     private static final Map<Integer, String> CODES = Map.of(
         LoadInstrument.BASE_ASSET_ID, LoadInstrument.BASE_CODE,
         LoadInstrument.QUOTE_ASSET_ID, LoadInstrument.QUOTE_CODE);
@@ -72,29 +69,13 @@ final class BalanceChecker
         return balances;
     }
 
-    private static Map<String, String> read(final String body) throws IOException
+    private static Map<String, String> read(final String body)
     {
         final Map<String, String> shown = new TreeMap<>();
-        try (JsonParser parser = JSON.createParser(body))
+        for (final Object each : (List<?>)Json.asObject(Json.parse(body)).getOrDefault("balances", List.of()))
         {
-            String asset = null;
-            String free = null;
-            for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
-            {
-                if (JsonToken.VALUE_STRING == token && null != parser.currentName())
-                {
-                    switch (parser.currentName())
-                    {
-                        case "asset" -> asset = parser.getText();
-                        case "free" -> free = parser.getText();
-                        case "locked" -> put(shown, asset, free, parser.getText());
-                        default ->
-                        {
-                            // Other fields of the account are ignored.
-                        }
-                    }
-                }
-            }
+            final Map<String, Object> balance = Json.asObject(each);
+            put(shown, (String)balance.get("asset"), (String)balance.get("free"), (String)balance.get("locked"));
         }
         return shown;
     }

@@ -2,7 +2,7 @@ package io.lockstep.deploy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 import io.lockstep.sbe.FeatureLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

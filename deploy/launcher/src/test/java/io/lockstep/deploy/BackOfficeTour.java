@@ -1,6 +1,6 @@
 package io.lockstep.deploy;
 
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 
 import java.io.IOException;
 import java.io.PrintWriter;

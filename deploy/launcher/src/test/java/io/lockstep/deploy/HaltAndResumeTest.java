@@ -6,7 +6,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

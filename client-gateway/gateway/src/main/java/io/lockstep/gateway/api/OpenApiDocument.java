@@ -1,13 +1,11 @@
 package io.lockstep.gateway.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.json.Json;
 
 import java.io.IOException;
-import java.io.StringWriter;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,13 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import static io.lockstep.json.Json.asObject;
+
 /**
  * The OpenAPI document: {@code openapi.json}, and an operation for each route of {@code admin-routes.json}.
  * docs/internals/contributing.md describes the keys of a route.
  */
 public final class OpenApiDocument
 {
-    private static final JsonFactory JSON = new JsonFactory();
     private static final String TEXT = compose();
 
     private OpenApiDocument()
@@ -38,32 +37,23 @@ public final class OpenApiDocument
 
     private static String compose()
     {
-        final StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text).useDefaultPrettyPrinter())
+        final Map<String, Object> document = load("openapi.json");
+        final Map<String, Object> paths = asObject(document.get("paths"));
+        load("admin-routes.json").forEach((name, route) ->
         {
-            final Map<String, Object> document = load("openapi.json");
-            final Map<String, Object> paths = object(document.get("paths"));
-            load("admin-routes.json").forEach((name, route) ->
-            {
-                final String method = name.split(" ")[0].toLowerCase(Locale.ROOT);
-                Stream.of(name.split(" ")[1], (String)object(route).get("alias")).filter(Objects::nonNull).forEach(
-                    (path) -> object(paths.computeIfAbsent(path, (key) -> of()))
-                    .put(method, operation(method, path, object(route))));
-            });
-            write(document, json);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        return text.toString();
+            final String method = name.split(" ")[0].toLowerCase(Locale.ROOT);
+            Stream.of(name.split(" ")[1], (String)asObject(route).get("alias")).filter(Objects::nonNull).forEach(
+                (path) -> asObject(paths.computeIfAbsent(path, (key) -> of()))
+                    .put(method, operation(method, path, asObject(route))));
+        });
+        return Json.write(document);
     }
 
     private static Object operation(final String method, final String path, final Map<String, Object> route)
     {
         final List<Object> parameters = new ArrayList<>();
-        object(route.getOrDefault("parameters", of())).forEach((name, declared) ->
-            parameters.add(parameter(name, object(declared))));
+        asObject(route.getOrDefault("parameters", of())).forEach((name, declared) ->
+            parameters.add(parameter(name, asObject(declared))));
         Stream.of(route.containsKey("page") ? "pageLimit cursor" : "get".equals(method) ? "" : "reason",
             "timestamp recvWindow signature routeSignature").flatMap(Pattern.compile(" ")::splitAsStream)
             .filter((name) -> !name.isEmpty()).forEach((name) -> parameters.add(reference("parameters", name)));
@@ -104,7 +94,7 @@ public final class OpenApiDocument
         if (route.containsKey("applied"))
         {
             final Map<String, Object> fields = of("success", "boolean", "duplicate", "boolean", "eventSeq", "integer");
-            fields.putAll(object(route.get("applied")));
+            fields.putAll(asObject(route.get("applied")));
             return schema(of("fields", fields));
         }
         return schema(route.get("returns"));
@@ -118,12 +108,12 @@ public final class OpenApiDocument
             return Character.isUpperCase(type.charAt(0)) ? reference("schemas", type) :
                 of("type", type.contains("|") ? List.of(type.split("\\|")) : type);
         }
-        if (!object(declared).containsKey("fields"))
+        if (!asObject(declared).containsKey("fields"))
         {
             return declared;
         }
         final Map<String, Object> properties = of();
-        object(object(declared).get("fields")).forEach((name, field) -> properties.put(name, schema(field)));
+        asObject(asObject(declared).get("fields")).forEach((name, field) -> properties.put(name, schema(field)));
         return of("type", "object", "properties", properties, "required", List.copyOf(properties.keySet()),
             "additionalProperties", false);
     }
@@ -143,72 +133,15 @@ public final class OpenApiDocument
         return object;
     }
 
-    @SuppressWarnings("unchecked")
-    private static Map<String, Object> object(final Object value)
+    private static Map<String, Object> load(final String name)
     {
-        return (Map<String, Object>)value;
-    }
-
-    private static Map<String, Object> load(final String name) throws IOException
-    {
-        try (JsonParser json = JSON.createParser(OpenApiDocument.class.getResourceAsStream(name)))
+        try (InputStream file = OpenApiDocument.class.getResourceAsStream(name))
         {
-            json.nextToken();
-            return object(read(json));
+            return asObject(Json.parse(new String(file.readAllBytes(), StandardCharsets.UTF_8)));
         }
-    }
-
-    private static Object read(final JsonParser json) throws IOException
-    {
-        final JsonToken token = json.currentToken();
-        if (JsonToken.START_OBJECT == token)
+        catch (final IOException ex)
         {
-            final Map<String, Object> object = of();
-            while (JsonToken.END_OBJECT != json.nextToken())
-            {
-                final String name = json.currentName();
-                json.nextToken();
-                object.put(name, read(json));
-            }
-            return object;
-        }
-        if (JsonToken.START_ARRAY == token)
-        {
-            final List<Object> array = new ArrayList<>();
-            while (JsonToken.END_ARRAY != json.nextToken())
-            {
-                array.add(read(json));
-            }
-            return array;
-        }
-        return token.isNumeric() ? json.getNumberValueExact() :
-            token.isBoolean() ? (Object)json.getBooleanValue() : json.getValueAsString();
-    }
-
-    private static void write(final Object value, final JsonGenerator json) throws IOException
-    {
-        if (value instanceof Map<?, ?> object)
-        {
-            json.writeStartObject();
-            for (final Map.Entry<?, ?> field : object.entrySet())
-            {
-                json.writeFieldName((String)field.getKey());
-                write(field.getValue(), json);
-            }
-            json.writeEndObject();
-        }
-        else if (value instanceof List<?> array)
-        {
-            json.writeStartArray();
-            for (final Object element : array)
-            {
-                write(element, json);
-            }
-            json.writeEndArray();
-        }
-        else
-        {
-            json.writeObject(value);
+            throw new UncheckedIOException(ex);
         }
     }
 }

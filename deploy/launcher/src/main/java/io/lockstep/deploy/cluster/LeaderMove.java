@@ -1,9 +1,9 @@
 package io.lockstep.deploy.cluster;
 
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.json.Json;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.SettingsException;
 import java.io.IOException;
@@ -161,7 +161,7 @@ public final class LeaderMove
 
     private Map<String, Object> status(final int node)
     {
-        return Json.object(get(node, "/status"));
+        return get(node, "/status").fields();
     }
 
     private StatusPageClient.Answer get(final int node, final String path)

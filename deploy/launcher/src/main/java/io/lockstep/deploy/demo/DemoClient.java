@@ -2,9 +2,9 @@ package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.cluster.GatewayJsonClient.Reply;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.cluster.GatewayJsonClient.Reply;
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.lockstep.deploy.demo;
 
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.TopicReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import io.lockstep.json.Json;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;

@@ -1,8 +1,8 @@
 package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.cluster.GatewayJsonClient;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import java.net.URI;
 import java.nio.file.Path;
@@ -72,6 +72,6 @@ public record RemoteSmokeTarget(URI gateway, List<String> processes, Path keys) 
 
     private Stream<Map<String, Object>> statuses()
     {
-        return pages("/status").values().stream().map(Json::object);
+        return pages("/status").values().stream().map(StatusPageClient.Answer::fields);
     }
 }

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.cluster.GatewayJsonClient.Reply;
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class SmokeScenario
         DemoContext.agreedStateHash(checks, desk, () ->
         {
             final Map<String, Map<String, Object>> nodes = new LinkedHashMap<>();
-            site.pages("/status").forEach((process, page) -> nodes.put(process, Json.object(page)));
+            site.pages("/status").forEach((process, page) -> nodes.put(process, page.fields()));
             // The gateway and the bridge have no state hash.
             nodes.values().removeIf((status) -> !status.isEmpty() && !status.containsKey("stateHash"));
             return nodes;

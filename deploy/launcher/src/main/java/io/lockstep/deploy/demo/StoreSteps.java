@@ -1,7 +1,7 @@
 package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.demo.DemoStoreReader.Event;
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 import io.lockstep.sbe.event.TradeDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

@@ -10,7 +10,7 @@ import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;

@@ -1,12 +1,12 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
+import io.lockstep.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +51,7 @@ public final class ClusterPoller
     {
         final StatusPageClient.Answer ready = StatusPageClient.get(process.uri(), "/readyz", UnverifiedTls::apply);
         final Map<String, Object> page = 0 == ready.code() ? Map.of() :
-            Json.object(StatusPageClient.get(process.uri(), "/status", UnverifiedTls::apply));
+            StatusPageClient.get(process.uri(), "/status", UnverifiedTls::apply).fields();
         return new SystemStatus.Entry(
             process.name(), process.host(), 0, process.uri().getPort(), reason(process, ready, page), page, true);
     }

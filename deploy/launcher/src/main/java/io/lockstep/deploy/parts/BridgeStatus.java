@@ -1,6 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.json.Json;
 import java.util.Arrays;
 import java.util.Map;
 
@@ -18,7 +19,7 @@ public final class BridgeStatus
     public long[] storedSeqs(final String... sinks)
     {
         final Map<String, Object> page =
-            Json.object(StatusPageClient.get(instance.settings().ports().bridge(), "/status"));
+            StatusPageClient.get(instance.settings().ports().bridge(), "/status").fields();
         return Arrays.stream(sinks).mapToLong((sink) ->
             Json.asObject(page.get(sink)).get("eventSeq") instanceof Number number ? number.longValue() : 0).toArray();
     }

@@ -23,7 +23,7 @@ public final class NodeStatusClient
     public Map<String, Object> of(final int node)
     {
         final PortLayout ports = instance.settings().ports();
-        return Json.object(StatusPageClient.get(ports.nodeHost(node), ports.nodeHttp(node), "/status"));
+        return StatusPageClient.get(ports.nodeHost(node), ports.nodeHttp(node), "/status").fields();
     }
 
     /** The leader's node id, or {@link #NO_LEADER}. */

@@ -1,10 +1,13 @@
 package io.lockstep.deploy.parts;
 
+import io.lockstep.json.Json;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +26,18 @@ public final class StatusPageClient
      */
     public record Answer(int code, String body)
     {
+        /** The fields of a status page; empty unless the response is a 200 with a JSON object. */
+        public Map<String, Object> fields()
+        {
+            try
+            {
+                return 200 == code ? Json.asObject(Json.parse(body)) : Map.of();
+            }
+            catch (final IllegalArgumentException ex)
+            {
+                return Map.of();
+            }
+        }
     }
 
     private StatusPageClient()

@@ -5,6 +5,7 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.Readiness;
 import io.lockstep.deploy.process.Supervisor;
+import io.lockstep.json.Json;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,7 +71,7 @@ public final class SystemStatus
             final String reason = !wanted ? "left out" :
                 pid.isEmpty() ? "not running" : readiness(instance, name, port).reasonNotReady();
             final Map<String, Object> page = pid.isPresent() && ours ?
-                Json.object(StatusPageClient.get(port, "/status")) : Map.of();
+                StatusPageClient.get(port, "/status").fields() : Map.of();
             entries.add(new Entry(name, "", pid.orElse(0), port, reason, page, wanted));
         }
     }

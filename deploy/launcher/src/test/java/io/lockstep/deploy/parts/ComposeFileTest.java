@@ -5,6 +5,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.json.Json;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,8 +1,9 @@
 package io.lockstep.deploy.released;
 
+import io.lockstep.json.Json;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lockstep.deploy.parts.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lockstep.deploy.demo.HttpApi;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.json.Json;
 import io.lockstep.sbe.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;

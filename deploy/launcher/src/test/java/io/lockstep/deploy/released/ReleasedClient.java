@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lockstep.deploy.demo.HttpApi;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

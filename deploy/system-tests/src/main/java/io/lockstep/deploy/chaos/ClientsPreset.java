@@ -8,13 +8,13 @@ import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.checker.ClientWorkload;
 import io.lockstep.deploy.command.measure.ChaosOptions;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.json.Json;
 import picocli.CommandLine.Model.CommandSpec;
 
 import java.util.Random;
@@ -79,7 +79,7 @@ final class ClientsPreset extends Preset
         exchange.startBridge(QUICK_COMPILER);
         final int port = instance.settings().ports().bridge();
         if (!Await.until(Await.TIMEOUT_MS, () -> "RUNNING".equals(
-            Json.asObject(Json.object(StatusPageClient.get(port, "/status")).get("operations")).get("state"))))
+            Json.asObject(StatusPageClient.get(port, "/status").fields().get("operations")).get("state"))))
         {
             throw new CommandFailure(
                 "the bridge is not consuming balance.operations; see " + instance.log(Instance.BRIDGE));

@@ -4,8 +4,8 @@ import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.checker.Markets;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 
 import java.net.HttpURLConnection;

@@ -2,10 +2,10 @@ package io.lockstep.deploy.chaos;
 
 import io.lockstep.deploy.chaos.topology.Store;
 import io.lockstep.deploy.chaos.topology.Topology;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.json.Json;
 
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.checker;
 
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 import io.lockstep.sbe.common.OrderStatus;
 
 import java.math.BigDecimal;

@@ -1,8 +1,8 @@
 package io.lockstep.deploy.checker;
 
 import io.lockstep.deploy.chaos.topology.Endpoints;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.AsyncConnection;
 import io.lockstep.tools.RequestSigner;

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.monitoring;
 
 import ch.qos.logback.core.joran.spi.JoranException;
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 import io.lockstep.settings.testing.ManualTable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

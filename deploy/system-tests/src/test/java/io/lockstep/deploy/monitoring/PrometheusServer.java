@@ -2,8 +2,8 @@ package io.lockstep.deploy.monitoring;
 
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.PortLayout;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.json.Json;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.admin;
 
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.SignedHttpClient;
 

@@ -1,9 +1,9 @@
 package io.lockstep.deploy.command.admin;
 
 import io.lockstep.deploy.hosts.Role;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.json.Json;
 import io.lockstep.sbe.FeatureLevel;
 
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command.bots;
 
 import io.lockstep.deploy.command.TextTable;
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 
 import java.io.PrintWriter;
 import java.util.List;

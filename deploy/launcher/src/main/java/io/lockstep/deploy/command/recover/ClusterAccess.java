@@ -6,7 +6,6 @@ import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.command.OperatorName;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.ExchangeParts;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.CommandFailure;
@@ -58,7 +57,7 @@ final class ClusterAccess
     {
         final List<Endpoint> archives = bridge.get("cluster.archives", Rule.endpoints());
         return archives.stream()
-            .map((node) -> Json.object(StatusPageClient.get(node.host(), node.port() + STATUS_PORT_OFFSET, "/status")))
+            .map((node) -> StatusPageClient.get(node.host(), node.port() + STATUS_PORT_OFFSET, "/status").fields())
             .filter((status) -> "LEADER".equals(status.get("role"))).findFirst()
             .orElseThrow(() -> new CommandFailure("no node reports to be the leader at /status on its base port + 6; " +
                 "start the nodes, or wait for their election"));

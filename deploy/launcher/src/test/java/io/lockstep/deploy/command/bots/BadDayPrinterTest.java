@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.bots;
 
-import io.lockstep.deploy.parts.Json;
+import io.lockstep.json.Json;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -3,10 +3,10 @@ package io.lockstep.deploy.chaos.fault;
 import io.lockstep.deploy.chaos.topology.TestClocks;
 import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.json.Json;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package io.lockstep.deploy.chaos.topology;
 
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.Json;
 import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.json.Json;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -131,7 +131,7 @@ public abstract class Topology implements AutoCloseable
     /** The last eventSeq that each sink of the bridge has stored; 0 if unknown. */
     public final long[] storedSeqs(final String... sinks)
     {
-        final Map<String, Object> page = Json.object(StatusPageClient.get(bridgePage(), "/status"));
+        final Map<String, Object> page = StatusPageClient.get(bridgePage(), "/status").fields();
         return Arrays.stream(sinks)
             .mapToLong((sink) -> Math.max(0, Json.number(Json.asObject(page.get(sink)).get("eventSeq")))).toArray();
     }
@@ -140,7 +140,7 @@ public abstract class Topology implements AutoCloseable
 
     private Map<String, Object> page(final String process)
     {
-        return Json.object(StatusPageClient.get(statusPages().get(process), "/status"));
+        return StatusPageClient.get(statusPages().get(process), "/status").fields();
     }
 
     /** The leader of the highest term, or {@link #NO_LEADER}. A deposed leader may not yet know of its successor. */

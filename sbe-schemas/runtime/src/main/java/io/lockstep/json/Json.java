@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -50,23 +50,6 @@ public final class Json
         catch (final IOException ex)
         {
             throw new IllegalArgumentException(ex.getMessage(), ex);
-        }
-    }
-
-    /** The fields of a status page; empty unless the response is a 200 with a JSON object. */
-    public static Map<String, Object> object(final StatusPageClient.Answer answer)
-    {
-        if (200 != answer.code())
-        {
-            return Map.of();
-        }
-        try
-        {
-            return asObject(parse(answer.body()));
-        }
-        catch (final IllegalArgumentException ex)
-        {
-            return Map.of();
         }
     }
 
