@@ -3,10 +3,7 @@ package io.lockstep.settlement.loss;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.AuditChanges;
 import io.lockstep.projection.Instrument;
-import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
-import io.lockstep.sbe.event.CommandAttributedDecoder;
-import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.settlement.export.TimestampFormatter;
 import io.lockstep.settlement.export.TradeRecordMapper;
 
@@ -55,22 +52,35 @@ final class ChangeLister
             reason = "";
         }
         OrderTouch.of(event).forEach((order) -> order(event, order));
-        switch (event.templateId())
+        final Runnable listing = switch (event.type())
         {
-            case CommandAttributedDecoder.TEMPLATE_ID ->
+            case COMMAND_ATTRIBUTED -> () ->
             {
                 requestedBy = event.attribution().requestedBy();
                 reason = event.attribution().reason();
-            }
-            case BalanceChangedDecoder.TEMPLATE_ID -> movement(event, event.balance());
-            case TradeDecoder.TEMPLATE_ID ->
+            };
+            case BALANCE_CHANGED -> () -> movement(event, event.balance());
+            case TRADE -> () ->
             {
                 files.line(TRADES, TradeRecordMapper.line(event, names.referenceData()));
                 counts.merge(TRADES, 1L, Long::sum);
                 highestTradeId = Math.max(highestTradeId, event.trade().tradeId());
-            }
-            default -> change(event, AuditChanges.describe(event, names.referenceData()));
-        }
+            };
+            case ACCOUNT_CREATED -> () ->
+            {
+                highestAccountId = Math.max(highestAccountId, event.account().accountId());
+                change(event);
+            };
+            // Beside their orders, these are listed if the audit trail shows them.
+            case GENESIS_RECORDED, ASSET_CREATED, INSTRUMENT_CREATED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED,
+                ORDER_CLOSED, COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, ACCOUNT_CHANGED,
+                INSTRUMENT_STATUS_CHANGED, INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_MOVED, ORDER_LIST_CREATED,
+                ORDER_HOLD_RAISED, ORDER_PENDING, ORDER_RATES_CHANGED, ORDER_RENAMED, ORDER_FOLLOWING, CLOSURE_CHANGED,
+                APPROVAL_RULE_CHANGED, APPROVAL_CHANGED, ORDER_OPTIONS_SET, ORDER_PEGGED, SELF_TRADE_PREVENTED,
+                CANCEL_REQUESTED, ORDER_LIMITS_CHANGED, API_KEY_CHANGED, API_KEY_REVOKED, LISTEN_KEY_CHANGED,
+                SKIPPABLE -> () -> change(event);
+        };
+        listing.run();
     }
 
     private void movement(final EventView event, final BalanceChangedDecoder it)
@@ -92,12 +102,9 @@ final class ChangeLister
             decimal(it.quantity(), instrument.quantityScale()));
     }
 
-    private void change(final EventView event, final Map<String, Object> change)
+    private void change(final EventView event)
     {
-        if (AccountCreatedDecoder.TEMPLATE_ID == event.templateId())
-        {
-            highestAccountId = Math.max(highestAccountId, event.account().accountId());
-        }
+        final Map<String, Object> change = AuditChanges.describe(event, names.referenceData());
         if (null != change)
         {
             final String details = change.entrySet().stream()

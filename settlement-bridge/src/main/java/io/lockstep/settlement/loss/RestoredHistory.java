@@ -3,17 +3,7 @@ package io.lockstep.settlement.loss;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.ClosureReason;
-import io.lockstep.sbe.event.AccountCreatedDecoder;
-import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
-import io.lockstep.sbe.event.ClosureChangedDecoder;
-import io.lockstep.sbe.event.CommandAttributedDecoder;
-import io.lockstep.sbe.event.CommandRejectedDecoder;
-import io.lockstep.sbe.event.GenesisRecordedDecoder;
-import io.lockstep.sbe.event.InstrumentCreatedDecoder;
-import io.lockstep.sbe.event.OrderAcceptedDecoder;
-import io.lockstep.sbe.event.OrderPendingDecoder;
-import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.settlement.export.EventReplayer;
 import io.lockstep.settlement.export.RecordedEvent;
 import org.agrona.CloseHelper;
@@ -72,6 +62,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     private static final int HIGHEST_ORDER_ID = 2;
     private static final int MOVEMENT = 3;
     private static final int FIELDS = 4;
+    private static final Runnable NOTHING = () -> {};
 
     private final Path directory;
     private final Source source;
@@ -215,30 +206,34 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     private void learn(final RecordedEvent event)
     {
         final EventView view = event.view();
-        switch (view.templateId())
+        final Runnable lesson = switch (view.type())
         {
-            case GenesisRecordedDecoder.TEMPLATE_ID ->
+            case GENESIS_RECORDED -> () ->
             {
                 chainId = view.genesis().chainId();
                 accountIds.add(view.genesis().revenueAccountId());
-            }
-            case AssetCreatedDecoder.TEMPLATE_ID, InstrumentCreatedDecoder.TEMPLATE_ID -> creations.add(event.bytes());
-            case AccountCreatedDecoder.TEMPLATE_ID -> accountIds.add(view.account().accountId());
-            case OrderAcceptedDecoder.TEMPLATE_ID -> order(view.accepted().orderId());
-            case OrderPendingDecoder.TEMPLATE_ID -> order(view.pending().orderId());
-            case OrderReplacedDecoder.TEMPLATE_ID -> order(view.replaced().orderId());
-            case CommandAttributedDecoder.TEMPLATE_ID -> attributedReason = view.attribution().reason();
-            case CommandRejectedDecoder.TEMPLATE_ID -> attributedReason = null;
-            case ClosureChangedDecoder.TEMPLATE_ID ->
+            };
+            case ASSET_CREATED, INSTRUMENT_CREATED -> () -> creations.add(event.bytes());
+            case ACCOUNT_CREATED -> () -> accountIds.add(view.account().accountId());
+            case ORDER_ACCEPTED -> () -> order(view.accepted().orderId());
+            case ORDER_PENDING -> () -> order(view.pending().orderId());
+            case ORDER_REPLACED -> () -> order(view.replaced().orderId());
+            case COMMAND_ATTRIBUTED -> () -> attributedReason = view.attribution().reason();
+            case COMMAND_REJECTED -> () -> attributedReason = null;
+            case CLOSURE_CHANGED -> () ->
             {
                 closure = view.closure().reason();
                 idFloorsBySeq.put(lastSeq, view.closure().idFloor());
-            }
-            default ->
-            {
-                // The tools need only the hash and the time of other events.
-            }
-        }
+            };
+            // The tools need only what the index has of these.
+            case BALANCE_CHANGED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, TRADE, STATE_HASH_TAKEN,
+                ACCOUNT_CHANGED, INSTRUMENT_STATUS_CHANGED, INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_MOVED,
+                ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_RATES_CHANGED, ORDER_RENAMED, ORDER_FOLLOWING,
+                APPROVAL_RULE_CHANGED, APPROVAL_CHANGED, ORDER_OPTIONS_SET, ORDER_PEGGED, SELF_TRADE_PREVENTED,
+                CANCEL_REQUESTED, ORDER_LIMITS_CHANGED, API_KEY_CHANGED, API_KEY_REVOKED, LISTEN_KEY_CHANGED,
+                SKIPPABLE -> NOTHING;
+        };
+        lesson.run();
         if (0 != view.header().lastOfCommand() && null != attributedReason)
         {
             if (attributedReason.startsWith(CorrectionApplier.REASON_PREFIX))
