@@ -82,7 +82,7 @@ public final class GatewayServer implements AutoCloseable
      */
     public GatewayServer(final GatewayConfiguration configuration) throws IOException
     {
-        final ApiKeyFile keyFile = ApiKeyFile.load(configuration.apiKeysFile());
+        final ApiKeyFile keyFile = ApiKeyFile.load(configuration.apiKeysFile(), configuration.modelFile());
         final SslContext tls = tlsOf(configuration);
         final FixConfiguration fix = configuration.fix();
         final SslContext fixTls = tlsOf(fix.certificateFile(), fix.keyFile());

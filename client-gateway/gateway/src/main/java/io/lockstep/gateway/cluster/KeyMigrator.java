@@ -139,7 +139,12 @@ public final class KeyMigrator
         {
             return;
         }
-        reconciler.recordNewKeys(keys.allSealed(), keys::sealed);
+        final long withoutLine = reconciler.recordNewKeys();
+        if (withoutLine > 0)
+        {
+            LOGGER.warn("{} imported API keys have no line in api.keys.file, and stay valid. To end one, run: " +
+                "lockstep admin revoke-key KEY", withoutLine);
+        }
         try
         {
             for (final KeyDigest digest : keys.isReplicated() ? reconciler.unsettled() : List.<KeyDigest>of())
@@ -154,10 +159,21 @@ public final class KeyMigrator
         }
         finally
         {
-            // A key whose edit has not arrived is rejected, so the others need not wait for it.
+            flushAndAdmit(reconciler);
+        }
+    }
+
+    /** A key whose edit has not arrived is rejected, so the others need not wait for it, nor for a writable journal. */
+    private void flushAndAdmit(final KeyFileReconciler reconciler) throws IOException
+    {
+        try
+        {
+            reconciler.flush();
+        }
+        finally
+        {
             keys.onReconciled();
         }
-        reconciler.flush();
     }
 
     /** Returns whether it has sent a command. */

@@ -82,16 +82,23 @@ public final class ApiKeyFile
         this.file = file;
     }
 
+    /** As {@link #load(Path, Path)}, with no other place for the journal. */
+    public static ApiKeyFile load(final Path file) throws IOException
+    {
+        return load(file, file);
+    }
+
     /**
      * Loads the keys. A missing file means no keys.
      *
+     * @param modelFile the journal is kept beside it if it cannot be written beside the key file.
      * @throws SettingsException for an invalid line, which it names.
      * @throws IllegalArgumentException if the file is accessible to users other than its owner.
      */
-    public static ApiKeyFile load(final Path file) throws IOException
+    public static ApiKeyFile load(final Path file, final Path modelFile) throws IOException
     {
         final ApiKeyFile keyFile = new ApiKeyFile(file);
-        keyFile.journal = new KeyFileJournal(file);
+        keyFile.journal = new KeyFileJournal(Path.of(file + ".journal"), Path.of(modelFile + ".journal"));
         if (!Files.exists(file))
         {
             return keyFile;
@@ -198,7 +205,7 @@ public final class ApiKeyFile
         return byDigest.get(digest);
     }
 
-    /** A live view of the keys. */
+    /** A live view of the keys, in the order of their import, on which {@link DeletedKeyFinder} relies. */
     public Collection<ApiKey> unordered()
     {
         return Collections.unmodifiableCollection(keys.values());

@@ -58,7 +58,7 @@ public final class ApiKeyStore
         this.sealer = sealer;
         this.replica = replica;
         this.maxAgeNs = maxAgeNs;
-        reconciler = null == replica || null == file.journal() ? null : new KeyFileReconciler(file, sealer);
+        reconciler = null == replica || null == file.journal() ? null : new KeyFileReconciler(file, sealer, replica);
         isReconciled = null == reconciler;
         file.whenVoid((old) -> voidListeners.forEach((listener) -> listener.accept(old)));
         if (null != replica)

@@ -29,15 +29,18 @@ final class KeyFileJournal
     private static final Pattern LINE = Pattern.compile(
         "[0-9a-f]{" + KeyDigest.HEX_LENGTH + "}(( [0-9a-f]{16}){" + KeyAttribute.values().length + "})?");
 
-    private final Path path;
+    private final Path sparePath;
     private final Map<KeyDigest, List<List<Long>>> histories = new ConcurrentHashMap<>();
     private final StringBuilder unwritten = new StringBuilder();
     private final boolean isNew;
+    private volatile Path path;
     private boolean mayCreate;
 
-    KeyFileJournal(final Path keyFile) throws IOException
+    /** @param sparePath takes over for good once the usual path cannot be written. */
+    KeyFileJournal(final Path usualPath, final Path sparePath) throws IOException
     {
-        path = Path.of(keyFile + ".journal");
+        this.sparePath = sparePath;
+        path = Files.exists(sparePath) ? sparePath : usualPath;
         isNew = !Files.exists(path);
         mayCreate = isNew;
         if (!isNew)
@@ -107,32 +110,52 @@ final class KeyFileJournal
     synchronized void flush() throws IOException
     {
         final boolean exists = Files.exists(path);
-        if (!exists && mayCreate)
+        try
         {
-            create();
+            if (!exists && mayCreate)
+            {
+                create(path, "");
+            }
+            else if (exists && !unwritten.isEmpty())
+            {
+                // The newline ends a torn line.
+                Files.writeString(path, "\n" + unwritten, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+            }
         }
-        else if (exists && !unwritten.isEmpty())
+        catch (final IOException ex)
         {
-            // The newline ends a torn line.
-            Files.writeString(path, "\n" + unwritten, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+            moveToSparePath(exists, ex);
         }
         // Later lines alone would make a journal that lacks keys.
         mayCreate = false;
         unwritten.setLength(0);
     }
 
-    private void create()
+    private void moveToSparePath(final boolean exists, final IOException cause) throws IOException
     {
         try
         {
-            ApiKeyFile.write(
-                path, unwritten.toString().getBytes(StandardCharsets.US_ASCII),
-                "." + ProcessHandle.current().pid() + ".new");
+            create(sparePath, exists ? Files.readString(path, StandardCharsets.ISO_8859_1) + '\n' : "");
+            LOGGER.info("the key file's journal is now {}: {}", sparePath, cause.toString());
+            path = sparePath;
         }
         catch (final IOException ex)
         {
-            LOGGER.warn("cannot create {}, so a key that is edited in the key file will be rejected instead of " +
-                "changed; make the folder writable: {}", path, ex.toString());
+            final String text = "cannot write the key file's journal as " + path + " or " + sparePath +
+                "; set model.file to a file in a writable folder";
+            if (exists)
+            {
+                throw new IOException(text, ex);
+            }
+            LOGGER.warn("{}. Until then, end a key with lockstep admin revoke-key, not in the file: {}", text,
+                ex.toString());
         }
+    }
+
+    private void create(final Path file, final String earlierLines) throws IOException
+    {
+        ApiKeyFile.write(
+            file, (earlierLines + unwritten).getBytes(StandardCharsets.ISO_8859_1),
+            "." + ProcessHandle.current().pid() + ".new");
     }
 }

@@ -4,16 +4,14 @@ import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Decides what an edit of the key file means for a key that the cluster has. It is a three-way merge of the file, the
- * cluster's key, and the file's earlier state in the journal. So a stale file that nobody edits changes nothing, except
+ * cluster's key, and the file's earlier state in the journal. So an unedited stale file changes nothing, except
  * that it may withdraw a permission. Thread-safe.
  */
 public final class KeyFileReconciler
@@ -26,6 +24,7 @@ public final class KeyFileReconciler
     private final ApiKeyFile file;
     private final KeyFileJournal journal;
     private final KeySealer sealer;
+    private final KeyReplica replica;
     /** The file's keys that need no more work. From then on they follow the cluster. */
     private final Map<KeyDigest, ApiKey> settled = new ConcurrentHashMap<>();
     private volatile boolean hasBegun;
@@ -51,11 +50,12 @@ public final class KeyFileReconciler
     {
     }
 
-    KeyFileReconciler(final ApiKeyFile file, final KeySealer sealer)
+    KeyFileReconciler(final ApiKeyFile file, final KeySealer sealer, final KeyReplica replica)
     {
         this.file = file;
         this.journal = file.journal();
         this.sealer = sealer;
+        this.replica = replica;
         file.whenVoid((old) ->
         {
             if (null == journal.history(old.digest()))
@@ -66,47 +66,44 @@ public final class KeyFileReconciler
     }
 
     /**
-     * Journals the keys that the cluster does not have yet, and those in doubt. Call it before importing a key, and
-     * only while the cluster's records are up to date. It blocks.
+     * Journals the keys that the cluster does not have yet, and those in doubt. Call it only while the cluster's
+     * records are up to date, and {@link #flush} before importing a key.
+     *
+     * @return at the first call without a journal, the number of imported keys that stay valid without a line; else 0.
      */
-    public void recordNewKeys(final Collection<SealedKey> records, final Function<KeyDigest, SealedKey> recordOf)
-        throws IOException
+    public long recordNewKeys()
     {
+        long withoutLine = 0;
         if (!hasBegun)
         {
-            doubtIfFileWasLost(recordOf);
-            records.stream().filter(this::mayHaveBeenDeleted).map(SealedKey::digest).forEach(journal::recordDoubt);
+            withoutLine = journal.isNew() ? doubtDeletedKeys() : 0;
+            doubtIfFileWasLost();
             hasBegun = true;
         }
         file.unordered().stream()
-            .filter((key) -> null == journal.history(key.digest()) && null == recordOf.apply(key.digest()))
+            .filter((key) -> null == journal.history(key.digest()) && null == replica.sealedKeys().find(key.digest()))
             .forEach(journal::record);
-        journal.flush();
+        return withoutLine;
     }
 
-    private void doubtIfFileWasLost(final Function<KeyDigest, SealedKey> recordOf)
+    private long doubtDeletedKeys()
+    {
+        final List<SealedKey> records = replica.sealedKeys().oldestFirst();
+        new DeletedKeyFinder(file, sealer, records).find().forEach(journal::recordDoubt);
+        return records.stream().filter((key) -> !key.isRevoked() && !key.wasIssuedByApi())
+            .filter((key) -> null == file.find(key.digest()) && null == journal.history(key.digest())).count();
+    }
+
+    private void doubtIfFileWasLost()
     {
         final List<KeyDigest> deleted = journal.digests().stream()
             .filter((digest) -> null == file.find(digest) && !journal.history(digest).isEmpty())
-            .filter((digest) -> !isRevoked(recordOf.apply(digest))).toList();
+            .filter((digest) -> !isRevoked(replica.sealedKeys().find(digest))).toList();
         if (deleted.size() > MAX_DELETED_KEYS ||
             journal.digests().stream().allMatch((digest) -> null == file.find(digest)))
         {
             deleted.forEach(journal::recordDoubt);
         }
-    }
-
-    /** Without a journal, a key that was deleted from this file looks like one of another gateway's file. */
-    private boolean mayHaveBeenDeleted(final SealedKey sealed)
-    {
-        return journal.isNew() && !hasBegun && !sealed.isRevoked() && !wasIssuedByApi(sealed) &&
-            null == file.find(sealed.digest());
-    }
-
-    /** An import names no issuer, and nor does a key that rotates itself, which shows only until its next change. */
-    private static boolean wasIssuedByApi(final SealedKey sealed)
-    {
-        return !sealed.issuedBy().isEmpty() || sealed.version() == sealed.issuedTimeNs();
     }
 
     private static boolean isRevoked(final SealedKey sealed)
@@ -155,7 +152,7 @@ public final class KeyFileReconciler
         return decision;
     }
 
-    /** Makes the results of {@link #reconcile} durable. It blocks. */
+    /** Makes the results of {@link #recordNewKeys} and {@link #reconcile} durable. It blocks. */
     public void flush() throws IOException
     {
         journal.flush();
@@ -177,8 +174,8 @@ public final class KeyFileReconciler
 
     private Decision decideAbsent(final KeyDigest digest, final SealedKey sealed)
     {
-        // In this order, because the first pass journals the doubt before it ends it.
-        final boolean isInDoubt = null != sealed && mayHaveBeenDeleted(sealed);
+        // Without a journal, only the first pass tells. In this order, because it journals a doubt before it ends.
+        final boolean isInDoubt = journal.isNew() && !hasBegun && null != sealed && !isCreatedByApi(sealed);
         final List<List<Long>> history = journal.history(digest);
         if (null != history && !history.isEmpty())
         {
@@ -191,6 +188,12 @@ public final class KeyFileReconciler
         return new Decision(Action.REJECT, null, "it came from a key file, and api.keys.file lacks it. To end it, " +
             "run: lockstep admin revoke-key " + ApiKey.nameOf(digest) + ". To keep it, put its lines back " +
             "and restart. To keep all such keys, stop the gateway and run: truncate -s 0 " + journal.path());
+    }
+
+    private boolean isCreatedByApi(final SealedKey sealed)
+    {
+        final ApiKey key = sealed.wasIssuedByApi() ? sealer.open(sealed) : null;
+        return null != key && KeySealer.mayBeDerived(key.key());
     }
 
     private Decision merge(final ApiKey ofFile, final ApiKey ofCluster, final SealedKey sealed)
@@ -210,7 +213,7 @@ public final class KeyFileReconciler
             if (earlier.isEmpty() || value == earlier.get(earlier.size() - 1))
             {
                 final boolean isConflict = SealedKey.IMPORTED_VERSION == sealed.version() ||
-                    earlier.isEmpty() && mayBeWithdrawal(attribute, ofFile, sealed, null != history);
+                    earlier.isEmpty() && mayBeWithdrawal(attribute, ofFile, ofCluster, sealed, null != history);
                 conflict = isConflict ? attribute.words() : conflict;
             }
             else if (attribute.fingerprint(ofCluster) != earlier.get(earlier.size() - 1) ||
@@ -237,16 +240,23 @@ public final class KeyFileReconciler
      * through the admin API, which leaves the file as it was.
      */
     private boolean mayBeWithdrawal(
-        final KeyAttribute attribute, final ApiKey ofFile, final SealedKey sealed, final boolean isInDoubt)
+        final KeyAttribute attribute,
+        final ApiKey ofFile,
+        final ApiKey ofCluster,
+        final SealedKey sealed,
+        final boolean isInDoubt)
     {
         // The version of a changed key is the time of the change.
         final boolean mayBeLater = isInDoubt || file.modifiedTimeNs() > sealed.version();
+        // A later change of something else, such as the sealing key, must not hide a new restriction.
+        final boolean mayBeNew = mayBeLater || file.modifiedTimeNs() > sealed.issuedTimeNs();
         return switch (attribute)
         {
             case ACCOUNT -> true;
-            case CREDENTIAL -> !wasIssuedByApi(sealed) && (mayBeLater || !ofFile.permits(Permission.ADMIN));
-            case ADDRESSES -> mayBeLater && !ofFile.addresses().texts().isEmpty();
-            case ROUTE_SIGNATURE -> mayBeLater && ofFile.requiresRouteSignature();
+            case CREDENTIAL -> !sealed.wasIssuedByApi() && (mayBeLater || !ofFile.permits(Permission.ADMIN));
+            case ADDRESSES -> !ofFile.addresses().texts().isEmpty() &&
+                (ofCluster.addresses().texts().isEmpty() ? mayBeNew : mayBeLater);
+            case ROUTE_SIGNATURE -> mayBeNew && ofFile.requiresRouteSignature();
             case DIALECT -> false;
         };
     }

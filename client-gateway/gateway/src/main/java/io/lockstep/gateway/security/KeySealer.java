@@ -151,6 +151,12 @@ public final class KeySealer
             ByteBuffer.allocate(2 * Long.BYTES).putLong(requestHigh).putLong(requestLow).array()));
     }
 
+    /** Whether an API key has the form of those from {@link #apiKeyFor}. */
+    static boolean mayBeDerived(final String apiKey)
+    {
+        return apiKey.matches("[0-9a-f]{64}");
+    }
+
     private SealingKey sealingKeyOf(final SealedKey key)
     {
         final byte[] sealed = key.sealed();

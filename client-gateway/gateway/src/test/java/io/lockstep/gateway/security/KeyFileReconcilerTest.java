@@ -4,6 +4,7 @@ import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.KeyFileReconciler.Action;
 import io.lockstep.gateway.security.KeyFileReconciler.Decision;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,16 +32,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class KeyFileReconcilerTest
 {
     private static final KeyDigest KEY = KeyDigest.of("k");
-    private static final String OTHER = "key.other.secret=s\n";
+    private static final String OTHER = "key.other.secret=s\nkey.other.account=8\n";
+    /** The journal's name would be too long. That stands for a read-only folder, which does not stop root. */
+    private static final String NAME_WITHOUT_ROOM = "k".repeat(250);
     private static final long LATER_NS = TimeUnit.DAYS.toNanos(100 * 365);
 
     @TempDir
     private Path directory;
     private final TestReplica cluster = new TestReplica();
     private final List<String> reasons = new ArrayList<>();
+    private Path keyFile;
+    private Path modelFile;
     private ApiKeyStore store;
     /** Before the file's last change, unless a test sets it to {@link #LATER_NS}. */
     private long nowNs = 100;
+
+    @BeforeEach
+    void nameFiles()
+    {
+        keyFile = directory.resolve("keys");
+        modelFile = directory.resolve("absent").resolve("model");
+    }
 
     /** The key's lines: a trader's, and then the settings, which override them. */
     private static String linesOf(final String settings)
@@ -63,8 +75,8 @@ class KeyFileReconcilerTest
 
     private void load(final String text) throws IOException
     {
-        store = new ApiKeyStore(
-            TestReplica.write(directory.resolve("keys"), text), SEALER, cluster, TestReplica.MAX_AGE_NS);
+        TestReplica.write(keyFile, text);
+        store = new ApiKeyStore(ApiKeyFile.load(keyFile, modelFile), SEALER, cluster, TestReplica.MAX_AGE_NS);
     }
 
     /** Starts a gateway, does what its migrator would, and returns the key's actions. */
@@ -72,7 +84,7 @@ class KeyFileReconcilerTest
     {
         load(text);
         final boolean wasAccepted = null != store.find(KEY);
-        store.reconciler().recordNewKeys(store.allSealed(), store::sealed);
+        store.reconciler().recordNewKeys();
         store.file().unordered().stream().filter((key) -> null == store.sealed(key.digest()))
             .forEach(cluster::importKey);
         store.reconciler().unsettled().stream().filter((digest) -> !KEY.equals(digest)).forEach(this::apply);
@@ -100,7 +112,7 @@ class KeyFileReconcilerTest
 
     private void configure(final ApiKey key)
     {
-        final SealedKey sealed = store.sealed(key.digest());
+        final SealedKey sealed = cluster.sealedKeys().find(key.digest());
         cluster.put(key, SEALER, ++nowNs, sealed.issuedBy(), sealed.issuedTimeNs());
     }
 
@@ -109,7 +121,7 @@ class KeyFileReconcilerTest
     {
         switch (step.split(" ")[0])
         {
-            case "FOREIGN_IMPORT" -> cluster.importKey(keyOf(step));
+            case "FOREIGN_IMPORT" -> cluster.put(keyOf(step), SEALER, SealedKey.IMPORTED_VERSION, "", nowNs);
             case "ROTATE" -> cluster.put(keyOf(step), SEALER, ++nowNs, "admin", nowNs);
             case "SELF_ROTATE" -> cluster.put(keyOf(step), SEALER, ++nowNs, "", nowNs);
             case "UPDATE" -> configure(keyOf(step));
@@ -199,9 +211,14 @@ class KeyFileReconcilerTest
         same; NO_JOURNAL; UPDATE addresses=::1; same      | NONE      | addresses=::1
         same; NO_JOURNAL; UPDATE requireRouteSignature=true; same | NONE | requireRouteSignature=true
         same; NO_JOURNAL; UPDATE clientOrderIdRule=BINANCE; same | NONE | clientOrderIdRule=BINANCE
-        addresses=::2; NO_JOURNAL; LATER; UPDATE; addresses=::2 | NONE | same
-        requireRouteSignature=true; NO_JOURNAL; LATER; UPDATE; requireRouteSignature=true | NONE | same
-        deleted; NO_JOURNAL; ROTATE; deleted              | NONE      | same
+        same; NO_JOURNAL; ROTATE secret=s2; deleted       | REJECT    | rejected
+        # The file was written before the key's last change.
+        addresses=::2; NO_JOURNAL; LATER; UPDATE addresses=::1; addresses=::2 | NONE | addresses=::1
+        same; NO_JOURNAL; LATER; RESEAL; addresses=::1    | REJECT    | rejected
+        same; NO_JOURNAL; LATER; UPDATE addresses=::1; addresses=::1 requireRouteSignature=true | REJECT | rejected
+        # The file was written before the import.
+        LATER; FOREIGN_IMPORT addresses=::2; UPDATE; addresses=::2 | NONE | same
+        LATER; FOREIGN_IMPORT requireRouteSignature=true; UPDATE; requireRouteSignature=true | NONE | same
         """)
     void shouldDecide(final String steps, final String actions, final String inForce) throws IOException
     {
@@ -281,9 +298,11 @@ class KeyFileReconcilerTest
     void shouldCarryAnEditFromBelowLevel7OverAnotherFilesImport() throws IOException
     {
         load(OTHER + linesOf("same"));
-        store.reconciler().recordNewKeys(store.allSealed(), store::sealed);
+        store.reconciler().recordNewKeys();
+        store.reconciler().flush();
         load(OTHER + linesOf("secret=s2"));
-        store.reconciler().recordNewKeys(store.allSealed(), store::sealed);
+        store.reconciler().recordNewKeys();
+        store.reconciler().flush();
 
         run("FOREIGN_IMPORT");
         assertEquals("ROTATE", run("secret=s2"));
@@ -342,16 +361,28 @@ class KeyFileReconcilerTest
         load(OTHER + linesOf("same"));
         Files.delete(journal());
         Files.createDirectory(journal());
-        assertThrows(IOException.class, () -> store.reconciler().recordNewKeys(store.allSealed(), store::sealed));
+        store.reconciler().recordNewKeys();
+        assertTrue(assertThrows(IOException.class, store.reconciler()::flush).getMessage().contains("model.file"));
     }
 
     @Test
-    void shouldRejectImportedKeysIfTheFileAndItsFolderAreMissing() throws IOException
+    void shouldKeepTheJournalBesideTheModelFileIfTheKeyFilesFolderTakesNone() throws IOException
     {
+        keyFile = directory.resolve(NAME_WITHOUT_ROOM);
+        modelFile = directory.resolve("model");
         run("same");
-        store = new ApiKeyStore(
-            ApiKeyFile.load(directory.resolve("none").resolve("keys")), SEALER, cluster, TestReplica.MAX_AGE_NS);
-        store.reconciler().recordNewKeys(store.allSealed(), store::sealed);
-        assertNull(store.find(KEY));
+        assertEquals("ROTATE", run("secret=s2"));
+        assertEquals("REVOKE", run("deleted"));
+    }
+
+    @Test
+    void shouldRejectEditedAndDeletedKeysAtEachStartIfNoFolderTakesAJournal() throws IOException
+    {
+        keyFile = directory.resolve(NAME_WITHOUT_ROOM);
+        for (final String step : List.of("same", "secret=s2", "deleted", "deleted", "same"))
+        {
+            assertEquals("same".equals(step) ? "NONE" : "REJECT", run(step));
+            assertNotNull(store.find("other"));
+        }
     }
 }

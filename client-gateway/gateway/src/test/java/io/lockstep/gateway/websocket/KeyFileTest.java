@@ -135,6 +135,15 @@ class KeyFileTest
     }
 
     @Test
+    void shouldServeTheKeysOfAnImportThatLeftNeitherLinesNorAJournal() throws IOException
+    {
+        startAtLevel7(FILE, 5);
+        Files.delete(directory.resolve("first.journal"));
+        restartFirst(ADMIN_LINES);
+        assertEquals(List.of(0, 0, 0, 0), tradeCodes(first, ALICE, BOB, CAROL, DAVE));
+    }
+
+    @Test
     void shouldMakeAStaffKeyWithAnEditedSecretWaitForASecondPerson()
     {
         final NewKey edited = new NewKey("deputy", "known-to-the-editor");

@@ -36,6 +36,12 @@ public record SealedKey(
         return 0 == sealed.length;
     }
 
+    /** An import names no issuer, and nor does a key that rotates itself, which shows only until its next change. */
+    public boolean wasIssuedByApi()
+    {
+        return !issuedBy.isEmpty() || version == issuedTimeNs;
+    }
+
     /** An expiry of 0 closes the listen key. */
     SealedKey withListenKey(final long openedTimeNs, final long expireTimeNs)
     {

@@ -57,6 +57,17 @@ public final class SealedKeys
         return Collections.unmodifiableCollection(byDigest.values());
     }
 
+    /** A copy, in the order in which the cluster first had the keys. */
+    public List<SealedKey> oldestFirst()
+    {
+        final List<KeyDigest> copy;
+        synchronized (digests)
+        {
+            copy = new ArrayList<>(digests);
+        }
+        return copy.stream().map(this::find).toList();
+    }
+
     public void apply(final ApiKeyChangedDecoder event)
     {
         final byte[] sealed = new byte[event.sealedBytes()];
@@ -115,7 +126,10 @@ public final class SealedKeys
         final SealedKey old = byDigest.put(key.digest(), key);
         if (null == old)
         {
-            digests.add(key.digest());
+            synchronized (digests)
+            {
+                digests.add(key.digest());
+            }
         }
         if (null != listener)
         {
