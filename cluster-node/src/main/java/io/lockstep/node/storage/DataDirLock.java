@@ -1,5 +1,7 @@
 package io.lockstep.node.storage;
 
+import io.lockstep.util.UncheckedIo;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -71,13 +73,6 @@ public final class DataDirLock implements AutoCloseable
     @Override
     public void close()
     {
-        try
-        {
-            channel.close();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(channel::close);
     }
 }

@@ -2,12 +2,12 @@ package io.lockstep.node.storage;
 
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.aeronpatch.SegmentFiles;
+import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,14 +61,7 @@ public final class EventPurger
     /** Deletes expired segments. Returns at once unless the next check is due. */
     public void purge()
     {
-        try
-        {
-            purge((range, from, to) -> true);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> purge((range, from, to) -> true));
     }
 
     /** As {@link #purge()}. No Aeron client is open while the guard runs, so it may block. */

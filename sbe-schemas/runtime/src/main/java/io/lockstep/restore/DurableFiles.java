@@ -1,5 +1,7 @@
 package io.lockstep.restore;
 
+import io.lockstep.util.UncheckedIo;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -113,14 +115,7 @@ public final class DurableFiles
     /** Renames within one file system, and replaces a file of that name. A power loss may undo it. */
     public static void rename(final Path from, final Path to)
     {
-        try
-        {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
     }
 
     /** Fsyncs a folder and everything in it. */

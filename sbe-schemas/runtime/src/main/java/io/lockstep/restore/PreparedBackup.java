@@ -1,5 +1,7 @@
 package io.lockstep.restore;
 
+import io.lockstep.util.UncheckedIo;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -62,14 +64,7 @@ public record PreparedBackup(Path folder, RestoreManifest manifest)
 
     private List<String> expectedChecksums()
     {
-        try
-        {
-            return Files.readAllLines(folder.resolve(CHECKSUMS));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.get(() -> Files.readAllLines(folder.resolve(CHECKSUMS)));
     }
 
     private static List<String> checksums(final Path dir)

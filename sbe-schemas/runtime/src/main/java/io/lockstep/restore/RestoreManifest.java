@@ -1,9 +1,9 @@
 package io.lockstep.restore;
 
+import io.lockstep.util.UncheckedIo;
+
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -66,15 +66,7 @@ public record RestoreManifest(
     /** The inverse of {@link #text}. */
     public static RestoreManifest parse(final String text)
     {
-        final Properties properties = new Properties();
-        try
-        {
-            properties.load(new StringReader(text));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        final Properties properties = UncheckedIo.properties(text);
         return new RestoreManifest(
             properties.getProperty(ID),
             properties.getProperty(BACKUP, ""),
@@ -95,14 +87,7 @@ public record RestoreManifest(
         properties.setProperty(EVENT_POSITION, Long.toString(lastCommonEventPosition));
         properties.setProperty(ID_FLOOR, Long.toString(idFloor));
         final StringWriter text = new StringWriter();
-        try
-        {
-            properties.store(text, null);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> properties.store(text, null));
         // Without the line that has the current time, every node's copy is the same.
         return text.toString().replaceFirst("^#.*\\R", "");
     }

@@ -2,6 +2,7 @@ package io.lockstep.settlement.export;
 
 import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import io.lockstep.settlement.checkpoint.CheckpointFolder;
+import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -133,14 +134,7 @@ final class DailyExporter implements EventReplayer.ResumableReader, AutoCloseabl
 
     private void write(final String line)
     {
-        try
-        {
-            files.line(line);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> files.line(line));
     }
 
     /** Writes empty files for days without events, because a missing file would look lost. */

@@ -1,6 +1,7 @@
 package io.lockstep.settlement.sink;
 
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,13 +93,6 @@ public final class SinkCommands
 
     void done(final Command command)
     {
-        try
-        {
-            Files.deleteIfExists(file(command));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> Files.deleteIfExists(file(command)));
     }
 }

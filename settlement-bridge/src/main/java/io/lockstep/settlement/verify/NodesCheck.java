@@ -5,6 +5,7 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.settlement.checkpoint.CheckpointFolder;
 import io.lockstep.settlement.source.ChainProbe;
 import io.lockstep.settlement.source.EventSource;
+import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -187,14 +188,8 @@ final class NodesCheck
 
     private EventModel firstModel()
     {
-        try
-        {
-            return null == resumed ? new EventModel() : checkpoints.restore(resumed, new EventModel());
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.get(() ->
+            null == resumed ? new EventModel() : checkpoints.restore(resumed, new EventModel()));
     }
 
     private void read(final int id, final StreamCheck stream, final long mark)

@@ -3,9 +3,8 @@ package io.lockstep.deploy.hosts;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.SettingsException;
+import io.lockstep.util.UncheckedIo;
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,15 +60,7 @@ final class HostFiles
 
     static SortedMap<String, String> parse(final String text)
     {
-        final Properties properties = new Properties();
-        try
-        {
-            properties.load(new StringReader(text));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        final Properties properties = UncheckedIo.properties(text);
         final SortedMap<String, String> values = new TreeMap<>();
         properties.stringPropertyNames().forEach((key) -> values.put(key, properties.getProperty(key).strip()));
         return values;

@@ -1,9 +1,8 @@
 package io.lockstep.deploy.instance;
 
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,14 +144,7 @@ public final class Credentials
 
     private static String read(final Path file)
     {
-        try
-        {
-            return Files.readString(file);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.get(() -> Files.readString(file));
     }
 
     private void createApiKeys(final Instance instance)

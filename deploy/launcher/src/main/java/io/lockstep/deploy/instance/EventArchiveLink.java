@@ -2,9 +2,9 @@ package io.lockstep.deploy.instance;
 
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -17,14 +17,7 @@ public record EventArchiveLink(Instance instance)
     public Path folder()
     {
         final Path file = instance.dir().resolve(FILE);
-        try
-        {
-            return Files.exists(file) ? Path.of(Files.readString(file)) : null;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.get(() -> Files.exists(file) ? Path.of(Files.readString(file)) : null);
     }
 
     /** Returns the line for the configuration of a node, a gateway or a bridge; empty without an archive. */

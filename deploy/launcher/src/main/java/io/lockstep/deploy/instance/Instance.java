@@ -3,6 +3,7 @@ package io.lockstep.deploy.instance;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.ShellQuoter;
+import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -187,15 +188,9 @@ public final class Instance
         {
             throw new CommandFailure("nothing was set up in " + dir + "; " + adviceToStart("up"));
         }
-        final Properties properties = new Properties();
-        try (var reader = Files.newBufferedReader(dir.resolve(MARKER)))
+        try
         {
-            properties.load(reader);
-            return InstanceSettings.readFrom(properties);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
+            return InstanceSettings.readFrom(UncheckedIo.properties(dir.resolve(MARKER)));
         }
         catch (final IllegalArgumentException ex)
         {
@@ -240,14 +235,7 @@ public final class Instance
 
     public void setGatewayCount(final int count)
     {
-        try
-        {
-            Files.writeString(dir.resolve(GATEWAY_COUNT), count + "\n");
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> Files.writeString(dir.resolve(GATEWAY_COUNT), count + "\n"));
     }
 
     /** Whether the gateways serve FIX. */
@@ -307,14 +295,7 @@ public final class Instance
         DirectoryTree.delete(dir.resolve(name));
         if (isOn)
         {
-            try
-            {
-                Files.createFile(dir.resolve(name));
-            }
-            catch (final IOException ex)
-            {
-                throw new UncheckedIOException(ex);
-            }
+            UncheckedIo.run(() -> Files.createFile(dir.resolve(name)));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.instance;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.lockstep.util.UncheckedIo;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -33,13 +33,6 @@ public enum StoreUser
 
     public String password(final Instance instance)
     {
-        try
-        {
-            return Files.readString(keyFile(instance)).strip().substring(login().length() + 1);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.get(() -> Files.readString(keyFile(instance)).strip().substring(login().length() + 1));
     }
 }

@@ -7,8 +7,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.deploy.process.Programs;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.lockstep.util.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -134,14 +133,7 @@ public final class CassandraSpecFactory
     {
         TextFile.write(yaml, yamlText);
         TextFile.write(logback, renderLogback());
-        try
-        {
-            Files.createDirectories(data.resolve("triggers"));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> Files.createDirectories(data.resolve("triggers")));
     }
 
     /** Uses few threads, because idle workers spin: on two cores, eight per pool halved the write throughput. */

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.util.UncheckedIo;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,18 +59,11 @@ final class CheckoutJarResolver implements ClassPathResolver
     /** An artifact id equals the name of its module directory, which is at most two levels below the root. */
     private Optional<String> moduleNamed(final String artifactId)
     {
-        try (Stream<Path> folders = Files.list(root))
-        {
-            return Stream.concat(Stream.of(root), folders.sorted())
-                .map((folder) -> folder.resolve(artifactId))
-                .filter((module) -> Files.exists(module.resolve("pom.xml")))
-                .map((module) -> root.relativize(module).toString())
-                .findFirst();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return Stream.concat(Stream.of(root), UncheckedIo.list(root).stream())
+            .map((folder) -> folder.resolve(artifactId))
+            .filter((module) -> Files.exists(module.resolve("pom.xml")))
+            .map((module) -> root.relativize(module).toString())
+            .findFirst();
     }
 
     private Optional<Path> ownJar(final String module)
@@ -100,14 +94,7 @@ final class CheckoutJarResolver implements ClassPathResolver
 
     private static FileTime lastModified(final Path jar)
     {
-        try
-        {
-            return Files.getLastModifiedTime(jar);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.get(() -> Files.getLastModifiedTime(jar));
     }
 
     private List<Path> readClasspath(final String module)

@@ -1,9 +1,8 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.util.UncheckedIo;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -106,14 +105,7 @@ final class JvmCommandBuilder
 
     List<String> main(final Collection<Path> classpath, final String mainClass, final String... arguments)
     {
-        try
-        {
-            Files.createDirectories(instance.tmp());
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> Files.createDirectories(instance.tmp()));
         final List<String> command = new ArrayList<>();
         command.add(java.toString());
         command.addAll(options);

@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 
 /** Writes rendered configuration files. Stateless. */
-final class TextFile
+public final class TextFile
 {
     private static final char LAST_ASCII = 0x7f;
 
@@ -78,7 +78,8 @@ final class TextFile
         return escaped.toString();
     }
 
-    static void write(final Path file, final String text)
+    /** Creates the folder too. */
+    public static void write(final Path file, final String text)
     {
         try
         {

@@ -1,14 +1,14 @@
 package io.lockstep.deploy.process;
 
+import io.lockstep.util.UncheckedIo;
+
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Stream;
 
 /**
  * Locates the {@code java} executable for child processes. Lockstep's own processes use the same executable as the
@@ -80,17 +80,9 @@ public final class JavaHomes
 
     private static void addChildren(final List<Path> homes, final Path folder)
     {
-        if (!Files.isDirectory(folder))
+        if (Files.isDirectory(folder))
         {
-            return;
-        }
-        try (Stream<Path> children = Files.list(folder))
-        {
-            children.sorted().forEach(homes::add);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
+            homes.addAll(UncheckedIo.list(folder));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.process;
 
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,13 +63,6 @@ public final class PidFile
 
     public void delete()
     {
-        try
-        {
-            Files.deleteIfExists(path);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> Files.deleteIfExists(path));
     }
 }

@@ -2,12 +2,10 @@ package io.lockstep.deploy.restore;
 
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.restore.RestoreManifest;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.lockstep.util.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The subdirectory in which one restore keeps a directory's earlier content. The directory itself is not renamed,
@@ -51,20 +49,10 @@ public final class SetAsideFolder
             return;
         }
         final Path unfinished = DurableFiles.unfinished(path);
-        try
-        {
-            Files.createDirectories(unfinished);
-            try (Stream<Path> entries = Files.list(dir))
-            {
-                entries.map((entry) -> entry.getFileName().toString())
-                    .filter((name) -> !name.startsWith(PREFIX) && isMoved.test(name)).toList()
-                    .forEach((name) -> DurableFiles.move(dir.resolve(name), unfinished.resolve(name)));
-            }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> Files.createDirectories(unfinished));
+        UncheckedIo.list(dir).stream().map((entry) -> entry.getFileName().toString())
+            .filter((name) -> !name.startsWith(PREFIX) && isMoved.test(name))
+            .forEach((name) -> DurableFiles.move(dir.resolve(name), unfinished.resolve(name)));
         DurableFiles.move(unfinished, path);
     }
 }

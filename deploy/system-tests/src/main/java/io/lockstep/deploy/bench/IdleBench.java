@@ -10,13 +10,12 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
+import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -66,14 +65,7 @@ public final class IdleBench implements IntSupplier
     @Override
     public int getAsInt()
     {
-        try
-        {
-            return measure();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.get(this::measure);
     }
 
     private int measure() throws IOException
@@ -157,7 +149,7 @@ public final class IdleBench implements IntSupplier
         progress.say(name + " for " + (warmUpS + options.durationS()) + " s");
         final Path result = Files.createTempFile("bench-idle", ".properties");
         final Path log = instance.log("bench-idle");
-        final Properties figures = new Properties();
+        final Properties figures;
         try
         {
             final List<String> command = parts.loadCommand(List.of(
@@ -166,10 +158,7 @@ public final class IdleBench implements IntSupplier
             final int code = Foreground.run("load",
                 new ProcessBuilder(command).redirectOutput(result.toFile()).redirectError(log.toFile()),
                 TimeUnit.SECONDS.toMillis(options.durationS()) + Await.TIMEOUT_MS);
-            try (Reader reader = Files.newBufferedReader(result))
-            {
-                figures.load(reader);
-            }
+            figures = UncheckedIo.properties(result);
             if (0 != code)
             {
                 throw new CommandFailure(name + " failed: " + figures.getProperty("void_reason", "see " + log));

@@ -21,10 +21,9 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -175,15 +174,8 @@ final class TrafficGenerator implements AutoCloseable
     /** Logs a client error. The client retries by itself. */
     private static void log(final Instance instance, final Throwable error)
     {
-        try
-        {
-            Files.writeString(instance.log("clients"), Instant.now() + " " + error + "\n",
-                StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.run(() -> Files.writeString(instance.log("clients"), Instant.now() + " " + error + "\n",
+            StandardOpenOption.CREATE, StandardOpenOption.APPEND));
     }
 
     private TrackedCommand.Kind nextKind()

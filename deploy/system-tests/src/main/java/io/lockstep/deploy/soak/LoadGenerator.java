@@ -4,9 +4,7 @@ import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import io.lockstep.util.UncheckedIo;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
@@ -153,15 +151,7 @@ public final class LoadGenerator
         final int code = Foreground.run(name,
             client.redirectOutput(result.toFile()).redirectError(ProcessBuilder.Redirect.appendTo(output.toFile())),
             TimeUnit.SECONDS.toMillis(part.durationS) + SPARE_MS);
-        final Properties figures = new Properties();
-        try (var reader = Files.newBufferedReader(result))
-        {
-            figures.load(reader);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        final Properties figures = UncheckedIo.properties(result);
         progress.say(part.rate + " orders/s over " + part.transport + " for " + part.durationS + " s: p50 " +
             ms(figures, "ack_p50_us") + ", p99 " + ms(figures, "ack_p99_us") +
             (0 == code ? "" : "; void: " + figures.getProperty("void_reason", "see " + output)));

@@ -21,9 +21,8 @@ import io.lockstep.deploy.restore.SetAsideFolder;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -62,14 +61,8 @@ public final class LocalRestore
     /** The backup of the unfinished restore; empty if there is none. */
     private static String unfinishedBackup(final Instance instance)
     {
-        try
-        {
-            return Files.exists(instance.restoreMark()) ? Files.readString(instance.restoreMark()) : "";
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.get(() ->
+            Files.exists(instance.restoreMark()) ? Files.readString(instance.restoreMark()) : "");
     }
 
     /** @param backup a backup, or a prepared one. */

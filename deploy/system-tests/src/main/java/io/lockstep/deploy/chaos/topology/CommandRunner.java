@@ -6,10 +6,10 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.LogTail;
+import io.lockstep.util.UncheckedIo;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,14 +56,7 @@ public final class CommandRunner
         final Path file = log.resolveSibling(name + ".log");
         DirectoryTree.delete(file);
         exitCode(command, file);
-        try
-        {
-            return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.get(() -> Files.readAllLines(file, StandardCharsets.ISO_8859_1));
     }
 
     /** Starts a program that runs until the namespaces end. Its standard input stays open. */

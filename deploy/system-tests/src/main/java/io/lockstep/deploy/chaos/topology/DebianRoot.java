@@ -1,5 +1,6 @@
 package io.lockstep.deploy.chaos.topology;
 
+import io.lockstep.deploy.parts.TextFile;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Programs;
 import io.lockstep.deploy.process.Progress;
@@ -35,7 +36,7 @@ public final class DebianRoot
         if (!Files.exists(DIR))
         {
             final Path log = DIR.resolveSibling("debootstrap.log");
-            Topology.write(log, "");
+            TextFile.write(log, "");
             progress.say("building a Debian root in " + DIR + " once, which takes minutes; log: " + log);
             new CommandRunner(log).run("flock", DIR + ".lock", "unshare", "--mount", "sh", "-ec", """
                 [ ! -e "$0" ] || exit 0

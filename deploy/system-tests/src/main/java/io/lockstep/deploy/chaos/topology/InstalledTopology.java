@@ -9,13 +9,10 @@ import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.WaitReporter;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
-import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -271,17 +267,8 @@ public final class InstalledTopology extends Topology
 
     private long chainId()
     {
-        final Properties properties = new Properties();
         final String file = null == release ? "cluster.properties" : "instance.properties";
-        try (Reader text = Files.newBufferedReader(exchangeDir.dir().resolve(file)))
-        {
-            properties.load(text);
-            return Long.parseLong(properties.getProperty("chain.id"));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return Long.parseLong(UncheckedIo.properties(exchangeDir.dir().resolve(file)).getProperty("chain.id"));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.util.UncheckedIo;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -260,7 +261,7 @@ public final class LocalTopology extends Topology implements ExchangeControl
     @Override
     public void deleteJournal()
     {
-        files(instance.data("journal")).stream().filter((file) -> !file.toString().endsWith("." + REBUILD))
+        UncheckedIo.list(instance.data("journal")).stream().filter((file) -> !file.toString().endsWith("." + REBUILD))
             .forEach(DirectoryTree::delete);
     }
 

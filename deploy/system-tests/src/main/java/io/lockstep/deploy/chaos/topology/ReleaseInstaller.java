@@ -1,6 +1,7 @@
 package io.lockstep.deploy.chaos.topology;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.TextFile;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -42,7 +43,7 @@ final class ReleaseInstaller
     {
         final List<InstalledProcess> processes =
             InstalledProcess.ALL.stream().filter((process) -> process.host().equals(host.name())).toList();
-        Topology.write(host.file("/etc/nftables.conf"), """
+        TextFile.write(host.file("/etc/nftables.conf"), """
             table inet release {
               chain input {
                 type filter hook input priority 0; policy drop;

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.chaos.topology;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.TextFile;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 
@@ -62,11 +63,11 @@ final class SystemdHost
     void create(final String hosts)
     {
         final Path etc = dir.resolve("upper").resolve("etc");
-        Topology.write(etc.resolve("hosts"), hosts);
-        Topology.write(etc.resolve("hostname"), name + "\n");
-        Topology.write(etc.resolve("resolv.conf"), "");
-        Topology.write(etc.resolve("nsswitch.conf"), "hosts: files\n");
-        Topology.write(etc.resolve("machine-id"), UUID.randomUUID().toString().replace("-", "") + "\n");
+        TextFile.write(etc.resolve("hosts"), hosts);
+        TextFile.write(etc.resolve("hostname"), name + "\n");
+        TextFile.write(etc.resolve("resolv.conf"), "");
+        TextFile.write(etc.resolve("nsswitch.conf"), "hosts: files\n");
+        TextFile.write(etc.resolve("machine-id"), UUID.randomUUID().toString().replace("-", "") + "\n");
         disk.format();
     }
 

@@ -4,12 +4,11 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.TextFile;
 import io.lockstep.json.Json;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -164,7 +163,7 @@ public abstract class Topology implements AutoCloseable
     /** Requests a snapshot from each node, without waiting for it. */
     public final void beginSnapshot()
     {
-        NODES.forEach((node) -> write(dataDir(node).resolve("take-snapshot"), ""));
+        NODES.forEach((node) -> TextFile.write(dataDir(node).resolve("take-snapshot"), ""));
     }
 
     /** Corrupts a file of a halted node, and describes the damage. */
@@ -176,32 +175,7 @@ public abstract class Topology implements AutoCloseable
     /** Deletes all data of a halted node. */
     public final void erase(final int node)
     {
-        files(dataDir(node)).forEach(DirectoryTree::delete);
-    }
-
-    static List<Path> files(final Path dir)
-    {
-        try (var all = Files.list(dir))
-        {
-            return all.toList();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-    }
-
-    static void write(final Path file, final String text)
-    {
-        try
-        {
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, text);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        UncheckedIo.list(dataDir(node)).forEach(DirectoryTree::delete);
     }
 
     static URI page(final String host, final int port)

@@ -1,0 +1,76 @@
+package io.lockstep.util;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/** I/O for callers that cannot recover from a failure. Each method throws an {@link UncheckedIOException}. */
+public final class UncheckedIo
+{
+    /** I/O with a result. */
+    public interface Query<T>
+    {
+        T get() throws IOException;
+    }
+
+    /** I/O without a result. */
+    public interface Action
+    {
+        void run() throws IOException;
+    }
+
+    private UncheckedIo()
+    {
+    }
+
+    public static <T> T get(final Query<T> query)
+    {
+        try
+        {
+            return query.get();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    public static void run(final Action action)
+    {
+        try
+        {
+            action.run();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** The entries of a folder, sorted. */
+    public static List<Path> list(final Path folder)
+    {
+        try (Stream<Path> entries = get(() -> Files.list(folder)))
+        {
+            return entries.sorted().toList();
+        }
+    }
+
+    /** Reads a properties file in UTF-8. */
+    public static Properties properties(final Path file)
+    {
+        return properties(get(() -> Files.readString(file)));
+    }
+
+    public static Properties properties(final String text)
+    {
+        final Properties properties = new Properties();
+        run(() -> properties.load(new StringReader(text)));
+        return properties;
+    }
+}
