@@ -1,31 +1,21 @@
 package io.lockstep.tools;
 
+import io.lockstep.util.Digests;
+
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Signs gateway requests with one API key: HMAC-SHA256, in hex. Not thread-safe: it reuses its {@link Mac}. */
 public final class RequestSigner
 {
-    private static final String ALGORITHM = "HmacSHA256";
-
     private final String key;
     private final Mac mac;
 
     public RequestSigner(final ApiKey apiKey)
     {
         key = apiKey.name();
-        try
-        {
-            mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(apiKey.secret().getBytes(StandardCharsets.UTF_8), ALGORITHM));
-        }
-        catch (final GeneralSecurityException ex)
-        {
-            throw new IllegalStateException(ALGORITHM + " is not available", ex);
-        }
+        mac = Digests.hmacSha256(apiKey.secret().getBytes(StandardCharsets.UTF_8));
     }
 
     /** The key's name, for the header X-MBX-APIKEY. */

@@ -2,17 +2,13 @@ package io.lockstep.node.security;
 
 import io.aeron.security.CredentialsSupplier;
 import io.lockstep.sbe.proof.ProofSigner;
+import io.lockstep.util.Digests;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The client side of challenge-response authentication: answers a nonce with its HMAC-SHA256. Thread-safe. */
 public final class ChallengeResponse implements CredentialsSupplier
 {
-    private static final String ALGORITHM = "HmacSHA256";
-
     private final String principalId;
     private final byte[] secret;
 
@@ -44,16 +40,7 @@ public final class ChallengeResponse implements CredentialsSupplier
 
     static byte[] respond(final byte[] secret, final byte[] nonce)
     {
-        try
-        {
-            final Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(secret, ALGORITHM));
-            return mac.doFinal(nonce);
-        }
-        catch (final GeneralSecurityException ex)
-        {
-            throw new IllegalStateException("the JVM does not support " + ALGORITHM, ex);
-        }
+        return Digests.hmacSha256(secret).doFinal(nonce);
     }
 
     @Override

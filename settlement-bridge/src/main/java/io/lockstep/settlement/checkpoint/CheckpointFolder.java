@@ -2,6 +2,7 @@ package io.lockstep.settlement.checkpoint;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.Digests;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The checkpoints of one tool. A checkpoint holds the tool's whole state after an event. It is used only if this build
@@ -39,13 +38,12 @@ public final class CheckpointFolder
     /** Describes the option that names the folder. */
     public static final String HELP = "Begin at the newest checkpoint in DIR, and leave one there.";
 
-    private static final String ALGORITHM = "HmacSHA256";
     private static final int MAC_LENGTH = 32;
     private static final int CHUNK_LENGTH = 64 * 1024;
 
     private final Path dir;
     private final String kind;
-    private final SecretKeySpec key;
+    private final byte[] key;
     private final long build;
 
     /**
@@ -70,7 +68,7 @@ public final class CheckpointFolder
     {
         this.dir = Files.createDirectories(dir);
         this.kind = kind;
-        key = new SecretKeySpec(Files.readAllBytes(keyFile), ALGORITHM);
+        key = Files.readAllBytes(keyFile);
         build = BuildDigest.compute();
     }
 
@@ -139,21 +137,13 @@ public final class CheckpointFolder
 
     private byte[] mac(final InputStream in, final long length) throws IOException
     {
-        try
+        final Mac mac = Digests.hmacSha256(key);
+        mac.update(kind.getBytes(StandardCharsets.US_ASCII));
+        for (long left = length; left > 0; left -= CHUNK_LENGTH)
         {
-            final Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            mac.update(kind.getBytes(StandardCharsets.US_ASCII));
-            for (long left = length; left > 0; left -= CHUNK_LENGTH)
-            {
-                mac.update(in.readNBytes((int)Math.min(left, CHUNK_LENGTH)));
-            }
-            return mac.doFinal();
+            mac.update(in.readNBytes((int)Math.min(left, CHUNK_LENGTH)));
         }
-        catch (final GeneralSecurityException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
+        return mac.doFinal();
     }
 
     /** Loads a checkpoint into a newly constructed model, and returns the model. */

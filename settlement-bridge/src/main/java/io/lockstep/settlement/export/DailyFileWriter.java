@@ -1,14 +1,13 @@
 package io.lockstep.settlement.export;
 
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.Digests;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -57,7 +56,7 @@ final class DailyFileWriter implements AutoCloseable
         firstSeq = last.eventSeq + 1;
         firstHash = last.chainHash;
         lineCount = 0;
-        out = new DigestOutputStream(Files.newOutputStream(file(".part")), sha256());
+        out = new DigestOutputStream(Files.newOutputStream(file(".part")), Digests.sha256());
         if (DailyExporter.Kind.TRADES == kind)
         {
             write(TradeRecordMapper.HEADER);
@@ -134,18 +133,6 @@ final class DailyFileWriter implements AutoCloseable
             // The export failed; delete the partial file.
             out.close();
             Files.deleteIfExists(file(".part"));
-        }
-    }
-
-    private static MessageDigest sha256()
-    {
-        try
-        {
-            return MessageDigest.getInstance("SHA-256");
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.lockstep.settlement.liabilities;
 
+import io.lockstep.util.Digests;
+
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Splits a balance into pseudo-random parts, each a leaf of the Merkle sum tree. A customer's proof reveals sibling
@@ -15,7 +15,6 @@ final class BalanceSplitter
     /** Parts per balance. */
     static final int COUNT = 4;
 
-    private static final String ALGORITHM = "HmacSHA256";
     private static final int CUTS = -1;
 
     private final Mac mac;
@@ -33,15 +32,7 @@ final class BalanceSplitter
     /** @param secret the exchange's secret; the same secret yields the same parts. */
     BalanceSplitter(final byte[] secret)
     {
-        try
-        {
-            mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(secret, ALGORITHM));
-        }
-        catch (final GeneralSecurityException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
+        mac = Digests.hmacSha256(secret);
     }
 
     Part[] of(final long accountId, final int assetId, final long balance)

@@ -1,9 +1,10 @@
 package io.lockstep.settlement.liabilities;
 
+import io.lockstep.util.Digests;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The SHA-256 hashes of the Merkle sum tree. Leaves, inner nodes and the root each have their own prefix byte for
@@ -38,7 +39,7 @@ final class MerkleHasher
     /** Hashes the whole published statement. */
     static byte[] root(final Liabilities liabilities)
     {
-        final MessageDigest digest = sha256();
+        final MessageDigest digest = Digests.sha256();
         digest.update(ROOT);
         digest.update(ByteBuffer.allocate(5 * Long.BYTES)
             .putLong(Long.parseUnsignedLong(liabilities.chainId()))
@@ -59,18 +60,6 @@ final class MerkleHasher
 
     private static byte[] of(final ByteBuffer buffer)
     {
-        return sha256().digest(buffer.array());
-    }
-
-    private static MessageDigest sha256()
-    {
-        try
-        {
-            return MessageDigest.getInstance("SHA-256");
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
+        return Digests.sha256().digest(buffer.array());
     }
 }

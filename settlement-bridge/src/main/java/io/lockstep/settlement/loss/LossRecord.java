@@ -5,6 +5,7 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.util.Digests;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.BufferedInputStream;
@@ -191,7 +192,7 @@ final class LossRecord implements EventStore
 
     private static String digest(final Path file) throws IOException
     {
-        try (DigestInputStream in = new DigestInputStream(Files.newInputStream(file), RecordFiles.sha256()))
+        try (DigestInputStream in = new DigestInputStream(Files.newInputStream(file), Digests.sha256()))
         {
             in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest());

@@ -1,6 +1,7 @@
 package io.lockstep.settlement.loss;
 
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.Digests;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
@@ -11,8 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,7 +39,7 @@ final class RecordFiles implements AutoCloseable
             if (!files.containsKey(file))
             {
                 files.put(file, new DigestOutputStream(
-                    new BufferedOutputStream(Files.newOutputStream(unfinished.resolve(file))), sha256()));
+                    new BufferedOutputStream(Files.newOutputStream(unfinished.resolve(file))), Digests.sha256()));
             }
             files.get(file).write(bytes);
         }
@@ -72,18 +71,6 @@ final class RecordFiles implements AutoCloseable
             Files.createFile(unfinished.resolve(LossRecord.OPEN));
         }
         DurableFiles.commit(unfinished, folder);
-    }
-
-    static MessageDigest sha256()
-    {
-        try
-        {
-            return MessageDigest.getInstance("SHA-256");
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
     }
 
     /** Deletes the files unless they were finished. */

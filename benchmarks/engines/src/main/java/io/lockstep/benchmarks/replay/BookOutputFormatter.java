@@ -1,8 +1,9 @@
 package io.lockstep.benchmarks.replay;
 
+import io.lockstep.util.Digests;
+
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -81,23 +82,16 @@ final class BookOutputFormatter
     String sha256()
     {
         sort();
-        try
+        final MessageDigest sha256 = Digests.sha256();
+        for (int line = 0; line < count; line++)
         {
-            final MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            for (int line = 0; line < count; line++)
+            if (line > 0)
             {
-                if (line > 0)
-                {
-                    sha256.update((byte)'\n');
-                }
-                sha256.update(bytes, starts[line], starts[line + 1] - starts[line]);
+                sha256.update((byte)'\n');
             }
-            return HexFormat.of().formatHex(sha256.digest());
+            sha256.update(bytes, starts[line], starts[line + 1] - starts[line]);
         }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
+        return HexFormat.of().formatHex(sha256.digest());
     }
 
     /** Sorts only when lines arrived out of order, as when the file's seqs are not increasing. */

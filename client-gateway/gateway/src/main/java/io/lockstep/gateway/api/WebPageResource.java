@@ -1,13 +1,13 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.util.Digests;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
@@ -111,15 +111,8 @@ public final class WebPageResource
 
     private static String hashOf(final Map<String, String> files)
     {
-        try
-        {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            files.forEach((file, text) -> digest.update((file + '\n' + text).getBytes(StandardCharsets.UTF_8)));
-            return HexFormat.of().formatHex(digest.digest(), 0, 8);
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
+        final MessageDigest digest = Digests.sha256();
+        files.forEach((file, text) -> digest.update((file + '\n' + text).getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 }

@@ -4,6 +4,7 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.model.ModelReader;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.util.Digests;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -18,7 +19,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
-import java.util.zip.CRC32C;
 
 /**
  * The file format of a saved read model, which spares the gateway a full replay at start-up. The file can always be
@@ -92,18 +92,11 @@ final class ModelFile
         }
         final byte[] part = new byte[length];
         input.readFully(part);
-        if (checksum(part, length) != input.readInt())
+        if (Digests.crc32c(part, length) != input.readInt())
         {
             throw new IllegalArgumentException("checksum mismatch");
         }
         return part;
-    }
-
-    private static int checksum(final byte[] bytes, final int length)
-    {
-        final CRC32C checksum = new CRC32C();
-        checksum.update(bytes, 0, length);
-        return (int)checksum.getValue();
     }
 
     /** A temporary file being written. It replaces the previous file atomically once it is complete and fsynced. */
@@ -134,7 +127,7 @@ final class ModelFile
         {
             output.writeInt(part.length());
             output.write(part.array(), 0, part.length());
-            output.writeInt(checksum(part.array(), part.length()));
+            output.writeInt(Digests.crc32c(part.array(), part.length()));
         }
 
         /** Completes the file. The hash is that of the latest event in any part. */

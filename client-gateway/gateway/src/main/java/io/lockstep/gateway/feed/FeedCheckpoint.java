@@ -3,6 +3,7 @@ package io.lockstep.gateway.feed;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.projection.feed.FeedTranslator;
 import io.lockstep.projection.feed.PacketSink;
+import io.lockstep.util.Digests;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,7 +12,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /**
  * A translator's state and its place in the event stream. The last event is read again after a restart: its chain hash
@@ -29,7 +29,7 @@ record FeedCheckpoint(Checkpoint before, long lastHash, FeedTranslator translato
     static FeedCheckpoint decode(final byte[] bytes, final PacketSink increments) throws IOException
     {
         final int length = bytes.length - Integer.BYTES;
-        if (length < 0 || checksum(bytes, length) != ByteBuffer.wrap(bytes).getInt(length))
+        if (length < 0 || Digests.crc32c(bytes, length) != ByteBuffer.wrap(bytes).getInt(length))
         {
             throw new IOException("checksum mismatch");
         }
@@ -66,13 +66,6 @@ record FeedCheckpoint(Checkpoint before, long lastHash, FeedTranslator translato
     static byte[] seal(final byte[] encoded)
     {
         final int length = encoded.length - Integer.BYTES;
-        return ByteBuffer.wrap(encoded).putInt(length, checksum(encoded, length)).array();
-    }
-
-    private static int checksum(final byte[] bytes, final int length)
-    {
-        final CRC32C checksum = new CRC32C();
-        checksum.update(bytes, 0, length);
-        return (int)checksum.getValue();
+        return ByteBuffer.wrap(encoded).putInt(length, Digests.crc32c(encoded, length)).array();
     }
 }

@@ -1,5 +1,7 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.util.Digests;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -24,7 +25,7 @@ final class Digest
     {
         try
         {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            final MessageDigest digest = Digests.sha256();
             for (final Path file : files.stream().filter(Files::isRegularFile).toList())
             {
                 try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest))
@@ -37,10 +38,6 @@ final class Digest
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.deploy.instance;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.ShellQuoter;
+import io.lockstep.util.Digests;
 import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
@@ -10,8 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -474,15 +473,8 @@ public final class Instance
 
     private String sharedPrefix()
     {
-        try
-        {
-            final byte[] name = dir.toString().getBytes(StandardCharsets.UTF_8);
-            final byte[] hash = MessageDigest.getInstance("SHA-256").digest(name);
-            return "lockstep-" + HexFormat.of().formatHex(hash, 0, 5) + "-";
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
+        final byte[] name = dir.toString().getBytes(StandardCharsets.UTF_8);
+        final byte[] hash = Digests.sha256().digest(name);
+        return "lockstep-" + HexFormat.of().formatHex(hash, 0, 5) + "-";
     }
 }

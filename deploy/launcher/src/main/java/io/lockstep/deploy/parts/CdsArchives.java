@@ -5,6 +5,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.Digests;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
@@ -117,7 +117,7 @@ public final class CdsArchives
     {
         try
         {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            final MessageDigest digest = Digests.sha256();
             final Path modules = java.toRealPath().resolveSibling("../lib/modules").normalize();
             add(digest, Files.exists(modules) ? modules : java);
             for (final Path jar : classpath)
@@ -129,10 +129,6 @@ public final class CdsArchives
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
         }
     }
 

@@ -1,14 +1,13 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.Digests;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -38,7 +37,7 @@ final class JarCache
     {
         try
         {
-            final byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
+            final byte[] hash = Digests.sha256().digest(Files.readAllBytes(jar));
             final String name = HexFormat.of().formatHex(hash, 0, 6) + "-" + jar.getFileName();
             final Path copy = cache.resolve(name);
             if (!Files.exists(copy))
@@ -53,10 +52,6 @@ final class JarCache
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
         }
     }
 }
