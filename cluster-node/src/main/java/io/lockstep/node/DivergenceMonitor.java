@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import io.lockstep.service.status.ChainHashHistory;
+import io.lockstep.util.Threads;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class DivergenceMonitor implements AutoCloseable
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Thread thread = new Thread(this::run, "chain-watch");
+    private final Thread thread = Threads.daemon("chain-watch", this::run);
     private final NodeConfiguration configuration;
     private final ChainHashHistory own;
     private final Runnable onDifference;
@@ -46,7 +47,6 @@ final class DivergenceMonitor implements AutoCloseable
         this.onDifference = onDifference;
         this.onDivergence = onDivergence;
         logPositions = new AtomicReferenceArray<>(configuration.members().size());
-        thread.setDaemon(true);
     }
 
     void start()

@@ -40,6 +40,7 @@ import io.lockstep.service.ExchangeClusteredService;
 import io.lockstep.service.ScratchExchange;
 import io.lockstep.service.events.EventFsyncWorker;
 import io.lockstep.service.status.ServiceStatus;
+import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ public final class ExchangeNode implements AutoCloseable
     private final WakeupGroup wakeupGroup;
     private final DataDirLock lock;
     private final DivergenceMonitor divergenceMonitor;
-    private final Thread watchdog = new Thread(this::watchAgents, "agent-watchdog");
+    private final Thread watchdog = Threads.daemon("agent-watchdog", this::watchAgents);
     private MediaDriver mediaDriver;
     private Archive archive;
     private ConsensusModule consensusModule;
@@ -131,7 +132,6 @@ public final class ExchangeNode implements AutoCloseable
             divergenceMonitor.start();
             startPurging(contexts);
             watchLeader(contexts);
-            watchdog.setDaemon(true);
             watchdog.start();
         }
         catch (final RuntimeException ex)

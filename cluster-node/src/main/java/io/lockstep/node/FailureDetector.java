@@ -1,5 +1,7 @@
 package io.lockstep.node;
 
+import io.lockstep.util.Threads;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -35,9 +37,7 @@ final class FailureDetector implements AutoCloseable
         {
             if (member != configuration.self())
             {
-                final Thread thread = new Thread(() -> watch(member), "peer-watch");
-                thread.setDaemon(true);
-                threads.add(thread);
+                threads.add(Threads.daemon("peer-watch", () -> watch(member)));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import io.lockstep.aeronpatch.ConsensusInternals.Leader;
+import io.lockstep.util.Threads;
 import org.agrona.concurrent.NanoClock;
 
 import java.io.IOException;
@@ -22,7 +23,7 @@ final class HostLossDetector implements AutoCloseable
 {
     private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Thread thread = new Thread(this::watch, "leader-watch");
+    private final Thread thread = Threads.daemon("leader-watch", this::watch);
     private final List<NodeConfiguration.Member> members;
     private final long halfTimeoutNs;
     private final Supplier<Leader> leaders;
@@ -52,7 +53,6 @@ final class HostLossDetector implements AutoCloseable
         this.leaders = leaders;
         this.clock = clock;
         this.onLoss = onLoss;
-        thread.setDaemon(true);
     }
 
     void start()

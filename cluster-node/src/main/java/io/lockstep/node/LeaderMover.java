@@ -5,6 +5,7 @@ import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.net.StatusServer;
+import io.lockstep.util.Threads;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -34,7 +35,7 @@ final class LeaderMover implements AutoCloseable
     private static final String ACCEPTED = "accepted\n";
     private static final long POLL_INTERVAL_MS = 250;
 
-    private final Thread thread = new Thread(this::run, "leader-mover");
+    private final Thread thread = Threads.daemon("leader-mover", this::run);
     private final BlockingQueue<HttpExchange> notifications = new ArrayBlockingQueue<>(4);
     private final NodeConfiguration configuration;
     private final NodeCounters counters;
@@ -53,7 +54,6 @@ final class LeaderMover implements AutoCloseable
         this.counters = counters;
         this.consensus = consensus;
         this.nomination = nomination;
-        thread.setDaemon(true);
     }
 
     void start(final StatusServer server)

@@ -4,6 +4,7 @@ import io.lockstep.node.security.Principals;
 import io.lockstep.preflight.Preflight;
 import io.lockstep.preflight.ProcessPlan;
 import io.lockstep.settings.SettingsException;
+import io.lockstep.util.Threads;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 
 import java.nio.file.Path;
@@ -92,9 +93,7 @@ final class NodeProcess
         try (ExchangeNode node = ExchangeNode.launch(configuration))
         {
             NodeLog.LOG.info("node {} is running, http port {}", configuration.nodeId(), node.httpPort());
-            final Thread relay = new Thread(() -> relayFailure(node, barrier), "failure-relay");
-            relay.setDaemon(true);
-            relay.start();
+            Threads.daemon("failure-relay", () -> relayFailure(node, barrier)).start();
             barrier.await();
             NodeLog.LOG.info("node {} is stopping, failed={}", configuration.nodeId(), node.hasFailed());
             return node.hasFailed() ? FAILED : CLEAN;

@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks.load;
 
 import io.lockstep.tools.HttpConnection;
+import io.lockstep.util.Threads;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
@@ -35,7 +36,7 @@ final class BridgeProbe implements AutoCloseable
     private final long intervalNs;
     private final NanoClock clock;
     private final Histogram intervals = new Histogram(3);
-    private final Thread thread = new Thread(this::watch, "bridge-probe");
+    private final Thread thread = Threads.daemon("bridge-probe", this::watch);
     private volatile SettlementLatencyTracker tracker;
     private volatile Sample sample;
     private volatile String lastError;
@@ -53,7 +54,6 @@ final class BridgeProbe implements AutoCloseable
             .getBytes(StandardCharsets.US_ASCII);
         this.intervalNs = intervalNs;
         this.clock = clock;
-        thread.setDaemon(true);
     }
 
     /**
@@ -190,13 +190,6 @@ final class BridgeProbe implements AutoCloseable
     public void close()
     {
         isClosed = true;
-        try
-        {
-            thread.join(CLOSE_TIMEOUT_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, CLOSE_TIMEOUT_MS);
     }
 }

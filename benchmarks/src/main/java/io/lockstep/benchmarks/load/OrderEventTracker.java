@@ -5,6 +5,7 @@ import io.lockstep.client.TailHaltedException;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.tools.ToolException;
+import io.lockstep.util.Threads;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
@@ -34,7 +35,7 @@ final class OrderEventTracker implements AutoCloseable
     private final EventTail.Context context;
     /** A late report of an order does not change its measured latency, so this thread may sleep long. */
     private final IdleStrategy idle = new SleepingIdleStrategy(WAIT_NS);
-    private final Thread thread = new Thread(this::follow, "order-event-tail");
+    private final Thread thread = Threads.daemon("order-event-tail", this::follow);
     private volatile Watch watch;
     private volatile long eventSeq;
     private volatile String failure;
@@ -45,7 +46,6 @@ final class OrderEventTracker implements AutoCloseable
     OrderEventTracker(final EventTail.Context context)
     {
         this.context = context.handler(this::onEvent);
-        thread.setDaemon(true);
     }
 
     /** Starts the thread, and waits until it has read up to {@code wantedEventSeq}. */
@@ -141,13 +141,6 @@ final class OrderEventTracker implements AutoCloseable
     public void close()
     {
         isClosed = true;
-        try
-        {
-            thread.join(CLOSE_TIMEOUT_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, CLOSE_TIMEOUT_MS);
     }
 }

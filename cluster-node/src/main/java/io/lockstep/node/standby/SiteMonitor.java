@@ -2,6 +2,7 @@ package io.lockstep.node.standby;
 
 import io.lockstep.node.NodeConfiguration.Member;
 import io.lockstep.node.PeerHttpClient;
+import io.lockstep.util.Threads;
 
 import java.util.List;
 import java.util.Objects;
@@ -29,9 +30,7 @@ final class SiteMonitor implements AutoCloseable
         {
             final int nodeId = id;
             polledNs.set(id, System.nanoTime());
-            final Thread thread = new Thread(() -> poll(nodeId, nodes.get(nodeId)), "site-monitor-" + id);
-            thread.setDaemon(true);
-            thread.start();
+            Threads.daemon("site-monitor-" + id, () -> poll(nodeId, nodes.get(nodeId))).start();
         }
     }
 

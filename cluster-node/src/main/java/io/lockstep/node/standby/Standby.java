@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
 import io.lockstep.node.storage.DataDirLock;
+import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.slf4j.Logger;
@@ -255,14 +256,7 @@ public final class Standby implements AutoCloseable
     {
         isClosed = true;
         LockSupport.unpark(thread);
-        try
-        {
-            thread.join();
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread);
         CloseHelper.quietCloseAll(statusServer, fence, site, lock);
     }
 }

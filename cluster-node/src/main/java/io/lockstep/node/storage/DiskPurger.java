@@ -1,6 +1,7 @@
 package io.lockstep.node.storage;
 
 import io.aeron.archive.client.AeronArchive;
+import io.lockstep.util.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +22,7 @@ public final class DiskPurger implements AutoCloseable
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
-    private final Thread thread = new Thread(this::run, "disk-purge");
+    private final Thread thread = Threads.daemon("disk-purge", this::run);
     private final LogPurger log;
     private final LongSupplier slowestMember;
     private final EventPurger events;
@@ -44,7 +45,6 @@ public final class DiskPurger implements AutoCloseable
         this.slowestMember = slowestMember;
         this.events = events;
         this.failedSnapshots = failedSnapshots;
-        thread.setDaemon(true);
     }
 
     public void start()
@@ -82,13 +82,6 @@ public final class DiskPurger implements AutoCloseable
     {
         isClosed = true;
         LockSupport.unpark(thread);
-        try
-        {
-            thread.join(CLOSE_TIMEOUT_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, CLOSE_TIMEOUT_MS);
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.node.storage;
 
 import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.util.Threads;
 import org.agrona.collections.Long2LongHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,7 @@ public final class EventArchiver implements AutoCloseable
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(2);
 
-    private final Thread thread = new Thread(this::run, "event-archiver");
+    private final Thread thread = Threads.daemon("event-archiver", this::run);
     /** By recording id: the position below which it is copied. */
     private final Long2LongHashMap copied = new Long2LongHashMap(0);
     private final EventArchive archive;
@@ -44,7 +45,6 @@ public final class EventArchiver implements AutoCloseable
         this.purger = purger;
         this.eventPosition = eventPosition;
         this.status = status;
-        thread.setDaemon(true);
     }
 
     public void start()
@@ -157,13 +157,6 @@ public final class EventArchiver implements AutoCloseable
     {
         isClosed = true;
         LockSupport.unpark(thread);
-        try
-        {
-            thread.join(CLOSE_TIMEOUT_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, CLOSE_TIMEOUT_MS);
     }
 }

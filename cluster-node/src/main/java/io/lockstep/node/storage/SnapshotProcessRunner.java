@@ -6,6 +6,7 @@ import io.lockstep.service.events.EventFsyncWorker;
 import io.lockstep.service.snapshot.SnapshotFailedException;
 import io.lockstep.service.status.LogCheckpoint;
 import io.lockstep.service.status.ServiceStatus;
+import io.lockstep.util.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,8 +82,7 @@ public final class SnapshotProcessRunner implements AutoCloseable
         {
             return false;
         }
-        thread = new Thread(this::run, "background-snapshot");
-        thread.setDaemon(true);
+        thread = Threads.daemon("background-snapshot", this::run);
         thread.start();
         return true;
     }

@@ -1,5 +1,6 @@
 package io.lockstep.node.storage;
 
+import io.lockstep.util.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +19,7 @@ public final class SnapshotScheduler implements AutoCloseable
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final Thread thread = new Thread(this::run, "snapshot-schedule");
+    private final Thread thread = Threads.daemon("snapshot-schedule", this::run);
     private final long startNs = System.nanoTime();
     private final long intervalNs;
     private final BooleanSupplier isWantedNow;
@@ -49,7 +50,6 @@ public final class SnapshotScheduler implements AutoCloseable
         this.snapshotAgeNs = snapshotAgeNs;
         this.request = request;
         requestedNs = startNs - intervalNs;
-        thread.setDaemon(true);
     }
 
     public void start()

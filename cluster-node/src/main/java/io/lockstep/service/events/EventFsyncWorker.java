@@ -4,6 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.lockstep.aeronpatch.SegmentFiles;
 import io.lockstep.aeronpatch.SyncLevelOverride;
 import io.lockstep.core.types.Invariants;
+import io.lockstep.util.Threads;
 import org.agrona.ErrorHandler;
 
 import java.io.UncheckedIOException;
@@ -152,14 +153,7 @@ public final class EventFsyncWorker implements AutoCloseable
         if (null != thread)
         {
             LockSupport.unpark(thread);
-            try
-            {
-                thread.join();
-            }
-            catch (final InterruptedException ex)
-            {
-                Thread.currentThread().interrupt();
-            }
+            Threads.join(thread);
         }
     }
 }

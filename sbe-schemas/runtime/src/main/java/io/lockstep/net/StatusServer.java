@@ -3,6 +3,7 @@ package io.lockstep.net;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.lockstep.util.Threads;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,12 +26,8 @@ public final class StatusServer implements AutoCloseable
 
     private static final long CLOSE_TIMEOUT_S = 5;
 
-    private final ExecutorService executor = Executors.newSingleThreadExecutor((task) ->
-    {
-        final Thread thread = new Thread(task, "status-server");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService executor =
+        Executors.newSingleThreadExecutor((task) -> Threads.daemon("status-server", task));
     private final HttpServer server;
 
     /** The source of a page's body. */
@@ -123,13 +120,6 @@ public final class StatusServer implements AutoCloseable
     {
         server.stop(0);
         executor.shutdownNow();
-        try
-        {
-            executor.awaitTermination(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.awaitTermination(executor, CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
     }
 }

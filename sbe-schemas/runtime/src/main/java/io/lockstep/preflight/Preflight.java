@@ -1,6 +1,7 @@
 package io.lockstep.preflight;
 
 import io.lockstep.settings.SettingsException;
+import io.lockstep.util.Threads;
 
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -142,8 +143,6 @@ public final class Preflight
 
     private static void startThread(final Runnable task)
     {
-        final Thread thread = new Thread(task, "preflight");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.daemon("preflight", task).start();
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.util.Threads;
 
 import java.util.List;
 
@@ -41,8 +42,7 @@ final class BacklogWriter implements AutoCloseable
         this.backlog = backlog;
         this.runner = runner;
         this.target = target;
-        this.thread = new Thread(this::run, name);
-        thread.setDaemon(true);
+        this.thread = Threads.daemon(name, this::run);
     }
 
     void start()
@@ -109,13 +109,6 @@ final class BacklogWriter implements AutoCloseable
     {
         backlog.fail(new IllegalStateException("the sink is closed"));
         thread.interrupt();
-        try
-        {
-            thread.join(JOIN_TIMEOUT_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, JOIN_TIMEOUT_MS);
     }
 }

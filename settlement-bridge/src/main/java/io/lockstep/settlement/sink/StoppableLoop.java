@@ -1,5 +1,7 @@
 package io.lockstep.settlement.sink;
 
+import io.lockstep.util.Threads;
+
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -15,8 +17,7 @@ public abstract class StoppableLoop implements Runnable, AutoCloseable
 
     protected StoppableLoop(final String threadName)
     {
-        thread = new Thread(this::runUntilStopped, threadName);
-        thread.setDaemon(true);
+        thread = Threads.daemon(threadName, this::runUntilStopped);
     }
 
     private void runUntilStopped()

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.util.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +39,7 @@ final class HistoryBackfiller implements AutoCloseable
     private final EventFeed tail;
     private final LongSupplier gatewayEventSeq;
     private final LongPredicate fitsHeap;
-    private final Thread thread = new Thread(this::run, "history-reader");
+    private final Thread thread = Threads.daemon("history-reader", this::run);
     private volatile State state = State.READING;
     private volatile boolean isClosed;
 
@@ -54,7 +55,6 @@ final class HistoryBackfiller implements AutoCloseable
         this.model = model;
         this.tail = tail;
         this.gatewayEventSeq = gatewayEventSeq;
-        thread.setDaemon(true);
         thread.start();
     }
 
@@ -111,14 +111,7 @@ final class HistoryBackfiller implements AutoCloseable
     {
         isClosed = true;
         LockSupport.unpark(thread);
-        try
-        {
-            thread.join();
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread);
         tail.close();
     }
 }

@@ -4,6 +4,7 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.cluster.ModelStartPoint.Source;
 import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
+import io.lockstep.util.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,8 +60,7 @@ final class ModelLoader implements AutoCloseable
 
     private void startLoading()
     {
-        thread = new Thread(this::run, "model-loader");
-        thread.setDaemon(true);
+        thread = Threads.daemon("model-loader", this::run);
         thread.start();
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.model.ModelWriter;
 import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -179,16 +180,9 @@ final class ModelSaver implements AutoCloseable
     public void close()
     {
         executor.shutdown();
-        try
+        if (!Threads.awaitTermination(executor, MAX_LAST_NS, TimeUnit.NANOSECONDS))
         {
-            if (!executor.awaitTermination(MAX_LAST_NS, TimeUnit.NANOSECONDS))
-            {
-                LOGGER.warn("timed out waiting for the write of {}", file);
-            }
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
+            LOGGER.warn("timed out waiting for the write of {}", file);
         }
         abandon();
     }

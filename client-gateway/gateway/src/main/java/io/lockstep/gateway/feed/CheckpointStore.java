@@ -2,6 +2,7 @@ package io.lockstep.gateway.feed;
 
 import io.lockstep.projection.feed.PacketSink;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.Threads;
 import org.agrona.concurrent.EpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -171,16 +172,9 @@ final class CheckpointStore implements AutoCloseable
     public void close()
     {
         writer.shutdown();
-        try
+        if (!Threads.awaitTermination(writer, CLOSE_TIMEOUT_S, TimeUnit.SECONDS))
         {
-            if (!writer.awaitTermination(CLOSE_TIMEOUT_S, TimeUnit.SECONDS))
-            {
-                LOGGER.warn("timed out waiting for a checkpoint in {}", folder);
-            }
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
+            LOGGER.warn("timed out waiting for a checkpoint in {}", folder);
         }
     }
 }

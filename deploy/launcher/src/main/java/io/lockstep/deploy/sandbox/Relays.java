@@ -2,6 +2,7 @@ package io.lockstep.deploy.sandbox;
 
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.ProcessIdentity;
+import io.lockstep.util.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
@@ -108,8 +109,6 @@ final class Relays
 
     private static void startThread(final Runnable task)
     {
-        final Thread thread = new Thread(task);
-        thread.setDaemon(true);
-        thread.start();
+        Threads.daemon("relay", task).start();
     }
 }

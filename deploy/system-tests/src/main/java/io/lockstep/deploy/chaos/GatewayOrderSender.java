@@ -7,6 +7,7 @@ import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
+import io.lockstep.util.Threads;
 
 import java.net.HttpURLConnection;
 
@@ -17,7 +18,7 @@ import java.net.HttpURLConnection;
 final class GatewayOrderSender implements AutoCloseable
 {
     private final ResponseMeter meter = new ResponseMeter();
-    private final Thread thread = new Thread(this::run, "http-orders");
+    private final Thread thread = Threads.daemon("http-orders", this::run);
     private final GatewayJsonClient gateway;
     private final CommandHistory history;
     private final ApiKey key;
@@ -28,7 +29,6 @@ final class GatewayOrderSender implements AutoCloseable
         this.history = history;
         gateway = endpoints.gateway(1).client();
         key = Markets.createKey(gateway, endpoints.apiKey("ADMIN"), TrafficGenerator.SELLER, false);
-        thread.setDaemon(true);
         thread.start();
     }
 

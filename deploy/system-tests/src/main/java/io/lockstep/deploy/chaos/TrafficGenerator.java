@@ -21,6 +21,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
+import io.lockstep.util.Threads;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 
@@ -59,7 +60,7 @@ final class TrafficGenerator implements AutoCloseable
     /** The number of price levels in use. Each sell is followed by a buy at the same price, so the book stays small. */
     private static final int PRICES = 16;
 
-    private final Thread thread = new Thread(this::run, "traffic");
+    private final Thread thread = Threads.daemon("traffic", this::run);
     private final List<Session> sessions = new ArrayList<>();
     private final Path aeronDir;
     private final MediaDriver driver;
@@ -100,7 +101,6 @@ final class TrafficGenerator implements AutoCloseable
             close();
             throw new CommandFailure("no session with the cluster: " + ex.getMessage(), ex);
         }
-        thread.setDaemon(true);
         thread.start();
     }
 
@@ -200,14 +200,7 @@ final class TrafficGenerator implements AutoCloseable
     public void close()
     {
         isClosed = true;
-        try
-        {
-            thread.join(TimeUnit.SECONDS.toMillis(5));
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, TimeUnit.SECONDS.toMillis(5));
         sessions.forEach((session) -> CloseHelper.quietClose(session.client));
         CloseHelper.quietClose(driver);
         DirectoryTree.delete(aeronDir);

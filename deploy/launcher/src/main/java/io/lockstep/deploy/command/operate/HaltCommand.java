@@ -5,6 +5,7 @@ import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Attempt;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Result;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.util.Threads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -89,8 +90,7 @@ public final class HaltCommand implements Callable<Integer>
     /** The losing thread is left to the exit of the process, because an interrupt breaks Aeron's own shutdown. */
     private Thread start(final String name, final Supplier<Attempt> way)
     {
-        final Thread thread = new Thread(() -> keepTrying(way), name);
-        thread.setDaemon(true);
+        final Thread thread = Threads.daemon(name, () -> keepTrying(way));
         thread.start();
         return thread;
     }
