@@ -1,10 +1,7 @@
 package io.lockstep.settlement;
 
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.client.ExchangeListener;
-import io.lockstep.sbe.client.BalanceReportDecoder;
-import io.lockstep.sbe.client.CommandResultDecoder;
-import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.client.NoOpListener;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
@@ -130,30 +127,6 @@ final class AckSender extends StoppableLoop
         {
             age.acknowledged(lowest.eventSeq());
             ackedEventSeq = lowest.eventSeq();
-        }
-    }
-
-    /** Ignores all egress, because acks get no reply. */
-    private static final class NoOpListener implements ExchangeListener
-    {
-        @Override
-        public void onExecutionReport(final ExecutionReportDecoder report)
-        {
-        }
-
-        @Override
-        public void onCommandResult(final CommandResultDecoder result)
-        {
-        }
-
-        @Override
-        public void onBalanceReport(final BalanceReportDecoder report)
-        {
-        }
-
-        @Override
-        public void onOutcomeUnknown(final long correlationId, final int templateId)
-        {
         }
     }
 }

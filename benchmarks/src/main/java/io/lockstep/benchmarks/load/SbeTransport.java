@@ -1,9 +1,8 @@
 package io.lockstep.benchmarks.load;
 
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.client.ExchangeListener;
+import io.lockstep.client.NoOpListener;
 import io.lockstep.client.OrderRequest;
-import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;
@@ -14,7 +13,7 @@ import io.lockstep.sbe.common.TimeInForce;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Sends the load's orders over one SBE session. Unsolicited reports, such as fills of resting orders, are ignored. */
-public final class SbeTransport implements OrderTransport, ExchangeListener
+public final class SbeTransport extends NoOpListener implements OrderTransport
 {
     private final Long2ObjectHashMap<ScheduledCommand> commands = new Long2ObjectHashMap<>();
     private final OrderRequest request = new OrderRequest();
@@ -104,11 +103,6 @@ public final class SbeTransport implements OrderTransport, ExchangeListener
             commands.remove(report.correlationId());
             listener.onAnswered(command, report.eventSeq(), null);
         }
-    }
-
-    @Override
-    public void onBalanceReport(final BalanceReportDecoder report)
-    {
     }
 
     @Override

@@ -2,12 +2,9 @@ package io.lockstep.gateway;
 
 import io.aeron.cluster.ClusterTool;
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.client.ExchangeListener;
+import io.lockstep.client.NoOpListener;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.PrincipalKey;
-import io.lockstep.sbe.client.BalanceReportDecoder;
-import io.lockstep.sbe.client.CommandResultDecoder;
-import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
@@ -82,29 +79,6 @@ class GatewayStartTest
             {
                 assertEquals(expected, run("second", "its file"));
             }
-        }
-    }
-
-    private static final class NoListener implements ExchangeListener
-    {
-        @Override
-        public void onExecutionReport(final ExecutionReportDecoder report)
-        {
-        }
-
-        @Override
-        public void onBalanceReport(final BalanceReportDecoder report)
-        {
-        }
-
-        @Override
-        public void onCommandResult(final CommandResultDecoder result)
-        {
-        }
-
-        @Override
-        public void onOutcomeUnknown(final long correlationId, final int templateId)
-        {
         }
     }
 
@@ -189,7 +163,7 @@ class GatewayStartTest
             .ingressEndpoints(cluster.ingressEndpoints())
             .aeronDirectoryName(cluster.clientAeronDirectoryName())
             .key(PrincipalKey.read(cluster.keyFile(TestPrincipals.GATEWAY)))
-            .listener(new NoListener())))
+            .listener(new NoOpListener())))
         {
             for (long i = 0; cluster.node(0).status().eventSeq() < EVENTS || client.inFlight() > 0;)
             {

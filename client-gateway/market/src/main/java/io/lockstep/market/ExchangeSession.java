@@ -1,9 +1,8 @@
 package io.lockstep.market;
 
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.client.ExchangeListener;
+import io.lockstep.client.NoOpListener;
 import io.lockstep.idle.WakeupGroup;
-import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.ExecType;
@@ -24,7 +23,7 @@ import java.util.function.ToLongFunction;
  * The live market's SBE session. It sends set-up commands through a {@link BlockingClient} and orders asynchronously,
  * and counts rejects and other clients' events. Single-threaded; any thread may read the volatile counters.
  */
-final class ExchangeSession implements ExchangeListener, AutoCloseable
+final class ExchangeSession extends NoOpListener implements AutoCloseable
 {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
     /** The normal responses to a cancel or an amendment of an order that has been filled. */
@@ -256,12 +255,6 @@ final class ExchangeSession implements ExchangeListener, AutoCloseable
                 lastOrderReject = lastReject;
             }
         }
-    }
-
-    @Override
-    public void onBalanceReport(final BalanceReportDecoder report)
-    {
-        // The blocking client collects the balances.
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
@@ -89,8 +90,14 @@ public final class BlockingClient implements AutoCloseable
     /** Connects as the context says, and sets its listener. */
     public BlockingClient(final ExchangeClient.Context context, final Options options)
     {
+        this((listener) -> ExchangeClient.connect(context.listener(listener)), options);
+    }
+
+    /** @param connector connects a client that has the given listener. */
+    public BlockingClient(final Function<ExchangeListener, ExchangeClient> connector, final Options options)
+    {
         this.options = options;
-        client = ExchangeClient.connect(context.listener(new Listener()));
+        client = connector.apply(new Listener());
     }
 
     /** The default action after each poll of a wait. */

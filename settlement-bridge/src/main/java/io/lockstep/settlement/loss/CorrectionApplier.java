@@ -3,6 +3,7 @@ package io.lockstep.settlement.loss;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.tools.Reply;
 
 import java.io.IOException;
 import java.util.EnumMap;
@@ -79,7 +80,7 @@ final class CorrectionApplier
         if (ClosureReason.OPERATOR == restored.closure())
         {
             final RejectCode code = sender.send((commands) -> commands.attributed(
-                requestedBy, "corrections", (to) -> to.closeExchange(ClosureReason.RESTORE, 0))).code();
+                requestedBy, "corrections", (to) -> to.closeExchange(ClosureReason.RESTORE, 0))).rejectCode();
             if (RejectCode.NONE != code)
             {
                 throw new LossException("the exchange cannot be closed for corrections: " + code);
@@ -134,11 +135,11 @@ final class CorrectionApplier
         }
         else
         {
-            final CommandSender.Result result = sender.send((commands) ->
+            final Reply result = sender.send((commands) ->
                 commands.attributed(requestedBy, reason, (to) ->
                 correction.action().send(to, correction, keyEvents.get(correction.eventSeq()))));
             outcome = outcome(correction, result);
-            detail = RejectCode.NONE == result.code() ? "" : result.code().name();
+            detail = RejectCode.NONE == result.rejectCode() ? "" : result.rejectCode().name();
         }
         log.add(id, outcome, requestedBy, detail);
         return outcome;
@@ -151,11 +152,11 @@ final class CorrectionApplier
             .anyMatch((other) -> CorrectionAction.SET_MARKET_STATUS == log.correction(other).action());
     }
 
-    private static CorrectionLog.Outcome outcome(final Correction correction, final CommandSender.Result result)
+    private static CorrectionLog.Outcome outcome(final Correction correction, final Reply result)
     {
-        return switch (result.code())
+        return switch (result.rejectCode())
         {
-            case NONE -> result.isDuplicate() ? CorrectionLog.Outcome.DUPLICATE : CorrectionLog.Outcome.APPLIED;
+            case NONE -> result.duplicate() ? CorrectionLog.Outcome.DUPLICATE : CorrectionLog.Outcome.APPLIED;
             // The order has expired, or was cancelled with its list or by its owner.
             case UNKNOWN_ORDER, ORDER_ALREADY_CLOSED -> CorrectionLog.Outcome.DUPLICATE;
             // The approval has expired, or was declined meanwhile.

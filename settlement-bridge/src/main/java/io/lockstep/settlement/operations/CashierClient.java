@@ -2,11 +2,9 @@ package io.lockstep.settlement.operations;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeCommands;
-import io.lockstep.client.ExchangeListener;
+import io.lockstep.client.NoOpListener;
 import io.lockstep.client.RequestKey;
-import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
-import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.RejectCode;
@@ -26,7 +24,7 @@ import java.util.function.BooleanSupplier;
  * operation in flight, so that a withdrawal never overtakes the deposit that funds it. An operation with an unknown
  * outcome is resent unchanged, and the exchange deduplicates it. Single-threaded.
  */
-final class CashierClient implements ExchangeListener, AutoCloseable
+final class CashierClient extends NoOpListener implements AutoCloseable
 {
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -218,11 +216,6 @@ final class CashierClient implements ExchangeListener, AutoCloseable
     }
 
     @Override
-    public void onBalanceReport(final BalanceReportDecoder report)
-    {
-    }
-
-    @Override
     public void onOutcomeUnknown(final long correlationId, final int templateId)
     {
         final PendingOperation pending = find(correlationId);
@@ -230,11 +223,6 @@ final class CashierClient implements ExchangeListener, AutoCloseable
         {
             pending.correlationId = PendingOperation.NOT_SENT;
         }
-    }
-
-    @Override
-    public void onExecutionReport(final ExecutionReportDecoder report)
-    {
     }
 
     @Override

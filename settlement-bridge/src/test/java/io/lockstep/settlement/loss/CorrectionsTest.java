@@ -5,6 +5,7 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.tools.Reply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,13 +154,14 @@ class CorrectionsTest
             final LossRecord record = restore.recordAll();
             final List<Correction> withdrawals = corrections(record, CorrectionAction.WITHDRAW);
             restore.apply(record);
-            assertEquals(RejectCode.NONE, restore.send(ExchangeCommands::openExchange).code());
+            assertEquals(RejectCode.NONE, restore.send(ExchangeCommands::openExchange).rejectCode());
 
             assertFalse(withdrawals.isEmpty());
             for (final Correction it : withdrawals)
             {
-                assertEquals(new CommandSender.Result(RejectCode.NONE, true), restore.send((to) ->
-                    to.withdraw(it.accountId(), it.integer("assetId"), it.number("units"), it.transferId())));
+                final Reply reply = restore.send((to) ->
+                    to.withdraw(it.accountId(), it.integer("assetId"), it.number("units"), it.transferId()));
+                assertTrue(reply.applied() && reply.duplicate(), reply::toString);
             }
             assertCorrected(restore);
         }
@@ -198,7 +200,7 @@ class CorrectionsTest
                 "account " + it.accountId())).findFirst().orElseThrow();
             assertEquals(RejectCode.NONE, restore.send((to) -> to.deposit(
                 deposit.accountId(), deposit.integer("assetId"), deposit.number("units") + 1, deposit.transferId()))
-                .code());
+                .rejectCode());
 
             final List<String> open = restore.apply(record);
 

@@ -150,7 +150,8 @@ class LostRestrictionsTest
         {
             restore.send((to) -> to.createAsset(71, 8, "LOSTA"));
             restore.send((to) -> to.setApprovalRule(71, 0, 0));
-            assertEquals(RejectCode.APPROVAL_REQUIRED, restore.send((to) -> to.setApprovalRule(71, 9, 9)).code());
+            assertEquals(RejectCode.APPROVAL_REQUIRED,
+                restore.send((to) -> to.setApprovalRule(71, 9, 9)).rejectCode());
             final List<SettlementEvent> events = restore.restoredEvents();
             final MarketNames names = new MarketNames(ReferenceData.EMPTY);
             events.forEach((event) -> names.learn(new EventView().wrap(event.buffer(), 0)));
@@ -167,7 +168,7 @@ class LostRestrictionsTest
             assertEquals(count, corrections.size());
             corrections.forEach((it) -> restore.send((to) -> it.action().send(to, it, null)));
             assertEquals(0 == count ? RejectCode.SAME_PERSON : RejectCode.UNKNOWN_APPROVAL,
-                restore.send((to) -> to.decideApproval(approvalId, true)).code());
+                restore.send((to) -> to.decideApproval(approvalId, true)).rejectCode());
         }
     }
 }

@@ -15,6 +15,7 @@ import io.lockstep.settlement.export.RecordedEvent;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.MemoryTables;
+import io.lockstep.tools.Reply;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
@@ -67,7 +68,7 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         final SteppedExchange original = new SteppedExchange(seed, commandCount).advance(commandCount);
         try (CommandSender operator = new CommandSender((listener) -> DirectClients.connect(original, listener)))
         {
-            more.accept((command) -> assertEquals(RejectCode.NONE, operator.send(command).code()));
+            more.accept((command) -> assertEquals(RejectCode.NONE, operator.send(command).rejectCode()));
         }
         lost = events(original);
         restored = new SteppedExchange(seed, commandCount).advance(backupAfter / 2);
@@ -77,7 +78,7 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         // Two restores of one backup never have the same time.
         restored.restartAt(original.nowNs() + new LossRecords(lossDir).all().size() + 1);
         sender = new CommandSender((listener) -> DirectClients.connect(restored, listener));
-        assertEquals(RejectCode.NONE, send((to) -> to.closeExchange(ClosureReason.RESTORE, 1L << 20)).code());
+        assertEquals(RejectCode.NONE, send((to) -> to.closeExchange(ClosureReason.RESTORE, 1L << 20)).rejectCode());
         snapshots.add(restored.snapshot());
         records = new LossRecords(lossDir);
     }
@@ -102,7 +103,7 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         return events(restored);
     }
 
-    CommandSender.Result send(final ToLongFunction<ExchangeCommands> command)
+    Reply send(final ToLongFunction<ExchangeCommands> command)
     {
         return sender.send(command);
     }

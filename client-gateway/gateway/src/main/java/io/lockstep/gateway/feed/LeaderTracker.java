@@ -1,13 +1,10 @@
 package io.lockstep.gateway.feed;
 
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.client.ExchangeListener;
-import io.lockstep.sbe.client.BalanceReportDecoder;
-import io.lockstep.sbe.client.CommandResultDecoder;
-import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.client.NoOpListener;
 
 /** Knows the cluster's leader from a session that sends no commands. Not thread-safe. */
-final class LeaderTracker implements ExchangeListener, AutoCloseable
+final class LeaderTracker extends NoOpListener implements AutoCloseable
 {
     static final int NONE = -1;
 
@@ -40,26 +37,6 @@ final class LeaderTracker implements ExchangeListener, AutoCloseable
     public void onConnected(final int leaderMemberId)
     {
         leaderId = leaderMemberId;
-    }
-
-    @Override
-    public void onExecutionReport(final ExecutionReportDecoder report)
-    {
-    }
-
-    @Override
-    public void onCommandResult(final CommandResultDecoder result)
-    {
-    }
-
-    @Override
-    public void onBalanceReport(final BalanceReportDecoder report)
-    {
-    }
-
-    @Override
-    public void onOutcomeUnknown(final long correlationId, final int templateId)
-    {
     }
 
     @Override

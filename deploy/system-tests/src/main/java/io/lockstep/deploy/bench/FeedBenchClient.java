@@ -2,9 +2,9 @@ package io.lockstep.deploy.bench;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.client.ExchangeListener;
 import io.lockstep.client.FeedReader;
 import io.lockstep.client.InstrumentRequest;
+import io.lockstep.client.NoOpListener;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.feed.FeedListener;
 import io.lockstep.deploy.cluster.ClusterClients;
@@ -13,7 +13,6 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.net.MediaDrivers;
-import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;
@@ -34,7 +33,7 @@ import java.util.stream.LongStream;
  * A trader and readers of feed A, on one thread and one media driver, so that neither path has an advantage. Orders
  * rest and trade in turn, and each makes one packet with one message. Not thread-safe.
  */
-final class FeedBenchClient implements ExchangeListener, FeedListener, AutoCloseable
+final class FeedBenchClient extends NoOpListener implements FeedListener, AutoCloseable
 {
     private static final int BASE = 1;
     private static final int QUOTE = 2;
@@ -249,11 +248,6 @@ final class FeedBenchClient implements ExchangeListener, FeedListener, AutoClose
     public void onCommandResult(final CommandResultDecoder result)
     {
         failure = "an order was rejected: " + result.code();
-    }
-
-    @Override
-    public void onBalanceReport(final BalanceReportDecoder report)
-    {
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.lockstep.deploy.chaos;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.ExchangeClient;
-import io.lockstep.client.ExchangeListener;
+import io.lockstep.client.NoOpListener;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.TransferRequest;
 import io.lockstep.deploy.chaos.fault.ResponseMeter;
@@ -13,7 +13,6 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.net.MediaDrivers;
-import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;
@@ -206,7 +205,7 @@ final class TrafficGenerator implements AutoCloseable
         DirectoryTree.delete(aeronDir);
     }
 
-    private final class Session implements ExchangeListener
+    private final class Session extends NoOpListener
     {
         private final Map<Long, TrackedCommand> pending = new HashMap<>();
         private final OrderRequest order = new OrderRequest();
@@ -277,12 +276,6 @@ final class TrafficGenerator implements AutoCloseable
         {
             onAnswer(result.correlationId(),
                 RejectCode.NONE == result.code() ? TrackedCommand.Answer.APPLIED : TrackedCommand.Answer.REJECTED, 0);
-        }
-
-        @Override
-        public void onBalanceReport(final BalanceReportDecoder report)
-        {
-            // Balances are never queried.
         }
 
         @Override
