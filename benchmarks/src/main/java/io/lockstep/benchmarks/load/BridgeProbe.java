@@ -64,14 +64,9 @@ final class BridgeProbe implements AutoCloseable
     void start(final long timeoutNs) throws IOException
     {
         thread.start();
-        final long deadlineNs = clock.nanoTime() + timeoutNs;
-        while (null == sample)
+        if (!Polling.until(timeoutNs, () -> null != sample))
         {
-            if (clock.nanoTime() - deadlineNs > 0)
-            {
-                throw new IOException("no status from the bridge: " + lastError);
-            }
-            LockSupport.parkNanos(WAIT_NS);
+            throw new IOException("no status from the bridge: " + lastError);
         }
     }
 

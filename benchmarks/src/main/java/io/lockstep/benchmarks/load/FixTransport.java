@@ -192,12 +192,6 @@ final class FixTransport implements OrderTransport
     }
 
     @Override
-    public long resendCount()
-    {
-        return 0;
-    }
-
-    @Override
     public void close()
     {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();

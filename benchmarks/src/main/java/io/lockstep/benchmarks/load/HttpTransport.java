@@ -4,11 +4,11 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.HttpConnection;
 import io.lockstep.tools.RequestSigner;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.channels.Selector;
@@ -23,8 +23,7 @@ import java.util.List;
  */
 final class HttpTransport implements OrderTransport
 {
-    private static final String QUANTITY =
-        BigDecimal.valueOf(LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE).toPlainString();
+    private static final String QUANTITY = GatewaySetup.decimal(LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE);
 
     /** A connection and its command in flight, if any. */
     private static final class Slot
@@ -44,7 +43,7 @@ final class HttpTransport implements OrderTransport
     private final long answerTimeoutNs;
     private final List<Slot> slots = new ArrayList<>();
     private final ArrayDeque<Slot> free = new ArrayDeque<>();
-    private final Selector selector = openSelector();
+    private final Selector selector = UncheckedIo.get(Selector::open);
     private CommandOutcomeListener listener;
     private String runId;
 
@@ -64,18 +63,6 @@ final class HttpTransport implements OrderTransport
             final Slot slot = new Slot(new HttpConnection(address, false, selector));
             slots.add(slot);
             free.add(slot);
-        }
-    }
-
-    private static Selector openSelector()
-    {
-        try
-        {
-            return Selector.open();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
         }
     }
 
@@ -127,7 +114,7 @@ final class HttpTransport implements OrderTransport
             "symbol=" + LoadInstrument.HTTP_SYMBOL + "&origClientOrderId=" + clientOrderId :
             "symbol=" + LoadInstrument.HTTP_SYMBOL + "&side=" + (Side.BUY == command.side ? "BUY" : "SELL") +
             "&type=LIMIT&timeInForce=GTC&quantity=" + QUANTITY +
-            "&price=" + BigDecimal.valueOf(command.price, LoadInstrument.PRICE_SCALE).toPlainString() +
+            "&price=" + GatewaySetup.decimal(command.price, LoadInstrument.PRICE_SCALE) +
             "&newClientOrderId=" + clientOrderId;
         final String signed = signer.sign(params + "&timestamp=" + System.currentTimeMillis());
         final String head = (isCancel ? "DELETE /api/v3/order?" + signed : "POST /api/v3/order") +
@@ -208,12 +195,6 @@ final class HttpTransport implements OrderTransport
         slot.command = null;
         free.push(slot);
         return command;
-    }
-
-    @Override
-    public long resendCount()
-    {
-        return 0;
     }
 
     @Override

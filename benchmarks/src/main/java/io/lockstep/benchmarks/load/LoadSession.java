@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Owns the resources that successive load runs share: the transport, the account set-up and the bridge probe.
@@ -29,7 +28,6 @@ public final class LoadSession implements AutoCloseable
     private static final long TAIL_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
     private static final long CATCH_UP_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long ROW_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int BASE_36 = 36;
 
@@ -219,7 +217,8 @@ public final class LoadSession implements AutoCloseable
         final ResultCollector lines,
         final List<String> voidReasons)
     {
-        final boolean isTailDone = null == tail || await(() -> seen(ages.rows()) >= result.accepted);
+        final boolean isTailDone =
+            null == tail || Polling.until(ROW_TIMEOUT_NS, () -> seen(ages.rows()) >= result.accepted);
         final long lastEventSeq = null == tail ? result.maxEventSeq : tail.eventSeq();
         final long doneNs = probe.awaitCaughtUp(lastEventSeq, CATCH_UP_TIMEOUT_NS);
         final long catchUpNs = doneNs < 0 ? -1 : Math.max(0, doneNs - endedNs);
@@ -234,7 +233,7 @@ public final class LoadSession implements AutoCloseable
         }
         if (null != ages)
         {
-            final boolean isComplete = isTailDone && await(ages::isComplete);
+            final boolean isComplete = isTailDone && Polling.until(ROW_TIMEOUT_NS, ages::isComplete);
             final Histogram times = ages.rows().rows();
             if (result.ackByMinute.count() > 1)
             {
@@ -255,20 +254,6 @@ public final class LoadSession implements AutoCloseable
     private static long seen(final StoreLatencyTracker rows)
     {
         return rows.missing() + rows.rows().getTotalCount();
-    }
-
-    private static boolean await(final java.util.function.BooleanSupplier condition)
-    {
-        final long deadlineNs = System.nanoTime() + ROW_TIMEOUT_NS;
-        while (!condition.getAsBoolean())
-        {
-            if (System.nanoTime() - deadlineNs > 0)
-            {
-                return false;
-            }
-            LockSupport.parkNanos(WAIT_NS);
-        }
-        return true;
     }
 
     private static Map<String, Histogram> histograms(

@@ -11,7 +11,6 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Finds each order's last event in the event stream, for transports whose responses have no event sequence number. It
@@ -52,15 +51,11 @@ final class OrderEventTracker implements AutoCloseable
     void start(final long wantedEventSeq, final long timeoutNs)
     {
         thread.start();
-        final long deadlineNs = System.nanoTime() + timeoutNs;
-        while (eventSeq < wantedEventSeq)
+        Polling.until(timeoutNs, () -> eventSeq >= wantedEventSeq || null != failure);
+        if (eventSeq < wantedEventSeq)
         {
-            if (null != failure || System.nanoTime() - deadlineNs > 0)
-            {
-                throw new ToolException("the event tail stalled at eventSeq " + eventSeq + " of " + wantedEventSeq +
-                    (null == failure ? "" : ": " + failure));
-            }
-            LockSupport.parkNanos(WAIT_NS);
+            throw new ToolException("the event tail stalled at eventSeq " + eventSeq + " of " + wantedEventSeq +
+                (null == failure ? "" : ": " + failure));
         }
     }
 

@@ -17,7 +17,10 @@ public interface OrderTransport extends AutoCloseable
     int poll();
 
     /** The number of resends since the transport was opened. */
-    long resendCount();
+    default long resendCount()
+    {
+        return 0;
+    }
 
     @Override
     void close();

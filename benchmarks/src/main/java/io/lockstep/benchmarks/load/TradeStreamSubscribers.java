@@ -13,8 +13,6 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.EpochMicroClock;
 import org.agrona.concurrent.SystemEpochMicroClock;
@@ -30,7 +28,6 @@ final class TradeStreamSubscribers implements AutoCloseable
     private static final String QUESTION = "{\"method\":\"LIST_SUBSCRIPTIONS\",\"id\":1}";
     private static final String TIME = "\"E\":";
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
-    private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final EventLoopGroup group = AsyncConnection.eventLoops(1);
     private final EpochMicroClock clock = new SystemEpochMicroClock();
@@ -83,7 +80,7 @@ final class TradeStreamSubscribers implements AutoCloseable
                 connection.send(QUESTION);
                 readers.add(reader);
             }
-            if (!await(() -> ready.get() == count || lost.get() > 0) || lost.get() > 0)
+            if (!Polling.until(TIMEOUT_NS, () -> ready.get() == count || lost.get() > 0) || lost.get() > 0)
             {
                 throw new IOException("a subscription was not confirmed");
             }
@@ -94,20 +91,6 @@ final class TradeStreamSubscribers implements AutoCloseable
             throw new ToolException("only " + ready.get() + " of " + count + " readers could subscribe (" +
                 ex.getMessage() + "); the gateway's websocket.max.connections must allow them", ex);
         }
-    }
-
-    private static boolean await(final BooleanSupplier condition)
-    {
-        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (!condition.getAsBoolean())
-        {
-            if (System.nanoTime() - deadlineNs > 0)
-            {
-                return false;
-            }
-            LockSupport.parkNanos(WAIT_NS);
-        }
-        return true;
     }
 
     /** Resets the counts, and measures the trades that occur {@code delayNs} or more from now. */
@@ -135,7 +118,7 @@ final class TradeStreamSubscribers implements AutoCloseable
      */
     void end(final long trades, final long durationS, final ResultCollector lines, final List<String> voidReasons)
     {
-        if (!await(() -> lost.get() > 0 || haveAll(trades)) || lost.get() > 0)
+        if (!Polling.until(TIMEOUT_NS, () -> lost.get() > 0 || haveAll(trades)) || lost.get() > 0)
         {
             voidReasons.add("not every reader got every trade; connections lost: " + lost.get());
         }

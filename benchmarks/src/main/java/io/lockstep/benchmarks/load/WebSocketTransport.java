@@ -13,7 +13,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.EventLoopGroup;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,8 +33,7 @@ final class WebSocketTransport implements OrderTransport
     private static final String PATH = "/ws-api/v3?returnRateLimits=false";
     private static final long CONNECT_TIMEOUT_MS = 30_000;
     private static final JsonFactory JSON = new JsonFactory();
-    private static final String QUANTITY =
-        BigDecimal.valueOf(LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE).toPlainString();
+    private static final String QUANTITY = GatewaySetup.decimal(LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE);
 
     private final EventLoopGroup group = AsyncConnection.eventLoops(1);
     private final List<WebSocketClientConnection> sockets = new ArrayList<>();
@@ -111,7 +109,7 @@ final class WebSocketTransport implements OrderTransport
         final String signed = signer.sign("apiKey=" + signer.key() + (isCancel ?
             "&origClientOrderId=" + clientOrderId + "&symbol=" + LoadInstrument.HTTP_SYMBOL + '&' + timestamp :
             "&newClientOrderId=" + clientOrderId +
-            "&price=" + BigDecimal.valueOf(command.price, LoadInstrument.PRICE_SCALE).toPlainString() +
+            "&price=" + GatewaySetup.decimal(command.price, LoadInstrument.PRICE_SCALE) +
             "&quantity=" + QUANTITY + "&side=" + (Side.BUY == command.side ? "BUY" : "SELL") +
             "&symbol=" + LoadInstrument.HTTP_SYMBOL + "&timeInForce=GTC&" + timestamp + "&type=LIMIT"));
         return "{\"id\":" + id + ",\"method\":\"order." + (isCancel ? "cancel" : "place") + "\",\"params\":{\"" +
@@ -188,12 +186,6 @@ final class WebSocketTransport implements OrderTransport
             }
             return values;
         }
-    }
-
-    @Override
-    public long resendCount()
-    {
-        return 0;
     }
 
     @Override

@@ -8,9 +8,8 @@ import io.lockstep.core.NoEvents;
 import io.lockstep.core.Trade;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.service.EventEncoderFixture;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -67,7 +66,8 @@ final class CoreRun implements TimedRun
         notAppliedCount = 0;
         machine = null;
         counter = new TradeCounter();
-        encoded = CoreMode.UNHEARD == mode ? null : new EventEncoderFixture(newFolder());
+        folder = CoreMode.RECORDED == mode ? UncheckedIo.get(() -> Files.createTempDirectory("recording-")) : null;
+        encoded = CoreMode.UNHEARD == mode ? null : new EventEncoderFixture(folder);
         final ExchangeEvents events = null == encoded ? counter : encoded.listener();
         machine = new ExchangeStateMachine(events);
         if (null != encoded)
@@ -81,19 +81,6 @@ final class CoreRun implements TimedRun
             encoded.endCommand();
         }
         execute(0, benchStart);
-    }
-
-    private Path newFolder()
-    {
-        try
-        {
-            folder = CoreMode.RECORDED == mode ? Files.createTempDirectory("recording-") : null;
-            return folder;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
     }
 
     @Override

@@ -1,0 +1,30 @@
+package io.lockstep.benchmarks.load;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Waits for the load's other threads, outside the measured path. */
+final class Polling
+{
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private Polling()
+    {
+    }
+
+    /** Returns whether the condition held before the timeout. */
+    static boolean until(final long timeoutNs, final BooleanSupplier condition)
+    {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        while (!condition.getAsBoolean())
+        {
+            if (System.nanoTime() - deadlineNs > 0)
+            {
+                return false;
+            }
+            LockSupport.parkNanos(INTERVAL_NS);
+        }
+        return true;
+    }
+}
