@@ -4,6 +4,7 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.model.ModelReader;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.restore.DurableFiles;
 import io.lockstep.util.Digests;
 
 import java.io.BufferedInputStream;
@@ -15,7 +16,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
@@ -137,7 +137,7 @@ final class ModelFile
             output.flush();
             channel.force(true);
             channel.close();
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.rename(unfinished, file);
         }
 
         /** Deletes the temporary file if it is unfinished. */

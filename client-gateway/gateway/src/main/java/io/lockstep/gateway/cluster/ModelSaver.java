@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -169,7 +170,7 @@ final class ModelSaver implements AutoCloseable
             whole.finish(feed.chainHash());
             LOGGER.info("saved the read model to {} at event {}", file, feed.model().eventSeq());
         }
-        catch (final IOException ex)
+        catch (final IOException | UncheckedIOException ex)
         {
             LOGGER.warn("cannot save the read model to {}: {}", file, ex.toString());
         }

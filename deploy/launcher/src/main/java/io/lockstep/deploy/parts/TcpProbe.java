@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /** Checks whether a TCP port accepts connections. Stateless. */
-final class TcpProbe
+public final class TcpProbe
 {
     private static final int TIMEOUT_MS = 500;
 
@@ -13,7 +13,7 @@ final class TcpProbe
     {
     }
 
-    static boolean accepts(final String host, final int port)
+    public static boolean accepts(final String host, final int port)
     {
         try (Socket socket = new Socket())
         {

@@ -1,14 +1,13 @@
 package io.lockstep.deploy.soak;
 
+import io.lockstep.deploy.parts.TcpProbe;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +17,6 @@ import java.util.function.Function;
 public final class PrometheusProcess
 {
     private static final String PROGRAM = "prometheus";
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
 
     private PrometheusProcess()
     {
@@ -60,7 +58,8 @@ public final class PrometheusProcess
     {
         try
         {
-            if (!Await.until(Await.TIMEOUT_MS, () -> !process.isAlive() || isOpen(port)) || !process.isAlive())
+            if (!Await.until(Await.TIMEOUT_MS, () -> !process.isAlive() || TcpProbe.accepts("127.0.0.1", port)) ||
+                !process.isAlive())
             {
                 throw new CommandFailure(PROGRAM + " failed to start; see " + log);
             }
@@ -82,19 +81,6 @@ public final class PrometheusProcess
         catch (final IOException ex)
         {
             throw new CommandFailure("no port is free for " + PROGRAM + ": " + ex.getMessage(), ex);
-        }
-    }
-
-    private static boolean isOpen(final int port)
-    {
-        try (Socket socket = new Socket())
-        {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MS);
-            return true;
-        }
-        catch (final IOException ex)
-        {
-            return false;
         }
     }
 }
