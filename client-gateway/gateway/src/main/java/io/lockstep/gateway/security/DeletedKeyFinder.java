@@ -3,13 +3,17 @@ package io.lockstep.gateway.security;
 import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the keys that were deleted from a key file that has no journal. An import names neither its gateway nor its
@@ -58,15 +62,25 @@ final class DeletedKeyFinder
             !key.permits(Permission.ADMIN) && !key.permits(Permission.CASHIER);
     }
 
-    /** The file's size at its import is unknown, so this takes the number of buckets that explains the order best. */
     Set<KeyDigest> find()
     {
-        Set<KeyDigest> best = missingFromRuns(MIN_BUCKETS);
-        long fewestBreaks = breaks(MIN_BUCKETS);
+        final Set<Integer> missing = missingFromRuns();
+        if (!missing.isEmpty())
+        {
+            removeKeysOfOverlappingRun(missing);
+        }
+        return missing.stream().map((i) -> records.get(i).digest()).collect(Collectors.toSet());
+    }
+
+    /** The file's size at its import is unknown, so this takes the number of buckets that explains the order best. */
+    private Set<Integer> missingFromRuns()
+    {
+        Set<Integer> best = missingFromRuns(MIN_BUCKETS);
+        long fewestBreaks = breaks(siblings, MIN_BUCKETS);
         for (int buckets = 2 * MIN_BUCKETS; hasFilled(buckets, records.size()); buckets *= 2)
         {
-            final Set<KeyDigest> missing = missingFromRuns(buckets);
-            final long breaks = breaks(buckets);
+            final Set<Integer> missing = missingFromRuns(buckets);
+            final long breaks = breaks(siblings, buckets);
             if (hasFilled(buckets, missing.size()) &&
                 (breaks < fewestBreaks || breaks == fewestBreaks && missing.size() > best.size()))
             {
@@ -77,21 +91,40 @@ final class DeletedKeyFinder
         return best;
     }
 
+    /** Gateways that import at once mix their runs. A key that fits both is far more often the other's than deleted. */
+    private void removeKeysOfOverlappingRun(final Set<Integer> missing)
+    {
+        final int first = siblings[0];
+        final int last = siblings[siblings.length - 1];
+        final int[] others = IntStream.range(0, records.size())
+            .filter((i) -> isSoonAfter(i, first) && isSoonAfter(last, i) && !missing.contains(i))
+            .filter((i) -> null == file.find(records.get(i).digest()) && !records.get(i).wasIssuedByApi()).toArray();
+        final int buckets = Stream.iterate(MIN_BUCKETS, (n) -> MIN_BUCKETS == n || hasFilled(n, records.size()),
+            (n) -> 2 * n).min(Comparator.comparingLong((n) -> breaks(others, n))).orElseThrow();
+        missing.removeIf((i) ->
+        {
+            final int next = -1 - Arrays.binarySearch(others, i);
+            // Beyond its ends, the other run counts only if it reaches into this file's.
+            return others.length > 0 &&
+                (0 == next ? others[0] < last : isOneRun(others[next - 1], i, buckets)) &&
+                (others.length == next ? others[next - 1] > first : isOneRun(i, others[next], buckets));
+        });
+    }
+
     /** A table doubles when it is three quarters full. Any revoked key may have been in it. */
     private boolean hasFilled(final int buckets, final int missingCount)
     {
         return file.size() + unreadableCount + missingCount >= buckets / 8 * 3;
     }
 
-    private long breaks(final int buckets)
+    private long breaks(final int[] run, final int buckets)
     {
-        return IntStream.range(1, siblings.length).filter((i) -> !isInOrder(siblings[i - 1], siblings[i], buckets))
-            .count();
+        return IntStream.range(1, run.length).filter((i) -> !isInOrder(run[i - 1], run[i], buckets)).count();
     }
 
-    private Set<KeyDigest> missingFromRuns(final int buckets)
+    private Set<Integer> missingFromRuns(final int buckets)
     {
-        final Set<KeyDigest> missing = new HashSet<>();
+        final Set<Integer> missing = new HashSet<>();
         for (int gap = 0; gap <= siblings.length; gap++)
         {
             final int before = 0 == gap ? -1 : siblings[gap - 1];
@@ -104,19 +137,19 @@ final class DeletedKeyFinder
                 IntStream.range(before + 1, after)
                     .filter((i) -> isInOrder(before, i, buckets) && isInOrder(i, after, buckets))
                     .filter((i) -> !records.get(i).wasIssuedByApi() || records.get(i).issuedTimeNs() > arrivalTimeNs[i])
-                    .forEach((i) -> missing.add(records.get(i).digest()));
+                    .forEach(missing::add);
                 continue;
             }
             for (int i = before + 1; hasBefore && i < after && isOneRun(i - 1, i, buckets) && mayBeImported(i); i++)
             {
-                missing.add(records.get(i).digest());
+                missing.add(i);
             }
             for (int i = after - 1; hasAfter && i > before && isOneRun(i, i + 1, buckets) && mayBeImported(i); i--)
             {
-                missing.add(records.get(i).digest());
+                missing.add(i);
             }
         }
-        missing.removeIf((digest) -> null != file.find(digest));
+        missing.removeIf((i) -> null != file.find(records.get(i).digest()));
         return missing;
     }
 

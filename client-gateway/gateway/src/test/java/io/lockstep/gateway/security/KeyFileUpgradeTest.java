@@ -195,15 +195,15 @@ class KeyFileUpgradeTest
     }
 
     @Test
-    void shouldServeEveryKeyWithAFileThatHasNotChangedSinceItsImport() throws IOException
+    void shouldServeEveryKeyOfTwoFilesThatWereImportedAtOnce() throws IOException
     {
         final List<ApiKey> first = inImportOrder(traders("a", 10));
         final List<ApiKey> second = inImportOrder(traders("b", 10));
         IntStream.range(0, 10).forEach((i) -> Stream.of(first.get(i), second.get(i)).forEach(this::importKey));
 
-        assertEquals(NONE, rejectedWith(traders("a", 10), HOUR_NS));
-        assertEquals(NONE, rejectedWith(traders("b", 10), HOUR_NS));
-        assertEquals(NONE, rejectedWith(traders("a", 4), HOUR_NS), "an older copy of the first file");
+        assertEquals(NONE, rejectedWith(traders("a", 10)));
+        assertEquals(NONE, rejectedWith(traders("b", 10)));
+        assertEquals(NONE, rejectedWith(traders("a", 4), HOUR_NS), "a copy that has not changed since the import");
     }
 
     @Test
