@@ -8,6 +8,9 @@
     <allow class="java.util.Objects"/>
     <allow pkg="io.lockstep.core"/>
     <allow class="io.lockstep.feature.Feature"/>
+    <!-- The table of an order's optional fields and their values. Neither reads or writes a buffer. -->
+    <allow class="io.lockstep.sbe.order.OrderField"/>
+    <allow class="io.lockstep.sbe.order.OrderFieldValues"/>
     <subpackage name="types"><disallow class="io\.lockstep\.core\.([A-Z]|(command|memory|instrument|ubs|book|order)\.).*" regex="true"/></subpackage>
     <subpackage name="command"><disallow class="io\.lockstep\.core\.([A-Z]|(memory|instrument|ubs|book|order)\.).*" regex="true"/></subpackage>
     <subpackage name="memory">

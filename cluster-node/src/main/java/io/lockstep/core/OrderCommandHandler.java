@@ -11,7 +11,6 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.Quantities;
@@ -22,6 +21,8 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 import io.lockstep.feature.Feature;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -112,7 +113,7 @@ final class OrderCommandHandler
             return RejectCode.INVALID_REQUEST_ID;
         }
         if (null == command.side || null == command.orderType || null == command.timeInForce ||
-            null == command.selfTradePrevention || (null != command.options && null == command.options.pegPriceType))
+            null == command.selfTradePrevention || null == command.pegPriceType())
         {
             return RejectCode.INVALID_ENUM_VALUE;
         }
@@ -327,17 +328,16 @@ final class OrderCommandHandler
     }
 
     /** Whether a replacement in a chain was sized for another filled quantity than the chain has now. */
-    private boolean hasMissedFill(final OrderOptions options)
+    private boolean hasMissedFill(final OrderFieldValues options)
     {
-        if (null == options || OrderOptions.CHAIN_STRATEGY_TYPE != options.strategyType ||
+        if (null == options || !options.has(OrderField.CHAIN_FILLED_QUANTITY) ||
             !Feature.GUARDED_CHAINS.isOn(state.featureLevel))
         {
             return false;
         }
-        final long earlier =
-            OrderOptions.CHAIN_STRATEGY_TYPE == target.strategyType() ? Math.max(0, target.strategyId()) : 0;
-        return options.strategyId < earlier ||
-            options.strategyId - earlier != target.instrument().quantity(target.cumLots());
+        final long stated = options.get(OrderField.CHAIN_FILLED_QUANTITY);
+        final long earlier = Math.max(0, target.fields().get(OrderField.CHAIN_FILLED_QUANTITY));
+        return stated < earlier || stated - earlier != target.instrument().quantity(target.cumLots());
     }
 
     private static boolean isReplacement(final OrderType orderType)

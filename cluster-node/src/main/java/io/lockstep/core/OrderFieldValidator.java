@@ -37,13 +37,13 @@ final class OrderFieldValidator
 
     private static boolean isPegAllowed(final PlaceOrder order)
     {
-        final int offset = order.options.pegOffset;
+        final int offset = order.pegOffset();
         if (!order.isPegged())
         {
             return 0 == offset;
         }
 
-        final boolean isPrimary = PegPriceType.PRIMARY_PEG == order.options.pegPriceType;
+        final boolean isPrimary = PegPriceType.PRIMARY_PEG == order.pegPriceType();
         return offset >= 0 && offset <= ExchangeLimits.MAX_PEG_OFFSET && switch (order.orderType)
         {
             case LIMIT -> !isPrimary || rests(order);

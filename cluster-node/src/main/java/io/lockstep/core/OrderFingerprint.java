@@ -58,9 +58,11 @@ final class OrderFingerprint
         hash = Hashing64.mix(hash, command.expireTimeNs);
         if (null != command.options)
         {
-            hash = Hashing64.mix(hash, command.options.strategyId);
-            hash = Hashing64.mix(hash, command.options.strategyType);
-            hash = Hashing64.mix(hash, command.options.pegPriceType.code() | command.options.pegOffset << Byte.SIZE);
+            // Fingerprints are stored, so the short form keeps its hash, also across a raise of the level.
+            hash = Hashing64.mix(hash, command.options.shortFormStrategyId());
+            hash = Hashing64.mix(hash, command.options.shortFormStrategyType());
+            hash = Hashing64.mix(hash, command.pegPriceType().code() | command.pegOffset() << Byte.SIZE);
+            hash = command.options.fitsShortForm() ? hash : Hashing64.mix(hash, command.options);
         }
         return Hashing64.finish(Hashing64.mix(hash, targetKey));
     }

@@ -70,7 +70,7 @@ final class OrderRules
         RejectCode code = checkPrices(command, draft);
         if (command.isPegged() && NULL_VALUE == command.stopPrice)
         {
-            code = peg(draft, command.options.pegPriceType, command.options.pegOffset);
+            code = peg(draft, command.pegPriceType(), command.pegOffset());
         }
         if (RejectCode.NONE != code)
         {

@@ -12,6 +12,7 @@ import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 /**
  * Computes the state hash, which is equal on all replicas at the same log position. A rejected command changes only its
@@ -92,8 +93,11 @@ final class StateHasher implements StateVisitor
             .mix(order.shownLots()).mix(order.expireTimeNs()).mix(order.isTriggered() ? 1 : 0);
         if (order.hasExtras())
         {
-            mix(17).mix(order.strategyId()).mix(order.strategyType()).mix(order.pegPriceType().code())
-                .mix(order.pegOffset()).mix(order.decrementedLots()).mix(order.amendmentCount());
+            final OrderFieldValues fields = order.fields();
+            mix(17).mix(fields.shortFormStrategyId()).mix(fields.shortFormStrategyType())
+                .mix(order.pegPriceType().code()).mix(order.pegOffset()).mix(order.decrementedLots())
+                .mix(order.amendmentCount());
+            hash = fields.isExtended() ? Hashing64.mix(hash, fields) : hash;
         }
     }
 

@@ -18,13 +18,15 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.OrderLimits;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.TimeInForce;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 import org.agrona.collections.LongArrayList;
 
 import java.util.Arrays;
@@ -46,7 +48,7 @@ public final class StateRestorer
     private boolean isDue;
     private boolean isFollowing;
     private long trailingBestTicks;
-    private OrderOptions options;
+    private OrderFieldValues options;
     private long decrementedLots;
     private int amendmentCount;
     private Steps earlierSteps;
@@ -183,9 +185,10 @@ public final class StateRestorer
     }
 
     /** Sets the options and counters of the next order, which is an open one. */
-    public void orderExtras(final OrderOptions options, final long decrementedLots, final int amendmentCount)
+    public void orderExtras(final OrderFieldValues options, final long decrementedLots, final int amendmentCount)
     {
-        Invariants.require(null != options.pegPriceType, "restored order has a known peg");
+        Invariants.require(
+            null != PegPriceType.of((int)options.get(OrderField.PEG_PRICE_TYPE)), "restored order has a known peg");
         this.options = options;
         this.decrementedLots = decrementedLots;
         this.amendmentCount = amendmentCount;

@@ -24,9 +24,14 @@ record MemoryEstimator(long heapBytes, long recordBytes)
     /** The JVM reports slightly less heap than -Xmx, because one survivor space is always empty. */
     private static final long REPORTED_PERCENT = 95;
 
-    /** The estimate for a state of the given size. Each API key counts with the longest sealed part. */
+    /**
+     * The estimate for a state of the given size. Each API key counts with the longest sealed part.
+     *
+     * @param longOrders those of the open orders that have more optional fields than tags and a peg, or than a chain.
+     */
     static MemoryEstimator of(
         final long openOrders,
+        final long longOrders,
         final long accounts,
         final long balances,
         final long transfers,
@@ -35,21 +40,22 @@ record MemoryEstimator(long heapBytes, long recordBytes)
     {
         return new MemoryEstimator(
             openOrders * 124 + accounts * 20 + balances * 20 + transfers * 20 + apiKeys * 40,
-            openOrders * 784 + endedOrders * 256 + accounts * 128 + balances * 32 + transfers * 81 +
+            openOrders * 784 + longOrders * 128 + endedOrders * 256 + accounts * 128 + balances * 32 + transfers * 81 +
             apiKeys * (200 + ApiKeyState.MAX_SEALED_LENGTH));
     }
 
     /** The estimate for a state at all of the core's limits. */
     static MemoryEstimator most()
     {
-        return of(ExchangeLimits.MAX_OPEN_ORDERS, ExchangeLimits.MAX_ACCOUNTS, ExchangeLimits.MAX_BALANCES,
-            ExchangeLimits.MAX_TRANSFERS, ExchangeLimits.MAX_API_KEYS, mostEndedOrders(ExchangeLimits.MAX_ACCOUNTS));
+        return of(ExchangeLimits.MAX_OPEN_ORDERS, ExchangeLimits.MAX_OPEN_ORDERS, ExchangeLimits.MAX_ACCOUNTS,
+            ExchangeLimits.MAX_BALANCES, ExchangeLimits.MAX_TRANSFERS, ExchangeLimits.MAX_API_KEYS,
+            mostEndedOrders(ExchangeLimits.MAX_ACCOUNTS));
     }
 
     /** The estimate for the exchange that the defaults of all processes hold. */
     static MemoryEstimator usual()
     {
-        return of(1_000_000, 100_000, 500_000, 1_000_000, 100_000, mostEndedOrders(100_000));
+        return of(1_000_000, 0, 100_000, 500_000, 1_000_000, 100_000, mostEndedOrders(100_000));
     }
 
     private static long mostEndedOrders(final long accounts)

@@ -18,6 +18,8 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,7 +94,8 @@ class MemoryEstimatorTest
             new MemoryEstimator(settledBytes() - heapBefore, machine.recordBytes() - recordsBefore);
         assertEquals(ORDERS, machine.openOrderCount());
         // The account that fees are paid into is one more.
-        final MemoryEstimator told = MemoryEstimator.of(ORDERS, ACCOUNTS + 1, 2 * (ACCOUNTS + 1), ACCOUNTS, 0, 0);
+        final MemoryEstimator told =
+            MemoryEstimator.of(ORDERS, ORDERS / 4, ACCOUNTS + 1, 2 * (ACCOUNTS + 1), ACCOUNTS, 0, 0);
         System.out.println("takes " + taken + ", told " + told);
         assertWithin(taken.heapBytes(), told.heapBytes());
         assertWithin(taken.recordBytes(), told.recordBytes());
@@ -113,7 +116,7 @@ class MemoryEstimatorTest
             key.name.word(0, ByteBuffer.wrap(Integer.toString(10_000_000 + i).getBytes(US_ASCII)).getLong());
             accept(machine.putApiKey(ApiKeyAction.IMPORT, key));
         }
-        final MemoryEstimator told = MemoryEstimator.of(0, 0, 0, 0, API_KEYS, 0);
+        final MemoryEstimator told = MemoryEstimator.of(0, 0, 0, 0, 0, API_KEYS, 0);
         assertWithin(settledBytes() - heapBefore, told.heapBytes());
         assertWithin(machine.recordBytes() - recordsBefore, told.recordBytes());
     }
@@ -169,6 +172,14 @@ class MemoryEstimatorTest
         order.displayQuantity = Quantities.NULL_VALUE;
         order.expireTimeNs = Quantities.NULL_VALUE;
         order.requestTimeNs = machine.nowNs();
+        // What release 0.6.0 could store must not take more than it did. Only every fourth order has more.
+        order.options = switch (number % 4)
+        {
+            case 0 -> new OrderFieldValues().setShortForm(number, 1_000_000, 0, 0);
+            case 1 -> new OrderFieldValues().setShortForm(number, -1000, 0, 0);
+            case 2 -> new OrderFieldValues().set(OrderField.CHAIN_FILLED_QUANTITY, number);
+            default -> new OrderFieldValues().set(OrderField.CHAIN_FILLED_QUANTITY, 1).set(OrderField.STRATEGY_ID, 2);
+        };
         return order;
     }
 

@@ -170,7 +170,7 @@ class AccessTableTest
             int at = 0;
             while (CommandKind.of(header.wrap(script.buffer(), at).templateId()).isEnvelope())
             {
-                at += HEADER + header.blockLength();
+                at = CommandWire.innerOffset(script.buffer(), at);
             }
             if (kind.templateId == header.templateId())
             {

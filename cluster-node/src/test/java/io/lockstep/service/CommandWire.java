@@ -20,7 +20,6 @@ import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
@@ -48,6 +47,8 @@ import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
 import io.lockstep.sbe.client.OptionsOfOrderEncoder;
+import io.lockstep.sbe.client.OrderFieldsCommandDecoder;
+import io.lockstep.sbe.client.OrderFieldsCommandEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
@@ -58,8 +59,13 @@ import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.UpdateInstrumentEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.service.codec.AsciiFields;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -131,7 +137,7 @@ public final class CommandWire
         return !isKnown ? UNKNOWN_CODE : (isTrue ? Bool.TRUE : Bool.FALSE).value();
     }
 
-    /** Puts the encoded command into an OrderOptions envelope, if it needs one. Returns the whole length. */
+    /** Puts the encoded command into the oldest envelope that holds its fields, if any. Returns the whole length. */
     private int withOptions(final int length, final RequestId cancelId, final PlaceOrder... orders)
     {
         if (null == cancelId && Arrays.stream(orders).allMatch((order) -> null == order.options))
@@ -141,22 +147,45 @@ public final class CommandWire
 
         final byte[] command = new byte[length];
         buffer.getBytes(0, command);
+        if (Arrays.stream(orders).anyMatch((order) -> null != order.options && order.options.isExtended()))
+        {
+            final OrderFieldsCommandEncoder fields =
+                new OrderFieldsCommandEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(correlationId);
+            AsciiFields.put(buffer, BODY + OrderFieldsCommandEncoder.cancelClientOrderIdEncodingOffset(),
+                null == cancelId ? new RequestId() : cancelId);
+            final OrderFieldsCommandEncoder.OrdersEncoder entries = fields.ordersCount(orders.length);
+            for (final PlaceOrder order : orders)
+            {
+                OrderFieldsCodec.put(
+                    entries.next().fields(), null == order.options ? new OrderFieldValues() : order.options);
+            }
+            buffer.putBytes(fields.limit(), command);
+            return fields.limit() + length;
+        }
         final OrderOptionsEncoder envelope =
             new OrderOptionsEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(correlationId);
         final List<OptionsOfOrderEncoder> encoders = List.of(envelope.first(), envelope.second(), envelope.third());
         for (int i = 0; i < encoders.size(); i++)
         {
-            final OrderOptions options =
-                i < orders.length && null != orders[i].options ? orders[i].options : new OrderOptions();
-            encoders.get(i).strategyId(options.strategyId).strategyType(options.strategyType)
-                .pegOffset((short)options.pegOffset);
+            final OrderFieldValues options =
+                i < orders.length && null != orders[i].options ? orders[i].options : new OrderFieldValues();
+            encoders.get(i).strategyId(options.shortFormStrategyId()).strategyType(options.shortFormStrategyType())
+                .pegOffset((short)options.get(OrderField.PEG_OFFSET));
             code(encoders.get(i).offset() - BODY + OptionsOfOrderEncoder.pegPriceTypeEncodingOffset(),
-                null == options.pegPriceType ? UNKNOWN_CODE : options.pegPriceType.code());
+                (int)options.get(OrderField.PEG_PRICE_TYPE));
         }
         AsciiFields.put(buffer, BODY + OrderOptionsEncoder.cancelClientOrderIdEncodingOffset(),
             null == cancelId ? new RequestId() : cancelId);
         buffer.putBytes(BODY + OrderOptionsEncoder.BLOCK_LENGTH, command);
         return BODY + OrderOptionsEncoder.BLOCK_LENGTH + length;
+    }
+
+    /** Returns the offset of the command inside the envelope at an offset. */
+    static int innerOffset(final DirectBuffer buffer, final int offset)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        return offset + BODY + (OrderFieldsCommandDecoder.TEMPLATE_ID != header.templateId() ? header.blockLength() :
+            new OrderFieldsCommandDecoder().wrapAndApplyHeader(buffer, offset, header).sbeDecodedLength());
     }
 
     private long changeTimeNs()

@@ -12,18 +12,25 @@ import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.DepositEncoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.OrderFieldsCommandEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
+import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.sbe.common.GroupSizeEncodingEncoder;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.common.OrderFieldsEncoder;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
 import io.lockstep.service.events.RecordedTail;
 import io.lockstep.service.ingress.CommandKind;
 import io.lockstep.service.ingress.DeduplicationRule;
@@ -310,6 +317,47 @@ class DeduplicatorTest
     }
 
     @Test
+    void shouldTellCommandsApartByTheirPresentFieldsAlone()
+    {
+        final byte[] order = sell("x");
+        final long chain = OrderField.CHAIN_FILLED_QUANTITY.bit();
+        final int length = OrderFieldsEncoder.ENCODED_LENGTH;
+        assertEquals("NEW #1", send(withFields(chain, length, 1, order)));
+
+        assertEquals("copy NEW #1 duplicate", sendCopy(withFields(chain, length + 8, 1, order)));
+        assertEquals("DUPLICATE_CLIENT_ORDER_ID", send(withFields(chain, length, 2, order)));
+    }
+
+    @Test
+    void shouldRejectAFieldThatIsUnknownOrBeyondItsEntry()
+    {
+        final OrderField chain = OrderField.CHAIN_FILLED_QUANTITY;
+        final long unknown = 1L << OrderField.ALL.size();
+
+        assertEquals("UNKNOWN_MESSAGE", send(withFields(unknown, OrderFieldsEncoder.ENCODED_LENGTH + 8, 1, sell("x"))));
+        assertEquals("UNKNOWN_MESSAGE", send(withFields(unknown | chain.bit(), Long.BYTES, 1, sell("x"))));
+        assertEquals("MALFORMED_MESSAGE", send(withFields(chain.bit(), chain.offset + 7, 1, sell("x"))));
+        assertEquals("NEW #1", send(withFields(OrderField.STRATEGY_ID.bit(), chain.offset, 1, sell("x"))));
+    }
+
+    /** A gateway of release 0.6.0 states a chain's filled quantity in the tags, whatever the feature level. */
+    @Test
+    void shouldGuardAChainThatTheTagsState()
+    {
+        assertEquals("NEW #1", send(sell("x")));
+        final byte[] replace = bytes(HEADER + new ReplaceOrderEncoder()
+            .wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId).accountId(SELLER)
+            .orderId(1).price(PRICE).quantity(50).requestTimeNs(nowNs()).instrumentId(1).orderType(OrderType.LIMIT)
+            .timeInForce(TimeInForce.GTC).selfTradePrevention(SelfTradePrevention.NULL_VAL).origClientOrderId("")
+            .clientOrderId("y").encodedLength());
+        final byte[] wrong = withStrategyType(-1000, replace);
+        wrong[HEADER + OrderOptionsEncoder.firstEncodingOffset()] = 1;
+
+        assertEquals("FILLED_QUANTITY_CHANGED", send(wrong));
+        assertEquals("NEW #2", send(withStrategyType(-1000, replace)));
+    }
+
+    @Test
     void shouldRejectOptionsAroundACommandThatHasNone()
     {
         deposit();
@@ -377,9 +425,9 @@ class DeduplicatorTest
         }
         final UnsafeBuffer buffer = new UnsafeBuffer(message);
         final CommandKind kind = CommandKind.of(new MessageHeaderDecoder().wrap(buffer, 0).templateId());
-        if (CommandKind.ORDER_OPTIONS == kind)
+        if (kind.hasOrderFields())
         {
-            return hasIdentity(Arrays.copyOfRange(message, HEADER + kind.blockLength, message.length));
+            return hasIdentity(Arrays.copyOfRange(message, CommandWire.innerOffset(buffer, 0), message.length));
         }
         final DeduplicationRule identity = kind.deduplication;
         return DeduplicationRule.Scope.ADMINISTRATION == identity.scope() ||
@@ -520,6 +568,20 @@ class DeduplicatorTest
             .correlationId(++correlationId).accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue())
             .quantity(quantity).requestTimeNs(nowNs()).instrumentId(1).origClientOrderId(id);
         return bytes(HEADER + AmendOrderQuantityEncoder.BLOCK_LENGTH);
+    }
+
+    /** An envelope with one entry, whose bytes after the presence bits all have one value. */
+    private byte[] withFields(final long presence, final int entryLength, final int value, final byte[] command)
+    {
+        final int group = HEADER + OrderFieldsCommandEncoder.BLOCK_LENGTH;
+        final int entry = group + GroupSizeEncodingEncoder.ENCODED_LENGTH;
+        new OrderFieldsCommandEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++correlationId).cancelClientOrderId("");
+        new GroupSizeEncodingEncoder().wrap(service.buffer, group).blockLength(entryLength).numInGroup(1);
+        service.buffer.setMemory(entry, entryLength, (byte)value);
+        service.buffer.putLong(entry, presence);
+        service.buffer.putBytes(entry + entryLength, command);
+        return bytes(entry + entryLength + command.length);
     }
 
     private byte[] withStrategyType(final int strategyType, final byte[] command)

@@ -117,9 +117,9 @@ class FeatureLevelTest
     }
 
     @Test
-    void shouldHaveACommandOfEachReleasedLevel()
+    void shouldHaveACommandOfEachLevel()
     {
-        for (int level = 0; level < FeatureLevel.LATEST; level++)
+        for (int level = 0; level <= FeatureLevel.LATEST; level++)
         {
             final int wanted = level;
             assertTrue(Arrays.stream(CommandKind.values()).anyMatch((kind) -> wanted == kind.featureLevel));

@@ -27,7 +27,7 @@ class ScratchExchangeTest
         {
             script.encode(step, 1);
             CommandKind kind = null;
-            for (int at = 0; null == kind || kind.isEnvelope(); at += header.encodedLength() + header.blockLength())
+            for (int at = 0; null == kind || kind.isEnvelope(); at = CommandWire.innerOffset(script.buffer(), at))
             {
                 kind = CommandKind.of(header.wrap(script.buffer(), at).templateId());
                 kinds.add(kind);

@@ -38,7 +38,10 @@ public enum Feature
     /** The exchange can be closed. */
     CLOSURE(7),
     /** The leader offers proof of sender. */
-    PROOF_OF_SENDER(7);
+    PROOF_OF_SENDER(7),
+
+    /** An order in a chain has the filled quantity as a field of its own. Before, it also occupies the order's tags. */
+    UNTAGGED_CHAINS(8);
 
     private final int level;
 

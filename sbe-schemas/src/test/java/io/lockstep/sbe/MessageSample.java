@@ -1,5 +1,7 @@
 package io.lockstep.sbe;
 
+import org.agrona.MutableDirectBuffer;
+
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -8,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-
-import org.agrona.MutableDirectBuffer;
 
 /**
  * Fills any generated SBE message with seeded values and reads them back, by reflection, so that no field is missed.
@@ -114,7 +114,7 @@ final class MessageSample
         for (final Method method : type.getMethods())
         {
             if (1 == method.getParameterCount() && method.getReturnType() == type &&
-                method.getDeclaringClass() == type && !"next".equals(method.getName()) &&
+                method.getDeclaringClass() == type && !List.of("next", "setRaw").contains(method.getName()) &&
                 (method.getParameterTypes()[0].isPrimitive() || method.getParameterTypes()[0].isEnum() ||
                     String.class == method.getParameterTypes()[0]))
             {
@@ -161,6 +161,10 @@ final class MessageSample
         if (long.class == type)
         {
             return random.nextLong();
+        }
+        if (boolean.class == type)
+        {
+            return random.nextBoolean();
         }
         if (int.class == type)
         {

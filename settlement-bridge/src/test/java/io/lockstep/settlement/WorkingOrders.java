@@ -11,6 +11,9 @@ import io.lockstep.sbe.event.OrderListCreatedEncoder;
 import io.lockstep.sbe.event.OrderOptionsSetEncoder;
 import io.lockstep.sbe.event.OrderPendingEncoder;
 import io.lockstep.sbe.event.OrderRenamedEncoder;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.settlement.EventStreamFixture.Order;
 
 import static io.lockstep.settlement.EventStreamFixture.NONE;
@@ -104,6 +107,19 @@ public final class WorkingOrders
         stream.nextOrderId = nextOrderId;
     }
 
+    /** Makes the order that is placed next one of a chain, in the extended event of feature level 8. */
+    public static void chain(final EventStreamFixture stream, final long accountId, final long filledQuantity)
+    {
+        final OrderFieldValues fields = new OrderFieldValues().set(OrderField.CHAIN_FILLED_QUANTITY, filledQuantity);
+        final OrderOptionsSetEncoder options = new OrderOptionsSetEncoder()
+            .wrapAndApplyHeader(stream.buffer, 0, stream.header)
+            .orderId(stream.nextOrderId).accountId(accountId).strategyId(filledQuantity).instrumentId(1)
+            .strategyType(fields.shortFormStrategyType()).pegPriceType(PegPriceType.NONE).pegOffset((short)0);
+        OrderFieldsCodec.put(options.fields(), fields);
+        stream.header.blockLength(options.encodedLength() + Long.BYTES);
+        stream.more().end(options.encodedLength() + Long.BYTES, options.eventHeader());
+    }
+
     /** Gives the order that is placed next every option. */
     public static void options(final EventStreamFixture stream, final long accountId)
     {
@@ -111,6 +127,7 @@ public final class WorkingOrders
             .wrapAndApplyHeader(stream.buffer, 0, stream.header)
             .orderId(stream.nextOrderId).accountId(accountId).strategyId(42).instrumentId(1).strategyType(1_000_000)
             .pegPriceType(PegPriceType.PRIMARY_PEG).pegOffset((short)1);
-        stream.more().end(options.encodedLength(), options.eventHeader());
+        stream.header.blockLength(OrderOptionsSetEncoder.fieldsEncodingOffset()).version(0);
+        stream.more().end(OrderOptionsSetEncoder.fieldsEncodingOffset(), options.eventHeader());
     }
 }

@@ -1,13 +1,16 @@
 package io.lockstep.client;
 
 import io.lockstep.sbe.client.OptionsOfOrderEncoder;
+import io.lockstep.sbe.client.OrderFieldsCommandEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.PegPriceType;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 
 /**
- * Encodes the OrderOptions envelope in front of an order command. A command without options gets none, so that a
- * cluster below feature level 6 accepts it. Allocation-free, not thread-safe.
+ * Encodes the envelope with the optional fields in front of an order command. A command gets the oldest envelope that
+ * holds its fields, or none, so that it needs the lowest feature level. Allocation-free, not thread-safe.
  */
 final class OptionsEncoder
 {
@@ -16,6 +19,7 @@ final class OptionsEncoder
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderOptionsEncoder envelope = new OrderOptionsEncoder();
+    private final OrderFieldsCommandEncoder fieldsEnvelope = new OrderFieldsCommandEncoder();
     private final Conversation target;
 
     OptionsEncoder(final Conversation target)
@@ -43,13 +47,27 @@ final class OptionsEncoder
         final OrderRequest first, final OrderRequest second, final OrderRequest third, final CharSequence cancelId)
     {
         final boolean hasCancelId = null != cancelId && 0 != cancelId.length();
-        if (!hasCancelId && !first.hasOptions() && !second.hasOptions() && !third.hasOptions())
+        if (!hasCancelId && first.fields.isEmpty() && second.fields.isEmpty() && third.fields.isEmpty())
         {
             return 0;
         }
         if (hasCancelId)
         {
             Arguments.requestId("cancelClientOrderId", cancelId);
+        }
+        if (!check(first).fitsShortForm() | !check(second).fitsShortForm() | !check(third).fitsShortForm())
+        {
+            final int count = NONE != third ? 3 : NONE != second ? 2 : 1;
+            final OrderFieldsCommandEncoder.OrdersEncoder orders = fieldsEnvelope
+                .wrapAndApplyHeader(target.buffer(), target.offset(), header)
+                .correlationId(target.correlationId())
+                .cancelClientOrderId(hasCancelId ? cancelId : "")
+                .ordersCount(count);
+            for (int i = 0; i < count; i++)
+            {
+                OrderFieldsCodec.put(orders.next().fields(), (0 == i ? first : 1 == i ? second : third).fields);
+            }
+            return MessageHeaderEncoder.ENCODED_LENGTH + fieldsEnvelope.encodedLength();
         }
 
         envelope.wrapAndApplyHeader(target.buffer(), target.offset(), header)
@@ -61,14 +79,19 @@ final class OptionsEncoder
         return MessageHeaderEncoder.ENCODED_LENGTH + envelope.encodedLength();
     }
 
+    private static OrderFieldValues check(final OrderRequest order)
+    {
+        Arguments.given("pegPriceType", order.pegPriceType(), PegPriceType.NULL_VAL);
+        Arguments.range("pegOffset", order.pegOffset(), 0, MAX_PEG_OFFSET);
+        return order.fields;
+    }
+
     private static void put(final OptionsOfOrderEncoder options, final OrderRequest order)
     {
-        Arguments.given("pegPriceType", order.pegPriceType, PegPriceType.NULL_VAL);
-        Arguments.range("pegOffset", order.pegOffset, 0, MAX_PEG_OFFSET);
         options
-            .strategyId(order.strategyId)
-            .strategyType(order.strategyType)
-            .pegPriceType(order.pegPriceType)
-            .pegOffset((short)order.pegOffset);
+            .strategyId(order.fields.shortFormStrategyId())
+            .strategyType(order.fields.shortFormStrategyType())
+            .pegPriceType(order.pegPriceType())
+            .pegOffset((short)order.pegOffset());
     }
 }

@@ -6,6 +6,8 @@ import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 /**
  * The fields for {@link ExchangeClient#newOrder(OrderRequest)}. A request is mutable, and is not retained after the
@@ -32,10 +34,7 @@ public final class OrderRequest
     long displayQuantity;
     long expireTimeNs;
     CharSequence clientOrderId;
-    long strategyId;
-    int strategyType;
-    PegPriceType pegPriceType;
-    int pegOffset;
+    final OrderFieldValues fields = new OrderFieldValues();
 
     /** Creates an empty request; see {@link #reset()}. */
     public OrderRequest()
@@ -59,9 +58,8 @@ public final class OrderRequest
         displayQuantity = NULL_VALUE;
         expireTimeNs = NULL_VALUE;
         clientOrderId = null;
-        strategyId = NULL_VALUE;
-        strategyType = 0;
-        return peg(PegPriceType.NONE, 0);
+        fields.clear();
+        return this;
     }
 
     /** Sets the account: 1 to 2^53 - 1. */
@@ -164,15 +162,13 @@ public final class OrderRequest
     /** Sets a tag of the client, which the order's events carry. Needs feature level 6. */
     public OrderRequest strategyId(final long strategyId)
     {
-        this.strategyId = strategyId;
-        return this;
+        return field(OrderField.STRATEGY_ID, strategyId);
     }
 
     /** Sets a second tag of the client; 0 for none. Needs feature level 6. */
     public OrderRequest strategyType(final int strategyType)
     {
-        this.strategyType = strategyType;
-        return this;
+        return field(OrderField.STRATEGY_TYPE, strategyType);
     }
 
     /**
@@ -182,38 +178,44 @@ public final class OrderRequest
      */
     public OrderRequest peg(final PegPriceType type, final int offsetLevels)
     {
-        pegPriceType = type;
-        pegOffset = offsetLevels;
+        return field(OrderField.PEG_PRICE_TYPE, (null == type ? PegPriceType.NULL_VAL : type).value())
+            .field(OrderField.PEG_OFFSET, offsetLevels);
+    }
+
+    /** Sets any optional field; its absent value removes it. Needs the field's feature level. */
+    public OrderRequest field(final OrderField field, final long value)
+    {
+        fields.set(field, value);
         return this;
+    }
+
+    /** {@return the request's own optional fields, not a copy} */
+    public OrderFieldValues fields()
+    {
+        return fields;
     }
 
     /** {@return the tag, or {@link #NULL_VALUE}} */
     public long strategyId()
     {
-        return strategyId;
+        return fields.get(OrderField.STRATEGY_ID);
     }
 
     /** {@return the second tag, or 0} */
     public int strategyType()
     {
-        return strategyType;
+        return (int)fields.get(OrderField.STRATEGY_TYPE);
     }
 
     /** {@return the peg; NONE for an order that is not pegged} */
     public PegPriceType pegPriceType()
     {
-        return pegPriceType;
+        return PegPriceType.get((short)fields.get(OrderField.PEG_PRICE_TYPE));
     }
 
     public int pegOffset()
     {
-        return pegOffset;
-    }
-
-    /** Whether the order needs the OrderOptions envelope. */
-    boolean hasOptions()
-    {
-        return NULL_VALUE != strategyId || 0 != strategyType || PegPriceType.NONE != pegPriceType || 0 != pegOffset;
+        return (int)fields.get(OrderField.PEG_OFFSET);
     }
 
     public long accountId()

@@ -1,6 +1,7 @@
 package io.lockstep.client;
 
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.TimeInForce;
 
@@ -66,7 +67,8 @@ public final class ReplaceRequest
         price = order.price;
         quantity = order.quantity;
         clientOrderId = order.clientOrderId;
-        options.strategyId(order.strategyId).strategyType(order.strategyType);
+        options.fields.set(order.fields);
+        options.peg(PegPriceType.NONE, 0);
         return this;
     }
 

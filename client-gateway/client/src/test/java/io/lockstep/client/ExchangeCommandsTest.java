@@ -15,6 +15,7 @@ import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
 import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
+import io.lockstep.sbe.client.OrderFieldsCommandDecoder;
 import io.lockstep.sbe.client.OrderOptionsDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.ReplaceQuotesDecoder;
@@ -35,6 +36,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -178,6 +180,38 @@ class ExchangeCommandsTest
         list.second().side(Side.SELL).orderType(OrderType.STOP_LOSS_LIMIT).timeInForce(TimeInForce.FOK).price(7)
             .quantity(5).stopPrice(8).clientOrderId("loss");
         return list;
+    }
+
+    @Test
+    void shouldUseTheNewEnvelopeForAFieldThatTheOldOneLacks()
+    {
+        final OrderListRequest list = list();
+        list.first().strategyId(42);
+        list.second().strategyId(43).field(OrderField.CHAIN_FILLED_QUANTITY, 7);
+
+        client.newOrderList(list);
+
+        final OrderFieldsCommandDecoder envelope =
+            new OrderFieldsCommandDecoder().wrapAndApplyHeader(sent(), 0, header);
+        final OrderFieldsCommandDecoder.OrdersDecoder orders = envelope.orders();
+        assertEquals(2, orders.count());
+        assertEquals(42, orders.next().fields().strategyId());
+        assertEquals(7, orders.next().fields().chainFilledQuantity());
+        assertEquals("list", new NewOrderListDecoder().wrapAndApplyHeader(sent(), envelope.limit(), header)
+            .clientListId());
+    }
+
+    /** Otherwise a FIX replacement would need a second attempt in a cluster at feature level 7. */
+    @Test
+    void shouldSendAChainWithoutTagsInTheOldEnvelope()
+    {
+        final OrderListRequest list = list();
+        list.first().field(OrderField.CHAIN_FILLED_QUANTITY, 7);
+
+        client.newOrderList(list);
+
+        final OrderOptionsDecoder envelope = new OrderOptionsDecoder().wrapAndApplyHeader(sent(), 0, header);
+        assertEquals("7 -1000", envelope.first().strategyId() + " " + envelope.first().strategyType());
     }
 
     @Test

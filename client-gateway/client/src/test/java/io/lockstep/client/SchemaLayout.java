@@ -155,10 +155,13 @@ final class SchemaLayout
                         new Value(path, offset, token.encoding().primitiveType(), token.arrayLength(), codes));
                     rules.put(begin.name() + '.' + path, "field " + field.id() + place(token, offset - base));
                 }
-                case BEGIN_MESSAGE, END_MESSAGE, END_FIELD, VALID_VALUE, END_ENUM, END_GROUP ->
+                case BEGIN_SET -> rules.put(begin.name() + '.' + group + field.name() + '.' + token.name(),
+                    "set" + place(token, token.offset() + (null == composite ? 0 : composite.offset())));
+                case CHOICE -> rules.put(field.name() + " has " + token.name(), "bit " + token.encoding().constValue());
+                case BEGIN_MESSAGE, END_MESSAGE, END_FIELD, VALID_VALUE, END_ENUM, END_GROUP, END_SET ->
                 {
                 }
-                default -> throw new IllegalStateException("sets are not read yet: " + token);
+                default -> throw new IllegalStateException("unexpected " + token);
             }
         }
         return message;

@@ -2,40 +2,64 @@ package io.lockstep.projection;
 
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 
 /**
  * The fields that few orders have. Absent longs are {@link OrderInfo#NONE}.
  *
- * @param strategyType 0 for none.
+ * @param strategyId with {@code packed}, the short form of {@link #fields}, which takes 80 bytes less than they do.
+ * @param whole the optional fields, or null if the short form has them.
  * @param decrementedQuantity the quantity by which self-trade prevention has reduced the order, or 0.
  * @param preventedMatchId the eventSeq of the latest prevented match that took quantity from the order.
  * @param isClosedWhilePending whether the order was pending, and closed because its working order closed unfilled.
  */
 public record OrderExtras(
     long strategyId,
-    int strategyType,
-    PegPriceType pegPriceType,
-    int pegOffset,
+    long packed,
+    OrderFieldValues whole,
     long decrementedQuantity,
     long preventedMatchId,
     boolean isClosedWhilePending)
 {
-    /** The strategy type of an order in a chain of replacements. Its strategy id is what the earlier orders filled. */
-    public static final int CHAIN_STRATEGY_TYPE = -1000;
-    public static final OrderExtras NONE =
-        new OrderExtras(OrderInfo.NONE, 0, PegPriceType.NONE, 0, 0, OrderInfo.NONE, false);
+    private static final OrderFieldValues EMPTY = new OrderFieldValues();
+    public static final OrderExtras NONE = new OrderExtras(EMPTY, 0, OrderInfo.NONE, false);
+
+    /** Copies the fields. */
+    public OrderExtras(
+        final OrderFieldValues fields, final long decremented, final long matchId, final boolean wasPending)
+    {
+        this(fields.shortFormStrategyId(), fields.pack(),
+            fields.isEmpty() ? EMPTY : fields.fitsShortForm() ? null : new OrderFieldValues().set(fields),
+            decremented, matchId, wasPending);
+    }
 
     static OrderExtras of(final OrderOptionsSetDecoder event)
     {
-        return new OrderExtras(
-            event.strategyId(), event.strategyType(), event.pegPriceType(), event.pegOffset(), 0, OrderInfo.NONE,
-            false);
+        return new OrderExtras(OrderFieldsCodec.get(event, new OrderFieldValues()), 0, OrderInfo.NONE, false);
+    }
+
+    /** The optional fields that the order was placed with. They must not be changed. */
+    public OrderFieldValues fields()
+    {
+        return null != whole ? whole : new OrderFieldValues().unpack(strategyId, packed);
+    }
+
+    public PegPriceType pegPriceType()
+    {
+        return PegPriceType.get((short)fields().get(OrderField.PEG_PRICE_TYPE));
+    }
+
+    public int pegOffset()
+    {
+        return (int)fields().get(OrderField.PEG_OFFSET);
     }
 
     /** The quantity that the earlier orders of this order's chain have filled, or 0. */
     public long earlierFilledQuantity()
     {
-        return CHAIN_STRATEGY_TYPE == strategyType ? Math.max(0, strategyId) : 0;
+        return Math.max(0, fields().get(OrderField.CHAIN_FILLED_QUANTITY));
     }
 
     OrderExtras decrementedBy(final long quantity)
@@ -55,6 +79,6 @@ public record OrderExtras(
 
     private OrderExtras with(final long decremented, final long matchId, final boolean wasPending)
     {
-        return new OrderExtras(strategyId, strategyType, pegPriceType, pegOffset, decremented, matchId, wasPending);
+        return new OrderExtras(strategyId, packed, whole, decremented, matchId, wasPending);
     }
 }

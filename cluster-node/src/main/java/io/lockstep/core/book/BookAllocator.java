@@ -7,6 +7,7 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.sbe.order.OrderField;
 
 /**
  * The off-heap allocator for the order records and price pages of all books.
@@ -22,12 +23,14 @@ public final class BookAllocator
 
     static
     {
-        // Worst case: every order has an extension record, and every open order is alone in its price page.
+        // Worst case: every order has an extension record. Every open order also has optional fields, and is alone in
+        // its price page.
         final long openOrders = ExchangeLimits.MAX_OPEN_ORDERS + 1L;
         final long keptOrders = (long)ExchangeLimits.MAX_ACCOUNTS * ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT + 1;
         Invariants.require(
-            (openOrders + keptOrders) * 2 * ORDER_UNITS + openOrders * PricePage.LEVELS < Integer.MAX_VALUE,
-            "a record reference fits an int");
+            (openOrders + keptOrders) * 2 * ORDER_UNITS + openOrders * (ORDER_UNITS + PricePage.LEVELS) <
+            Integer.MAX_VALUE, "a record reference fits an int");
+        Invariants.require(OrderField.ALL.size() * Long.BYTES <= Order.LENGTH, "the optional fields fit one record");
     }
 
     private final OffHeapMemory memory = new OffHeapMemory(64 * 1024);
@@ -141,10 +144,16 @@ public final class BookAllocator
     public Order create(final OrderDraft draft, final Order view)
     {
         final int ref = takeRecord();
-        return view.at(ref).create(draft, OrderExtensionCodec.isNeeded(draft) ? takeRecord() : Order.NONE);
+        view.at(ref).create(draft, OrderExtensionCodec.isNeeded(draft) ? takeRecord() : Order.NONE);
+        if (null != draft.options)
+        {
+            final int fields = draft.options.fitsShortForm() ? Order.NONE : takeRecord();
+            OrderExtensionCodec.putFields(memory, offset(view.extension()), fields, draft.options);
+        }
+        return view;
     }
 
-    /** Copies an order from another memory block into this one. Returns {@code view}, moved to the copy. */
+    /** Copies a closed order from another memory block into this one. Returns {@code view}, moved to the copy. */
     public Order copy(final Order order, final Order view)
     {
         final int extension = Order.NONE == order.extension() ? Order.NONE : takeRecord();
@@ -192,6 +201,11 @@ public final class BookAllocator
         final int extension = order.extension();
         if (Order.NONE != extension)
         {
+            final int fields = OrderExtensionCodec.fieldsRef(memory, offset(extension));
+            if (Order.NONE != fields)
+            {
+                giveRecord(fields);
+            }
             giveRecord(extension);
         }
         giveRecord(order.ref());

@@ -16,6 +16,8 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -24,7 +26,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * <p>
  * A record takes two cache lines. The first has the fields that moves, cancels and fills read. Rare fields are in an
  * extension record: stop price, expiry, display quantity, quote quantity, trailing state, options, counters, and client
- * order ids of more than 16 characters.
+ * order ids of more than 16 characters. Options that do not fit there are in a third record while the order is open.
  * <p>
  * Prices are in ticks, quantities in lots, amounts in minor units.
  */
@@ -88,6 +90,7 @@ public final class Order extends OffHeapRecord
     private static final int GTD = TimeInForce.GTD.code() << TIME_IN_FORCE_SHIFT;
 
     private final RequestId clientOrderId = new RequestId();
+    private final OrderFieldValues fields = new OrderFieldValues();
     private final ReferenceData referenceData;
     private final Account account;
     private int ref;
@@ -148,10 +151,6 @@ public final class Order extends OffHeapRecord
             OrderExtensionCodec.putId(memory, second, draft.clientOrderId);
             OrderExtensionCodec.put(memory, second, draft.quoteQuantity, draft.stopTicks, draft.displayLots,
                 draft.expireTimeNs, draft.trailingBps);
-            if (null != draft.options)
-            {
-                OrderExtensionCodec.putOptions(memory, second, draft.options);
-            }
         }
         return this;
     }
@@ -179,7 +178,7 @@ public final class Order extends OffHeapRecord
     }
 
     /**
-     * Copies the order's records.
+     * Copies a closed order's records, without its optional fields.
      *
      * @param copy flyweight positioned on a free record.
      * @param extension free record that receives the extension record.
@@ -191,6 +190,7 @@ public final class Order extends OffHeapRecord
         {
             memory.copyTo(BookAllocator.offset(extension()), copy.memory, BookAllocator.offset(extension), LENGTH);
             copy.putLong(ID_WORD_1, extension);
+            OrderExtensionCodec.clearFields(copy.memory, BookAllocator.offset(extension));
         }
     }
 
@@ -406,26 +406,21 @@ public final class Order extends OffHeapRecord
         memory.putLong(BookAllocator.offset(extension()) + OrderExtensionCodec.REACHED_TICKS, priceTicks);
     }
 
-    /** Returns the client's tag, NULL_VALUE for none. */
-    public long strategyId()
+    /** Returns a reused object, valid until the next call on this order. */
+    public OrderFieldValues fields()
     {
-        return getExtended(OrderExtensionCodec.STRATEGY_ID);
-    }
-
-    /** Returns the client's tag, 0 for none. */
-    public int strategyType()
-    {
-        return getExtendedInt(OrderExtensionCodec.STRATEGY_TYPE);
+        return is(EXTENDED) ?
+            OrderExtensionCodec.getFields(memory, BookAllocator.offset(extension()), fields) : fields.clear();
     }
 
     public PegPriceType pegPriceType()
     {
-        return PegPriceType.of(getExtendedInt(OrderExtensionCodec.PEG) & 0xFF);
+        return PegPriceType.of((int)fields().get(OrderField.PEG_PRICE_TYPE));
     }
 
     public int pegOffset()
     {
-        return getExtendedInt(OrderExtensionCodec.PEG) >>> Byte.SIZE;
+        return (int)fields().get(OrderField.PEG_OFFSET);
     }
 
     /** Whether this is a pegged order that has no price yet. */
@@ -462,8 +457,7 @@ public final class Order extends OffHeapRecord
     /** Whether the order has an option, or a counter that is not 0. */
     public boolean hasExtras()
     {
-        return is(EXTENDED) && (NULL_VALUE != strategyId() ||
-            0 != (strategyType() | getExtendedInt(OrderExtensionCodec.PEG) | amendmentCount() | decrementedLots()));
+        return is(EXTENDED) && (!fields().isEmpty() || 0 != (amendmentCount() | decrementedLots()));
     }
 
     /** Whether this stop order triggers on a rising price rather than a falling one. */

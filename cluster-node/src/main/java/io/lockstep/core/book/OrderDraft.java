@@ -1,12 +1,12 @@
 package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.Instrument;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 /**
  * The fields of an order before its record exists, in ticks and lots. Command validation or a snapshot restore fills
@@ -33,7 +33,7 @@ public final class OrderDraft
     public long trailingFromTicks;
 
     /** Null for an order without options. */
-    public OrderOptions options;
+    public OrderFieldValues options;
     /** The worst price at which the order may trade: its limit price, or the edge of the price band. */
     public long limitTicks;
     /** Quantity, NULL_VALUE for an order by quote quantity. */

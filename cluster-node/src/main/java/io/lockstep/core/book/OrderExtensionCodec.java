@@ -2,8 +2,9 @@ package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.memory.OffHeapMemory;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -23,14 +24,16 @@ final class OrderExtensionCodec
     /** Start of the 16 bytes that {@link TrailingStops} uses. */
     static final int TRAILING_STATE = 72;
     static final int TRAILING_BPS = 88;
-
-    /** The code of the peg price type in the low byte, and the peg offset above it. */
-    static final int PEG = 92;
-    static final int STRATEGY_ID = 96;
+    static final int AMENDMENT_COUNT = 92;
+    /** The strategy id of the short form, or else the reference to the record of the optional fields. */
+    static final int FIELDS_ID = 96;
     static final int DECREMENTED_LOTS = 104;
-    static final int STRATEGY_TYPE = 112;
-    static final int AMENDMENT_COUNT = 116;
+    /** The rest of the short form, or {@link #IN_RECORD}. */
+    static final int FIELDS_WORD = 112;
     static final int REACHED_TICKS = 120;
+
+    /** Optional fields that do not fit the short form take a third record. It has 8 bytes for each, by ordinal. */
+    private static final long IN_RECORD = -1;
 
     private OrderExtensionCodec()
     {
@@ -72,10 +75,8 @@ final class OrderExtensionCodec
         memory.putLong(offset + EXPIRE_TIME_NS, expireTimeNs);
         memory.putLong(offset + TRAILING_STATE, 0);
         memory.putInt(offset + TRAILING_BPS, trailingBps);
-        memory.putInt(offset + PEG, 0);
-        memory.putLong(offset + STRATEGY_ID, NULL_VALUE);
+        clearFields(memory, offset);
         memory.putLong(offset + DECREMENTED_LOTS, 0);
-        memory.putInt(offset + STRATEGY_TYPE, 0);
         memory.putInt(offset + AMENDMENT_COUNT, 0);
         memory.putLong(offset + REACHED_TICKS, 0);
     }
@@ -93,11 +94,41 @@ final class OrderExtensionCodec
         memory.putLong(offset, to.lots(from.quantity(memory.getLong(offset))));
     }
 
-    static void putOptions(final OffHeapMemory memory, final long offset, final OrderOptions options)
+    static void clearFields(final OffHeapMemory memory, final long offset)
     {
-        memory.putInt(offset + PEG, options.pegPriceType.code() | options.pegOffset << Byte.SIZE);
-        memory.putLong(offset + STRATEGY_ID, options.strategyId);
-        memory.putInt(offset + STRATEGY_TYPE, options.strategyType);
+        memory.putLong(offset + FIELDS_ID, NULL_VALUE);
+        memory.putLong(offset + FIELDS_WORD, 0);
+    }
+
+    /** @param ref a free record, or 0 if the fields fit the short form. */
+    static void putFields(final OffHeapMemory memory, final long offset, final int ref, final OrderFieldValues fields)
+    {
+        memory.putLong(offset + FIELDS_ID, Order.NONE == ref ? fields.shortFormStrategyId() : ref);
+        memory.putLong(offset + FIELDS_WORD, Order.NONE == ref ? fields.pack() : IN_RECORD);
+        for (int i = 0; Order.NONE != ref && i < OrderField.ALL.size(); i++)
+        {
+            memory.putLong(BookAllocator.offset(ref) + (long)i * Long.BYTES, fields.get(OrderField.ALL.get(i)));
+        }
+    }
+
+    static OrderFieldValues getFields(final OffHeapMemory memory, final long offset, final OrderFieldValues fields)
+    {
+        final int ref = fieldsRef(memory, offset);
+        if (Order.NONE == ref)
+        {
+            return fields.unpack(memory.getLong(offset + FIELDS_ID), memory.getLong(offset + FIELDS_WORD));
+        }
+        for (int i = 0; i < OrderField.ALL.size(); i++)
+        {
+            fields.set(OrderField.ALL.get(i), memory.getLong(BookAllocator.offset(ref) + (long)i * Long.BYTES));
+        }
+        return fields;
+    }
+
+    /** Returns the reference to the record of the optional fields, or 0. */
+    static int fieldsRef(final OffHeapMemory memory, final long offset)
+    {
+        return IN_RECORD == memory.getLong(offset + FIELDS_WORD) ? (int)memory.getLong(offset + FIELDS_ID) : Order.NONE;
     }
 
     static void putId(final OffHeapMemory memory, final long offset, final RequestId id)

@@ -1,12 +1,13 @@
 package io.lockstep.core.command;
 
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 /**
  * An unvalidated command to place an order. Prices, quantities and amounts are mantissas, or NULL_VALUE when absent. An
@@ -40,11 +41,23 @@ public final class PlaceOrder
     public boolean isIdFreedByClose;
 
     /** Null for an order without options. */
-    public OrderOptions options;
+    public OrderFieldValues options;
 
     /** Whether the order takes its limit price from the book. */
     public boolean isPegged()
     {
-        return null != options && PegPriceType.NONE != options.pegPriceType;
+        return null != options && options.has(OrderField.PEG_PRICE_TYPE);
+    }
+
+    /** Null for an unknown code. */
+    public PegPriceType pegPriceType()
+    {
+        return isPegged() ? PegPriceType.of((int)options.get(OrderField.PEG_PRICE_TYPE)) : PegPriceType.NONE;
+    }
+
+    /** How many price levels behind the best price the order is pegged. */
+    public int pegOffset()
+    {
+        return null == options ? 0 : (int)options.get(OrderField.PEG_OFFSET);
     }
 }

@@ -1,5 +1,8 @@
 package io.lockstep.core.types;
 
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
+
 /**
  * Mixes longs into a 64-bit hash. Fingerprints and state hashes are stored in snapshots and sent in replies, so these
  * functions must never change.
@@ -26,5 +29,17 @@ public final class Hashing64
         spread ^= spread >>> 33;
         spread *= 0xC4CEB9FE1A85EC53L;
         return spread ^ (spread >>> 33);
+    }
+
+    /** Mixes in the present fields only, so that the hash does not change when a release adds a field. */
+    public static long mix(final long seed, final OrderFieldValues fields)
+    {
+        long hash = mix(seed, fields.presence());
+        for (int i = 0; i < OrderField.ALL.size(); i++)
+        {
+            final OrderField field = OrderField.ALL.get(i);
+            hash = fields.has(field) ? mix(hash ^ hash >>> Integer.SIZE, fields.get(field)) : hash;
+        }
+        return hash;
     }
 }

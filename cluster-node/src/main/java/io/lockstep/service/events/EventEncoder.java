@@ -20,6 +20,7 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
+import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.BalanceLegEncoder;
 import io.lockstep.sbe.common.ContingencyType;
@@ -64,6 +65,8 @@ import io.lockstep.sbe.event.OrderTriggeredEncoder;
 import io.lockstep.sbe.event.SelfTradePreventedEncoder;
 import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.EventLayoutCheck;
@@ -384,13 +387,28 @@ public final class EventEncoder implements ExchangeEvents
     @Override
     public void onOrderOptionsSet(final Order order)
     {
-        final int body = openInBuffer(OrderOptionsSetEncoder.TEMPLATE_ID, OrderOptionsSetEncoder.BLOCK_LENGTH);
-        orderOptionsSet.wrap(events.buffer(), body)
+        final OrderFieldValues fields = order.fields();
+        final int hashOffset = OrderOptionsSetEncoder.chainHashEncodingOffset();
+        final int shortLength = hashOffset + EventChain.HASH_LENGTH;
+        if (fields.isExtended())
+        {
+            // The event ends after its last present field, so that releases with longer composites write equal bytes.
+            final int length = OrderFieldsCodec.presentLength(fields);
+            events.openExtended(OrderOptionsSetEncoder.TEMPLATE_ID, OrderOptionsSetEncoder.fieldsSinceVersion(),
+                shortLength + length, hashOffset);
+            OrderFieldsCodec.putPresent(
+                orderOptionsSet.wrap(events.buffer(), EventPublisher.BODY_OFFSET).fields(), fields);
+        }
+        else
+        {
+            openInBuffer(OrderOptionsSetEncoder.TEMPLATE_ID, shortLength);
+        }
+        orderOptionsSet.wrap(events.buffer(), EventPublisher.BODY_OFFSET)
             .orderId(order.orderId())
             .accountId(order.accountId())
-            .strategyId(order.strategyId())
+            .strategyId(fields.shortFormStrategyId())
             .instrumentId(order.instrumentId())
-            .strategyType(order.strategyType())
+            .strategyType(fields.shortFormStrategyType())
             .pegPriceType(PegPriceType.get((short)order.pegPriceType().code()))
             .pegOffset((short)order.pegOffset());
     }

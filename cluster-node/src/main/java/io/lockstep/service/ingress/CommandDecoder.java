@@ -75,7 +75,13 @@ final class CommandDecoder
     /** Advances from an envelope to the command inside it. */
     RejectCode unwrap(final DirectBuffer buffer)
     {
-        return wrap(buffer, body + blockLength, limit - body - blockLength);
+        return unwrap(buffer, 0);
+    }
+
+    /** As {@link #unwrap(DirectBuffer)}, for an envelope with a group of this length after its block. */
+    RejectCode unwrap(final DirectBuffer buffer, final int groupLength)
+    {
+        return wrap(buffer, body + blockLength + groupLength, limit - body - blockLength - groupLength);
     }
 
     /** Whether the body is the block, and its group if it has one. An envelope has an inner command after it. */

@@ -37,6 +37,7 @@ import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.OpenExchangeDecoder;
+import io.lockstep.sbe.client.OrderFieldsCommandDecoder;
 import io.lockstep.sbe.client.OrderOptionsDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.sbe.client.PutApiKeyDecoder;
@@ -285,6 +286,8 @@ public enum CommandKind
     /** The sender needs the rights for the inner command. */
     ORDER_OPTIONS(envelope(OrderOptionsDecoder::new).level(6)),
     /** The sender needs the rights for the inner command. */
+    ORDER_FIELDS_COMMAND(envelope(OrderFieldsCommandDecoder::new).level(8)),
+    /** The sender needs the rights for the inner command. */
     ATTRIBUTED_COMMAND(envelope(AttributedCommandDecoder::new).level(4)),
     /** The sender needs one of these roles and the rights for the inner command. */
     IDEMPOTENT_COMMAND(envelope(IdempotentCommandDecoder::new).roles(GATEWAY, CASHIER, ADMIN).level(5)),
@@ -361,7 +364,13 @@ public enum CommandKind
         return null == handler;
     }
 
-    /** Whether it may be inside {@link #ORDER_OPTIONS}. */
+    /** Whether it is an envelope with the optional fields of orders. */
+    public boolean hasOrderFields()
+    {
+        return ORDER_OPTIONS == this || ORDER_FIELDS_COMMAND == this;
+    }
+
+    /** Whether it may be inside an envelope that {@link #hasOrderFields}. */
     boolean takesOptions()
     {
         return row.takesOptions;

@@ -25,6 +25,7 @@ import io.lockstep.sbe.client.NewOrderAgainEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.NewTrailingStopEncoder;
+import io.lockstep.sbe.client.OrderFieldsCommandEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
@@ -45,6 +46,9 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -169,6 +173,7 @@ public final class CommandScript
             new Step("list cancel", () -> new CancelOrderListEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(MAKER).orderListId(NULL).requestTimeNs(nowNs).instrumentId(INSTRUMENT).clientListId(lastId)),
             new Step("order with options", this::orderWithOptions),
+            new Step("order with fields", this::orderWithFields),
             new Step("OTOCO list", this::otocoList),
             new Step("trailing stop", () -> stop(new NewTrailingStopEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(MAKER).requestTimeNs(nowNs).instrumentId(INSTRUMENT).trailingDelta(TRAILING_BPS)
@@ -303,6 +308,17 @@ public final class CommandScript
     {
         new OrderOptionsEncoder().wrapAndApplyHeader(buffer, 0, header).first().strategyId(sequence);
         endMessage();
+        order(MAKER, PRICE + 9, QUANTITY);
+    }
+
+    private void orderWithFields()
+    {
+        final OrderFieldsCommandEncoder envelope =
+            new OrderFieldsCommandEncoder().wrapAndApplyHeader(buffer, 0, header);
+        OrderFieldsCodec.put(envelope.ordersCount(1).next().fields(),
+            new OrderFieldValues().set(OrderField.STRATEGY_ID, 1).set(OrderField.CHAIN_FILLED_QUANTITY, 0));
+        endMessage();
+        offset += envelope.encodedLength() - OrderFieldsCommandEncoder.BLOCK_LENGTH;
         order(MAKER, PRICE + 9, QUANTITY);
     }
 

@@ -156,7 +156,7 @@ final class Deduplicator
         long hash = stirBlock(stir(secret(), decoder.templateId()), buffer, body, length);
         if (options.isPresent())
         {
-            hash = stirBlock(hash, buffer, options.body(), CommandKind.ORDER_OPTIONS.blockLength);
+            hash = options.mixGroup(stirBlock(hash, buffer, options.body(), options.blockLength()));
         }
         if (Scope.ADMINISTRATION == scope)
         {

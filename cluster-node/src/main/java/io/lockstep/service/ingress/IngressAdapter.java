@@ -130,9 +130,9 @@ public final class IngressAdapter
             code = checkLevel(attribution.wrap(decoder, buffer));
         }
         messages.options().clear();
-        if (RejectCode.NONE == code && CommandKind.ORDER_OPTIONS == decoder.kind())
+        if (RejectCode.NONE == code && decoder.kind().hasOrderFields())
         {
-            code = messages.options().wrap(decoder, buffer);
+            code = messages.options().wrap(decoder, buffer, core.featureLevel());
             command.templateId = decoder.templateId();
         }
         if (RejectCode.NONE != code)

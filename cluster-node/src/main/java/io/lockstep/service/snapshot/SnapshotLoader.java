@@ -19,10 +19,8 @@ import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.OrderLimits;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
-import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
@@ -32,6 +30,8 @@ import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
@@ -47,6 +47,7 @@ import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
+import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderListRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
@@ -101,7 +102,8 @@ public final class SnapshotLoader implements FragmentHandler
     private final PendingOrderRecordDecoder pendingOrderRecord = new PendingOrderRecordDecoder();
     private final OrderExtrasRecordDecoder orderExtrasRecord = new OrderExtrasRecordDecoder();
     private final OrderLimitsRecordDecoder orderLimitsRecord = new OrderLimitsRecordDecoder();
-    private final OrderOptions options = new OrderOptions();
+    /** The restorer reads them when the order's own record comes. */
+    private final OrderFieldValues options = new OrderFieldValues();
     private final ApiKeyRecordDecoder apiKeyRecord = new ApiKeyRecordDecoder();
     private final ApiKeyState apiKey = new ApiKeyState();
     private final VerdictRecordDecoder verdictRecord = new VerdictRecordDecoder();
@@ -178,6 +180,8 @@ public final class SnapshotLoader implements FragmentHandler
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(buffer, body);
             case OrderExtrasRecordDecoder.TEMPLATE_ID -> onOrderExtras(buffer, body);
+            case OrderFieldsRecordDecoder.TEMPLATE_ID -> Invariants.require(
+                OrderFieldsCodec.get(buffer, body, messageHeader.blockLength(), options), "order's fields are whole");
             case TrailingStopRecordDecoder.TEMPLATE_ID, PendingOrderRecordDecoder.TEMPLATE_ID ->
                 onBeforeOrder(buffer, body);
             case VerdictRecordDecoder.TEMPLATE_ID, VerdictLogRecordDecoder.TEMPLATE_ID ->
@@ -485,10 +489,9 @@ public final class SnapshotLoader implements FragmentHandler
     private void onOrderExtras(final DirectBuffer buffer, final int body)
     {
         orderExtrasRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
-        options.strategyId = orderExtrasRecord.strategyId();
-        options.strategyType = orderExtrasRecord.strategyType();
-        options.pegPriceType = PegPriceType.of(orderExtrasRecord.pegPriceTypeRaw());
-        options.pegOffset = orderExtrasRecord.pegOffset();
+        options.setShortForm(
+            orderExtrasRecord.strategyId(), orderExtrasRecord.strategyType(), orderExtrasRecord.pegPriceTypeRaw(),
+            orderExtrasRecord.pegOffset());
         restore.orderExtras(options, orderExtrasRecord.decrementedLots(), orderExtrasRecord.amendmentCount());
     }
 

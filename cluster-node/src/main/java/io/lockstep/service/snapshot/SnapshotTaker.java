@@ -30,6 +30,8 @@ import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordEncoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordEncoder;
 import io.lockstep.sbe.snapshot.ApprovalRecordEncoder;
@@ -45,6 +47,7 @@ import io.lockstep.sbe.snapshot.FeeRecordEncoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
+import io.lockstep.sbe.snapshot.OrderFieldsRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderListRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderRateRecordEncoder;
@@ -93,6 +96,7 @@ public final class SnapshotTaker implements StateVisitor
     private final TrailingStopRecordEncoder trailingStopRecord = new TrailingStopRecordEncoder();
     private final PendingOrderRecordEncoder pendingOrderRecord = new PendingOrderRecordEncoder();
     private final OrderExtrasRecordEncoder orderExtrasRecord = new OrderExtrasRecordEncoder();
+    private final OrderFieldsRecordEncoder orderFieldsRecord = new OrderFieldsRecordEncoder();
     private final OrderLimitsRecordEncoder orderLimitsRecord = new OrderLimitsRecordEncoder();
     private final ApiKeyRecordEncoder apiKeyRecord = new ApiKeyRecordEncoder();
     private final VarDataEncodingEncoder sealedHeader = new VarDataEncodingEncoder();
@@ -297,15 +301,23 @@ public final class SnapshotTaker implements StateVisitor
     {
         if (order.hasExtras())
         {
+            final OrderFieldValues fields = order.fields();
             claim(OrderExtrasRecordEncoder.BLOCK_LENGTH);
             orderExtrasRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
-                .strategyId(order.strategyId())
+                .strategyId(fields.shortFormStrategyId())
                 .decrementedLots(order.decrementedLots())
-                .strategyType(order.strategyType())
+                .strategyType(fields.shortFormStrategyType())
                 .amendmentCount(order.amendmentCount())
                 .pegPriceType(PegPriceType.get((short)order.pegPriceType().code()))
                 .pegOffset((short)order.pegOffset());
             claim.commit();
+            if (fields.isExtended())
+            {
+                claim(OrderFieldsRecordEncoder.BLOCK_LENGTH);
+                OrderFieldsCodec.put(
+                    orderFieldsRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader).fields(), fields);
+                claim.commit();
+            }
         }
 
         claim(OrderRecordEncoder.BLOCK_LENGTH);

@@ -14,11 +14,11 @@ import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.ubs.Account;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 /** A snapshot without serialisation: restores one state machine's state into a new one. */
 public final class StateCopy implements StateVisitor
@@ -83,12 +83,8 @@ public final class StateCopy implements StateVisitor
     {
         if (order.hasExtras())
         {
-            final OrderOptions options = new OrderOptions();
-            options.strategyId = order.strategyId();
-            options.strategyType = order.strategyType();
-            options.pegPriceType = order.pegPriceType();
-            options.pegOffset = order.pegOffset();
-            restore.orderExtras(options, order.decrementedLots(), order.amendmentCount());
+            restore.orderExtras(
+                new OrderFieldValues().set(order.fields()), order.decrementedLots(), order.amendmentCount());
         }
         final OrderDraft draft = restore.order(order.accountId(), order.instrumentId(), order.clientOrderId());
         draft.orderId = order.orderId();

@@ -1,7 +1,8 @@
 package io.lockstep.core.reference;
 
 import io.lockstep.core.command.ReplaceOrder;
-import io.lockstep.core.types.OrderOptions;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,7 +21,7 @@ class ChainOracleTest
     private static final int COMMANDS = 4_000;
 
     @ParameterizedTest(name = "seed " + SEED + ", level {0}")
-    @ValueSource(ints = {6, 7})
+    @ValueSource(ints = {6, 7, 8})
     void shouldRejectAReplacementThatMisstatesTheChainsFills(final int featureLevel)
     {
         final Coverage coverage = new Coverage();
@@ -49,10 +50,11 @@ class ChainOracleTest
     private static Command replacementOf(final ModelOrder old, final Workload workload)
     {
         final long filled = old.chainFilledQuantity();
-        final OrderOptions options = new OrderOptions();
-        options.strategyType = OrderOptions.CHAIN_STRATEGY_TYPE;
-        options.strategyId = workload.chance.oneIn(2) ? filled :
+        final long stated = workload.chance.oneIn(2) ? filled :
             workload.chance.of(List.of(filled - 1, filled + 1, 0L, old.cum * old.instrument.definition.lotSize()));
+        final OrderFieldValues options = workload.exchange.limits.featureLevel < 8 ?
+            new OrderFieldValues().setShortForm(stated, -1000, 0, 0) :
+            new OrderFieldValues().set(OrderField.CHAIN_FILLED_QUANTITY, stated);
         final Command command = workload.replace(old);
         ((ReplaceOrder)command.content()).replacement.options = options;
         return command;

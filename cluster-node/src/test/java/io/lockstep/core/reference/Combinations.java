@@ -70,12 +70,12 @@ final class Combinations
     {
         if (!order.isPegged())
         {
-            return null == order.options || 0 == order.options.pegOffset;
+            return 0 == order.pegOffset();
         }
         final boolean isAtOnce = TimeInForce.IOC == order.timeInForce || TimeInForce.FOK == order.timeInForce;
-        final boolean isOfNoUse = PegPriceType.MARKET_PEG == order.options.pegPriceType ?
+        final boolean isOfNoUse = PegPriceType.MARKET_PEG == order.pegPriceType() ?
             OrderType.LIMIT_MAKER == order.orderType : OrderType.LIMIT == order.orderType && isAtOnce;
-        return hasLimitPrice(order.orderType) && !isOfNoUse && order.options.pegOffset <= 100;
+        return hasLimitPrice(order.orderType) && !isOfNoUse && order.pegOffset() <= 100;
     }
 
     private static boolean has(final long value)

@@ -297,9 +297,7 @@ public final class FullEventText implements ExchangeEvents
     @Override
     public void onOrderOptionsSet(final Order order)
     {
-        add(identity(new Line("ORDER_OPTIONS_SET"), order).with("strategy", order.strategyId())
-            .with("strategyType", order.strategyType()).with("peg", order.pegPriceType())
-            .with("offset", order.pegOffset()));
+        add(identity(new Line("ORDER_OPTIONS_SET"), order).with("fields", order.fields()));
     }
 
     @Override

@@ -233,9 +233,7 @@ final class ModelEvents
 
     void orderOptionsSet(final ModelOrder order)
     {
-        add(identity(new Line("ORDER_OPTIONS_SET"), order).with("strategy", order.options.strategyId)
-            .with("strategyType", order.options.strategyType).with("peg", order.options.pegPriceType)
-            .with("offset", order.options.pegOffset));
+        add(identity(new Line("ORDER_OPTIONS_SET"), order).with("fields", order.options));
     }
 
     void orderPegged(final ModelOrder order)

@@ -2,13 +2,14 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.CloseReason;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.List;
 
@@ -60,7 +61,7 @@ final class ModelOrder
     long bestTicks = NULL_VALUE;
     boolean isTriggered;
 
-    OrderOptions options = new OrderOptions();
+    OrderFieldValues options = new OrderFieldValues();
     long decremented;
     int amendments;
 
@@ -95,16 +96,16 @@ final class ModelOrder
 
     boolean awaitsPeg()
     {
-        return !hasPrice() && PegPriceType.NONE != options.pegPriceType;
+        return !hasPrice() && options.has(OrderField.PEG_PRICE_TYPE);
     }
 
     /** The price that its peg stands for now, or NULL_VALUE. */
     long pegTicks()
     {
-        final List<ModelOrder> orders =
-            PegPriceType.PRIMARY_PEG == options.pegPriceType ? instrument.side(side) : instrument.opposite(side);
-        return orders.stream().map(order -> order.priceTicks).distinct().skip(options.pegOffset).findFirst()
-            .orElse(NULL_VALUE);
+        final List<ModelOrder> orders = PegPriceType.PRIMARY_PEG.code() == options.get(OrderField.PEG_PRICE_TYPE) ?
+            instrument.side(side) : instrument.opposite(side);
+        return orders.stream().map(order -> order.priceTicks).distinct().skip(options.get(OrderField.PEG_OFFSET))
+            .findFirst().orElse(NULL_VALUE);
     }
 
     /** Whether others depend on it. */
@@ -233,14 +234,14 @@ final class ModelOrder
             .with("steps", (null == endRules ? instrument.definition : endRules).steps()).toString();
     }
 
-    static boolean isOfChain(final OrderOptions options)
+    static boolean isOfChain(final OrderFieldValues options)
     {
-        return null != options && OrderOptions.CHAIN_STRATEGY_TYPE == options.strategyType;
+        return null != options && options.has(OrderField.CHAIN_FILLED_QUANTITY);
     }
 
     /** What this order and the earlier ones of its chain have filled, as a mantissa. */
     long chainFilledQuantity()
     {
-        return (isOfChain(options) ? Math.max(0, options.strategyId) : 0) + cum * instrument.definition.lotSize();
+        return Math.max(0, options.get(OrderField.CHAIN_FILLED_QUANTITY)) + cum * instrument.definition.lotSize();
     }
 }

@@ -9,12 +9,12 @@ import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.InstrumentStatus;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
 
 import java.util.Comparator;
 import java.util.List;
@@ -130,7 +130,8 @@ final class ModelOrderHandler
         Refused.when(replaced.isWaiting || replaced.isLinked(), RejectCode.INVALID_COMBINATION);
         Refused.when(
             limits.featureLevel >= 7 && ModelOrder.isOfChain(replacement.options) &&
-            replacement.options.strategyId != replaced.chainFilledQuantity(), RejectCode.FILLED_QUANTITY_CHANGED);
+            replacement.options.get(OrderField.CHAIN_FILLED_QUANTITY) != replaced.chainFilledQuantity(),
+            RejectCode.FILLED_QUANTITY_CHANGED);
         final ModelOrder order =
             order(replacement, account, replaced.instrument, replaced.side, fields, nowNs);
         Refused.when(
@@ -304,7 +305,7 @@ final class ModelOrderHandler
     static boolean areEnumsUnknown(final PlaceOrder command)
     {
         return null == command.orderType || null == command.timeInForce || null == command.selfTradePrevention ||
-            (null != command.options && null == command.options.pegPriceType);
+            null == command.pegPriceType();
     }
 
     /** The client order id of an order that its owner cancelled can be reused. */
@@ -400,10 +401,7 @@ final class ModelOrderHandler
 
     static String options(final PlaceOrder command)
     {
-        final OrderOptions options = command.options;
-        return null == options ? "" : new Line("").with("strategy", options.strategyId)
-            .with("strategyType", options.strategyType).with("peg", options.pegPriceType)
-            .with("offset", options.pegOffset).toString();
+        return null == command.options ? "" : " fields " + command.options;
     }
 
     private ModelOrder find(final OrderReference command)

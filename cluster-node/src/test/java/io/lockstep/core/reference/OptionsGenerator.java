@@ -8,10 +8,11 @@ import io.lockstep.core.command.PlaceTrailingStop;
 import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.List;
 
@@ -20,8 +21,12 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 /** Generates the commands of feature level 6: options, OPO lists, iceberg stops, ids of cancels, and order limits. */
 final class OptionsGenerator
 {
+    private static final int UNKNOWN_CODE = 200;
+
     private final Workload workload;
     private final Chance chance;
+    /** The fields of later levels draw from here, so that a new field leaves the rest of every workload as it is. */
+    private final Chance laterChance = new Chance(8);
 
     OptionsGenerator(final Workload workload)
     {
@@ -64,18 +69,27 @@ final class OptionsGenerator
                 OrderGenerator.quantity(instrument, order.quantity / instrument.definition.lotSize() / 2);
         }
 
-        final OrderOptions options = new OrderOptions();
-        options.strategyId = chance.oneIn(2) ? NULL_VALUE : chance.edge();
-        options.strategyType = chance.oneIn(2) ? 0 : chance.intEdge();
+        final OrderFieldValues options = new OrderFieldValues()
+            .set(OrderField.STRATEGY_ID, chance.oneIn(2) ? NULL_VALUE : chance.edge())
+            .set(OrderField.STRATEGY_TYPE, chance.oneIn(2) ? 0 : chance.intEdge());
         if (chance.oneIn(NULL_VALUE == order.price ? 20 : 2))
         {
-            options.pegPriceType = chance.of(PegPriceType.PRIMARY_PEG, PegPriceType.MARKET_PEG);
-            options.pegOffset = chance.of(0, 0, 0, 0, 0, 0, 1, 1, 2, 5, 100, 101);
+            options.set(OrderField.PEG_PRICE_TYPE, chance.of(PegPriceType.PRIMARY_PEG, PegPriceType.MARKET_PEG).code());
+            options.set(OrderField.PEG_OFFSET, chance.of(0, 0, 0, 0, 0, 0, 1, 1, 2, 5, 100, 101));
             order.price = chance.oneIn(20) ? order.price : NULL_VALUE;
         }
         if (chance.oneIn(40))
         {
-            options.pegPriceType = chance.orNull(PegPriceType.values());
+            final PegPriceType any = chance.orNull(PegPriceType.values());
+            options.set(OrderField.PEG_PRICE_TYPE, null == any ? UNKNOWN_CODE : any.code());
+        }
+        for (final OrderField field : OrderField.ALL)
+        {
+            if (field.featureLevel > 6 && field.featureLevel <= workload.exchange.limits.featureLevel &&
+                laterChance.oneIn(3))
+            {
+                options.set(field, laterChance.between(0, Math.min(field.maxValue, 1_000_000)));
+            }
         }
         order.options = options.isEmpty() ? null : options;
     }
@@ -117,12 +131,28 @@ final class OptionsGenerator
         {
             replace.target.cancelId = cancelId;
             decorate(replace.replacement);
+            continueChain(replace);
         }
         else
         {
             ((OrderReference)command.content()).cancelId = cancelId;
         }
         return command;
+    }
+
+    /** States the right quantity. {@link ChainOracleTest} has the wrong ones. */
+    private void continueChain(final ReplaceOrder replace)
+    {
+        if (ModelOrder.isOfChain(replace.replacement.options))
+        {
+            final OrderReference target = replace.target;
+            workload.exchange.orders.open.values().stream()
+                .filter(order -> NULL_VALUE != target.orderId ? order.orderId == target.orderId :
+                    order.account.accountId == target.accountId &&
+                    order.clientOrderId.equals(target.clientOrderId.toString()))
+                .findFirst().ifPresent(old ->
+                    replace.replacement.options.set(OrderField.CHAIN_FILLED_QUANTITY, old.chainFilledQuantity()));
+        }
     }
 
     /** Amends a stop or an order of a list, and often the same order again. */

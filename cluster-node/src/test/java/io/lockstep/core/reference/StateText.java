@@ -98,9 +98,8 @@ final class StateText implements StateVisitor
             .with("lots", order.quantityLots()).with("leaves", order.leavesLots()).with("cum", order.cumLots())
             .with("cumQuote", order.cumQuoteAmount()).with("hold", order.heldAmount())
             .with("waits", order.isWaiting()).with("shown", order.isWaiting() ? 0 : order.shownLots())
-            .with("request", order.requestTimeNs()).with("strategy", order.strategyId())
-            .with("strategyType", order.strategyType()).with("peg", order.pegPriceType())
-            .with("offset", order.pegOffset()).with("decremented", order.decrementedLots())
+            .with("request", order.requestTimeNs()).with("fields", order.fields())
+            .with("decremented", order.decrementedLots())
             .with("amendments", order.amendmentCount()));
     }
 
@@ -321,8 +320,7 @@ final class StateText implements StateVisitor
             .with("stop", order.stopTicks).with("lots", order.lots).with("leaves", order.leaves)
             .with("cum", order.cum).with("cumQuote", order.cumQuote).with("hold", order.hold)
             .with("waits", order.isWaiting).with("shown", order.shown).with("request", order.requestTimeNs)
-            .with("strategy", order.options.strategyId).with("strategyType", order.options.strategyType)
-            .with("peg", order.options.pegPriceType).with("offset", order.options.pegOffset)
+            .with("fields", order.options)
             .with("decremented", order.decremented).with("amendments", order.amendments));
     }
 

@@ -18,6 +18,7 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
+import io.lockstep.sbe.order.OrderField;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -265,8 +266,11 @@ public final class EventText extends NoEvents
     @Override
     public void onOrderOptionsSet(final Order order)
     {
-        final boolean hasStrategy = Quantities.NULL_VALUE != order.strategyId();
-        lines.add("OPTIONS #" + order.orderId() + (hasStrategy ? " strategy " + order.strategyId() : "") +
+        final long strategyId = order.fields().get(OrderField.STRATEGY_ID);
+        final long chainFilled = order.fields().get(OrderField.CHAIN_FILLED_QUANTITY);
+        lines.add("OPTIONS #" + order.orderId() +
+            (Quantities.NULL_VALUE == strategyId ? "" : " strategy " + strategyId) +
+            (Quantities.NULL_VALUE == chainFilled ? "" : " chain " + chainFilled) +
             (PegPriceType.NONE == order.pegPriceType() ? "" : " " + order.pegPriceType() + " " + order.pegOffset()));
     }
 

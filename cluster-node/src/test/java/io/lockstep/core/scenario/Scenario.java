@@ -25,7 +25,6 @@ import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.InstrumentStatus;
-import io.lockstep.core.types.OrderOptions;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.RejectCode;
@@ -34,6 +33,8 @@ import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -713,14 +714,13 @@ public final class Scenario
     /** strategy:ID, chain:FILLED, primary-peg:OFFSET or market-peg:OFFSET. */
     private static void option(final PlaceOrder place, final String name, final long value)
     {
-        place.options = null == place.options ? new OrderOptions() : place.options;
+        place.options = null == place.options ? new OrderFieldValues() : place.options;
         if ("strategy".equals(name) || "chain".equals(name))
         {
-            place.options.strategyType = "chain".equals(name) ? OrderOptions.CHAIN_STRATEGY_TYPE : 0;
-            place.options.strategyId = value;
+            place.options.set("chain".equals(name) ? OrderField.CHAIN_FILLED_QUANTITY : OrderField.STRATEGY_ID, value);
             return;
         }
-        place.options.pegPriceType = PegPriceType.valueOf(name.toUpperCase().replace('-', '_'));
-        place.options.pegOffset = (int)value;
+        place.options.set(OrderField.PEG_PRICE_TYPE, PegPriceType.valueOf(name.toUpperCase().replace('-', '_')).code())
+            .set(OrderField.PEG_OFFSET, value);
     }
 }

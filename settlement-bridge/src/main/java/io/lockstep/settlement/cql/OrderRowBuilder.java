@@ -19,6 +19,9 @@ import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 
 import java.util.List;
 
@@ -113,11 +116,17 @@ final class OrderRowBuilder
     void options(final OrderOptionsSetDecoder order)
     {
         final boolean isPegged = PegPriceType.NONE != order.pegPriceType();
-        order(order.orderId())
+        final Row row = order(order.orderId())
             .set("strategy_id", RowBatch.optional(order.strategyId(), OrderOptionsSetDecoder.strategyIdNullValue()))
             .set("strategy_type", 0 == order.strategyType() ? null : order.strategyType())
             .set("peg_price_type", isPegged ? batch.word(order.pegPriceType()) : null)
             .set("peg_offset", isPegged ? Integer.valueOf(order.pegOffset()) : null);
+        if (null != order.fields())
+        {
+            final OrderFieldValues fields = OrderFieldsCodec.get(order, new OrderFieldValues());
+            OrderField.IN_STORE.stream().filter(fields::has).forEach((field) ->
+                row.set(field.column, field.isLong() ? (Object)fields.get(field) : (Object)(int)fields.get(field)));
+        }
     }
 
     void pegged(final OrderPeggedDecoder order)

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.sbe.common.OrderFieldsDecoder;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.TimeInForce;
@@ -120,6 +121,11 @@ final class ExpectedOrders
             .set("strategy_type", 0 == event.strategyType() ? null : event.strategyType())
             .set("peg_price_type", isPegged ? event.pegPriceType() : null)
             .set("peg_offset", isPegged ? Integer.valueOf(event.pegOffset()) : null);
+        final OrderFieldsDecoder fields = event.fields();
+        if (null != fields && fields.presence().chainFilledQuantity())
+        {
+            order(event.orderId()).set("chain_filled_quantity", fields.chainFilledQuantity());
+        }
     }
 
     void pegged(final OrderPeggedDecoder event)

@@ -29,7 +29,10 @@ import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.OrderMovedDecoder;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.RandomTraffic;
 import io.lockstep.settlement.TestCertificate;
@@ -324,7 +327,7 @@ class CqlHistoryStoreTest
         final ReadModel model = new ReadModel(EVERYTHING, EVERYTHING);
         some.forEach((event) -> model.apply(event.buffer(), 0));
         store.createKeyspace(keyspace);
-        ReleasedStore.fill(store, keyspace, some);
+        ReleasedStore.fill(store, "bb08123", keyspace, some);
         final OrderInfo trailing = LongStream.rangeClosed(1001, 1008).boxed()
             .flatMap((id) -> model.account(id).orders(HistoryQuery.newest(1, EVERYTHING)).entries().stream())
             .filter((order) -> 0 != order.trailingDelta()).findFirst().orElseThrow();
@@ -340,14 +343,47 @@ class CqlHistoryStoreTest
             {
                 sink.open();
                 assertEquals(comparable(old), comparable(history.closedOrder(trailing.orderId(), model.chainId())));
-                assertTrue(CqlSchema.addedColumns(store.admin(), keyspace)
-                    .containsAll(List.of("orders.self_trade_prevention", "trailing_stops.updated_at_ns")));
+                assertTrue(CqlSchema.addedColumns(store.admin(), keyspace).containsAll(List.of(
+                    "orders.self_trade_prevention", "orders.chain_filled_quantity", "trailing_stops.updated_at_ns")));
                 // An operator's reset writes the events again.
                 sink.write(some);
             }
             assertEquals(comparable(trailing), comparable(history.closedOrder(trailing.orderId(), model.chainId())));
         }
         assertEquals(Set.of(), CqlSchema.addedColumns(store.admin(), KEYSPACE));
+    }
+
+    /** A bridge of release 0.6.0 has stored an order of feature level 8, with the tags that stand for its chain. */
+    @Test
+    void shouldAddTheColumnsOfOrderFieldsToAStoreOfTheLastRelease() throws Exception
+    {
+        final String keyspace = "last_release";
+        final EventStreamFixture stream = new EventStreamFixture().begin().account(1001);
+        stream.transfer(1001, EventStreamFixture.BTC, 1_000_000, "funds");
+        WorkingOrders.chain(stream, 1001, 7);
+        final long orderId = stream.order(1001, Side.SELL, 105, 10);
+        final List<SettlementEvent> some = stream.cancel(orderId).events();
+        final long chainId = some.get(0).chainId();
+        store.createKeyspace(keyspace);
+        ReleasedStore.fill(store, "e7cff65d", keyspace, some);
+        try (CqlHistoryStore history = open(keyspace);
+            CqlSink sink = new CqlSink(store.through(proxy, SecuredStore.BRIDGE, keyspace), new SinkStatus(), "b"))
+        {
+            assertTrue(history.isThere());
+            assertEquals(
+                new OrderFieldValues().setShortForm(7, -1000, 0, 0),
+                history.closedOrder(orderId, chainId).extras().fields());
+
+            sink.open();
+            assertTrue(CqlSchema.addedColumns(store.admin(), keyspace).contains("orders.chain_filled_quantity"));
+            sink.write(some);
+
+            assertEquals(
+                new OrderFieldValues().set(OrderField.CHAIN_FILLED_QUANTITY, 7),
+                history.closedOrder(orderId, chainId).extras().fields());
+        }
+        assertEquals(-1000, store.admin().execute("SELECT strategy_type FROM " + keyspace + ".orders").one().getInt(0),
+            "readers of the release find the chain in the tags");
     }
 
     @Test

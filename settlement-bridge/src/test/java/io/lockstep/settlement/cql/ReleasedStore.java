@@ -14,10 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A keyspace with the tables of the last released schema file, and orders in the columns that those have. */
+/** A keyspace with the tables of a released schema file, and orders in the columns that those have. */
 final class ReleasedStore
 {
-    private static final Path SCHEMA = Path.of("src", "test", "resources", "released", "bb08123", "trading.cql");
     private static final Set<Table> FILLED =
         Set.of(Table.ORDERS, Table.TRAILING_STOPS, Table.ORDER_LISTS, Table.SETTLEMENT_PROGRESS);
 
@@ -25,11 +24,13 @@ final class ReleasedStore
     {
     }
 
-    static void fill(final SecuredStore store, final String keyspace, final List<SettlementEvent> events)
+    static void fill(
+        final SecuredStore store, final String release, final String keyspace, final List<SettlementEvent> events)
         throws IOException
     {
+        final Path schema = Path.of("src", "test", "resources", "released", release, "trading.cql");
         final Map<String, TableDefinition> tables = new HashMap<>();
-        for (final String text : Files.readString(SCHEMA).replaceAll("(?m)^--.*$", "").split(";"))
+        for (final String text : Files.readString(schema).replaceAll("(?m)^--.*$", "").split(";"))
         {
             if (text.strip().startsWith("CREATE TABLE"))
             {

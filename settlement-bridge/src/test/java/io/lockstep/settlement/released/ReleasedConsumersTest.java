@@ -4,6 +4,9 @@ import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.UnknownEventException;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.service.OracleStream;
 import io.lockstep.service.RandomExchange;
 import org.agrona.LangUtil;
@@ -44,6 +47,18 @@ class ReleasedConsumersTest
         final Set<EventType> missing = EnumSet.complementOf(EnumSet.of(EventType.SKIPPABLE));
         LATEST.forEach((stream) -> stream.events()
             .forEach((event) -> missing.remove(new EventView().wrap(new UnsafeBuffer(event), 0).type())));
+
+        assertEquals(Set.of(), missing);
+    }
+
+    @Test
+    void shouldCoverEveryOrderFieldInAnEventThatTheNodeExtended()
+    {
+        final Set<OrderField> missing = EnumSet.allOf(OrderField.class);
+        LATEST.stream().flatMap((stream) -> stream.events().stream())
+            .map((event) -> new EventView().wrap(new UnsafeBuffer(event), 0))
+            .filter((view) -> EventType.ORDER_OPTIONS_SET == view.type() && null != view.options().fields())
+            .forEach((view) -> missing.removeIf(OrderFieldsCodec.get(view.options(), new OrderFieldValues())::has));
 
         assertEquals(Set.of(), missing);
     }

@@ -85,9 +85,7 @@ public record OrderReport(
             return null == known ? OrderExtras.NONE : known.extras();
         }
 
-        return new OrderExtras(
-            placed.strategyId(), placed.strategyType(), placed.pegPriceType(), placed.pegOffset(),
-            placed.quantity() - report.quantity(), NONE, false);
+        return new OrderExtras(placed.fields(), placed.quantity() - report.quantity(), NONE, false);
     }
 
     private static long workingTimeNs(final ExecutionReportDecoder report, final OrderInfo known)

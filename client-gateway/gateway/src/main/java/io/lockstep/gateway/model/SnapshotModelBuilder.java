@@ -19,6 +19,8 @@ import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
@@ -29,6 +31,7 @@ import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
+import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderListRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
@@ -79,8 +82,8 @@ public final class SnapshotModelBuilder
     /** Set by the records that precede an order record, and applied to that order. */
     private int trailingDelta;
     private boolean isPending;
-    /** Its decremented quantity is in lots, because only the order record names the instrument. */
-    private OrderExtras extras = OrderExtras.NONE;
+    private final OrderFieldValues fields = new OrderFieldValues();
+    private long decrementedLots;
     private boolean isWhole;
 
     /**
@@ -111,6 +114,7 @@ public final class SnapshotModelBuilder
             case TrailingStopRecordDecoder.TEMPLATE_ID ->
                 trailingDelta = trailingStop.wrap(buffer, body, length, version).trailingDelta();
             case OrderExtrasRecordDecoder.TEMPLATE_ID -> onExtras(orderExtras.wrap(buffer, body, length, version));
+            case OrderFieldsRecordDecoder.TEMPLATE_ID -> OrderFieldsCodec.get(buffer, body, length, fields);
             case OrderRecordDecoder.TEMPLATE_ID -> onOrder(order.wrap(buffer, body, length, version));
             case OrderListRecordDecoder.TEMPLATE_ID -> onOrderList(orderList.wrap(buffer, body, length, version));
             case ControlRecordDecoder.TEMPLATE_ID -> state.referenceData =
@@ -288,9 +292,8 @@ public final class SnapshotModelBuilder
 
     private void onExtras(final OrderExtrasRecordDecoder record)
     {
-        extras = new OrderExtras(
-            record.strategyId(), record.strategyType(), record.pegPriceType(), record.pegOffset(),
-            record.decrementedLots(), OrderInfo.NONE, false);
+        fields.setShortForm(record.strategyId(), record.strategyType(), record.pegPriceTypeRaw(), record.pegOffset());
+        decrementedLots = record.decrementedLots();
     }
 
     private void onOrder(final OrderRecordDecoder record)
@@ -315,10 +318,10 @@ public final class SnapshotModelBuilder
             record.leavesLots() * lot, isWaiting ? 0 : record.shownLots() * lot, record.cumLots() * lot,
             record.cumQuoteAmount(), isWaiting ? OrderInfo.NONE : record.createTimeNs(),
             hasFills ? missing.timeNs() : record.createTimeNs(), missing.eventSeq(), status, CloseReason.NONE, true,
-            OrderInfo.NO_LIST, trailingDelta, OrderInfo.NONE), new OrderExtras(
-            extras.strategyId(), extras.strategyType(), extras.pegPriceType(), extras.pegOffset(),
-            extras.decrementedQuantity() * lot, OrderInfo.NONE, false));
-        extras = OrderExtras.NONE;
+            OrderInfo.NO_LIST, trailingDelta, OrderInfo.NONE),
+            new OrderExtras(fields, decrementedLots * lot, OrderInfo.NONE, false));
+        fields.clear();
+        decrementedLots = 0;
         trailingDelta = 0;
         isPending = false;
         orders.add(restored);

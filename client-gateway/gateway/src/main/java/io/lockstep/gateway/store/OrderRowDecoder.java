@@ -13,6 +13,8 @@ import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -108,10 +110,25 @@ final class OrderRowDecoder
         final boolean isClosedWhilePending =
             isPendingClosedWithList(row) && unfilledWorkingOrders.contains(progress.orderListId());
 
-        return new OrderView(terms, progress, new OrderExtras(
+        return new OrderView(terms, progress, new OrderExtras(fields(row), 0, OrderInfo.NONE, isClosedWhilePending));
+    }
+
+    private static OrderFieldValues fields(final Row row)
+    {
+        final OrderFieldValues fields = new OrderFieldValues().setShortForm(
             has(row, "strategy_id") ? row.getLong("strategy_id") : OrderInfo.NONE, integer(row, "strategy_type"),
-            has(row, "peg_price_type") ? PegPriceType.valueOf(row.getString("peg_price_type")) : PegPriceType.NONE,
-            integer(row, "peg_offset"), 0, OrderInfo.NONE, isClosedWhilePending));
+            has(row, "peg_price_type") ? PegPriceType.valueOf(row.getString("peg_price_type")).value() : 0,
+            integer(row, "peg_offset"));
+        for (final OrderField field : OrderField.IN_STORE)
+        {
+            // Only an order of feature level 8 or above has such a column.
+            if (has(row, field.column))
+            {
+                fields.set(field, field.isLong() ? row.getLong(field.column) : row.getInt(field.column))
+                    .dropChainTags();
+            }
+        }
+        return fields;
     }
 
     private static OrderType typeOf(final Row order)

@@ -18,6 +18,8 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -212,13 +214,13 @@ final class ExecutionReport
 
     private void writeOptions(final JsonGenerator json, final Instrument instrument) throws IOException
     {
-        if (OrderInfo.NONE != extras.strategyId())
+        final OrderFieldValues fields = extras.fields();
+        for (final OrderField field : OrderField.IN_STREAM)
         {
-            json.writeNumberField("j", extras.strategyId());
-        }
-        if (0 != extras.strategyType())
-        {
-            json.writeNumberField("J", extras.strategyType());
+            if (fields.has(field))
+            {
+                json.writeNumberField(field.streamKey, fields.get(field));
+            }
         }
         if (isPegged())
         {

@@ -29,7 +29,7 @@ class ReleasedModelFileTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "089c10d9")
+    @ValueSource(strings = {"089c10d9", "e7cff65d"})
     void shouldOpenAsTheModelOfItsEvents(final String release) throws IOException
     {
         final ReadModel expected = new ReadModel();

@@ -89,9 +89,8 @@ public final class ModelText
             order.cumQuoteAmount() + ' ' + order.status() + ' ' + order.side() + ' ' + order.orderType() + ' ' +
             order.timeInForce() + ' ' + order.selfTradePrevention() + " until " + order.expireTimeNs() +
             " since " + order.createTimeNs() + " waits " + (OrderInfo.NONE == order.workingTimeNs()) +
-            " in list " + order.orderListId() + " trails " + order.trailingDelta() + " strategy " +
-            order.extras().strategyId() + ' ' + order.extras().strategyType() + " pegged " +
-            order.extras().pegPriceType() + ' ' + order.extras().pegOffset() + " less " + order.preventedQuantity();
+            " in list " + order.orderListId() + " trails " + order.trailingDelta() + " fields " +
+            order.extras().fields() + " less " + order.preventedQuantity();
     }
 
     private static String text(final ModelSerializer image)

@@ -22,13 +22,13 @@ import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
-import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -120,8 +120,9 @@ public final class CancelReplaceResource
             requirePlain(order.terms());
             if (call.takesResults() && params.has(CHAIN_FILLED_QUANTITY))
             {
-                order.terms().strategyType(OrderExtras.CHAIN_STRATEGY_TYPE)
-                    .strategyId(params.mandatoryLong(CHAIN_FILLED_QUANTITY, 0, Long.MAX_VALUE));
+                // Without tags every feature level accepts the field, and a gateway of 0.6.0 can continue the chain.
+                order.terms().strategyId(OrderRequest.NULL_VALUE).strategyType(0).field(
+                    OrderField.CHAIN_FILLED_QUANTITY, params.mandatoryLong(CHAIN_FILLED_QUANTITY, 0, Long.MAX_VALUE));
             }
         }
         final Replacement wanted = new Replacement(

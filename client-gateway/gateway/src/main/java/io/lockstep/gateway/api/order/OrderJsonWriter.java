@@ -18,6 +18,8 @@ import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.List;
 
@@ -342,13 +344,13 @@ public final class OrderJsonWriter
     private static void options(final JsonWriter json, final OrderInfo order, final Instrument instrument)
     {
         final OrderExtras extras = order.extras();
-        if (OrderInfo.NONE != extras.strategyId())
+        final OrderFieldValues fields = extras.fields();
+        for (final OrderField field : OrderField.IN_JSON)
         {
-            json.field("strategyId", extras.strategyId());
-        }
-        if (0 != extras.strategyType())
-        {
-            json.field("strategyType", extras.strategyType());
+            if (fields.has(field))
+            {
+                json.field(field.jsonName, fields.get(field));
+            }
         }
         if (PegPriceType.NONE != extras.pegPriceType())
         {

@@ -12,12 +12,13 @@ import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
 
 import java.util.List;
 import java.util.Map;
 
 /**
- * Parses an order's strategy and peg parameters.
+ * Parses the parameters of an order's optional fields.
  *
  * @param prefix of the parameter names of an order in a list; empty for a single order.
  */
@@ -46,18 +47,18 @@ record OrderOptionParams(String prefix)
     /** Adds the options to an order that has all its other terms. {@link #dropPeggedPrices} must follow. */
     void addTo(final OrderRequest order, final Params params)
     {
-        order.strategyId(params.optionalLong(name("StrategyId"), 0, Long.MAX_VALUE, OrderRequest.NULL_VALUE));
-        final String typeName = name("StrategyType");
-        if (params.has(typeName))
+        for (final OrderField field : OrderField.IN_JSON)
         {
-            final int type = (int)params.optionalLong(typeName, 0, Integer.MAX_VALUE, 0);
-            if (type < MIN_STRATEGY_TYPE)
-            {
-                throw ApiErrors.invalid(
-                    typeName, "must be " + MIN_STRATEGY_TYPE + " to " + Integer.MAX_VALUE + ", not " + type)
-                    .forBinanceKeys(-1134, "strategyType was less than 1000000.");
-            }
-            order.strategyType(type);
+            final String name = prefix.isEmpty() ? field.jsonName :
+                prefix + Character.toUpperCase(field.jsonName.charAt(0)) + field.jsonName.substring(1);
+            order.field(field, params.optionalLong(name, 0, field.maxValue, field.absentValue));
+        }
+        final String typeName = name("StrategyType");
+        if (params.has(typeName) && order.strategyType() < MIN_STRATEGY_TYPE)
+        {
+            throw ApiErrors.invalid(
+                typeName, "must be " + MIN_STRATEGY_TYPE + " to " + Integer.MAX_VALUE + ", not " + order.strategyType())
+                .forBinanceKeys(-1134, "strategyType was less than 1000000.");
         }
 
         final String pegName = name("PegPriceType");

@@ -58,7 +58,6 @@ final class OrderTags
     static final int PEG_MOVE_TYPE = 835;
     static final int PEG_OFFSET_TYPE = 836;
     static final int PEGGED_PRICE = 839;
-    static final int TARGET_STRATEGY = 847;
     static final int LAST_LIQUIDITY_IND = 851;
     static final int TOT_NUM_REPORTS = 911;
     static final int LAST_RPT_REQUESTED = 912;
@@ -73,7 +72,6 @@ final class OrderTags
     static final int CONTINGENCY_TYPE = 1385;
     static final int LIST_REJECT_REASON = 1386;
     static final int REQ_ID = 6136;
-    static final int STRATEGY_ID = 7940;
     static final int CANCEL_ON_DISCONNECT = 8013;
     static final int RECV_WINDOW = 25000;
     static final int SELF_TRADE_PREVENTION_MODE = 25001;

@@ -7,6 +7,7 @@ import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixRejectException;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.order.OrderField;
 
 import java.util.Map;
 import java.util.TreeSet;
@@ -35,9 +36,7 @@ import static io.lockstep.gateway.fix.order.OrderTags.SELF_TRADE_PREVENTION_MODE
 import static io.lockstep.gateway.fix.order.OrderTags.SIDE;
 import static io.lockstep.gateway.fix.order.OrderTags.SOR;
 import static io.lockstep.gateway.fix.order.OrderTags.STOP_PX;
-import static io.lockstep.gateway.fix.order.OrderTags.STRATEGY_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
-import static io.lockstep.gateway.fix.order.OrderTags.TARGET_STRATEGY;
 import static io.lockstep.gateway.fix.order.OrderTags.TIME_IN_FORCE;
 import static io.lockstep.gateway.fix.order.OrderTags.TRIGGER_PRICE;
 import static io.lockstep.gateway.fix.order.OrderTags.TRIGGER_PRICE_DIRECTION;
@@ -224,8 +223,7 @@ final class OrderTranslator
         copy(order, CASH_ORDER_QTY, params, name.apply("quoteOrderQty"));
         copy(order, MAX_FLOOR, params, name.apply("icebergQty"));
         copy(order, TRIGGER_TRAILING_DELTA_BIPS, params, name.apply("trailingDelta"));
-        copy(order, STRATEGY_ID, params, name.apply("strategyId"));
-        copy(order, TARGET_STRATEGY, params, name.apply("strategyType"));
+        OrderField.IN_FIX.forEach((field) -> copy(order, field.fixTag, params, name.apply(field.jsonName)));
         copyChoice(order, PEG_PRICE_TYPE, PEGS, params, name.apply("pegPriceType"));
         copyChoice(order, PEG_OFFSET_TYPE, Map.of("3", "PRICE_LEVEL"), params, name.apply("pegOffsetType"));
         copy(order, PEG_OFFSET_VALUE, params, name.apply("pegOffsetValue"));

@@ -20,6 +20,8 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -77,9 +79,7 @@ import static io.lockstep.gateway.fix.order.OrderTags.SECONDARY_EXEC_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.SELF_TRADE_PREVENTION_MODE;
 import static io.lockstep.gateway.fix.order.OrderTags.SIDE;
 import static io.lockstep.gateway.fix.order.OrderTags.STOP_PX;
-import static io.lockstep.gateway.fix.order.OrderTags.STRATEGY_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
-import static io.lockstep.gateway.fix.order.OrderTags.TARGET_STRATEGY;
 import static io.lockstep.gateway.fix.order.OrderTags.TEXT;
 import static io.lockstep.gateway.fix.order.OrderTags.TIME_IN_FORCE;
 import static io.lockstep.gateway.fix.order.OrderTags.TRADE_ID;
@@ -348,13 +348,13 @@ final class ReportWriter
 
     private static void addExtras(final FixWriter message, final OrderExtras extras)
     {
-        if (OrderInfo.NONE != extras.strategyId())
+        final OrderFieldValues fields = extras.fields();
+        for (final OrderField field : OrderField.IN_FIX)
         {
-            message.add(STRATEGY_ID, extras.strategyId());
-        }
-        if (0 != extras.strategyType())
-        {
-            message.add(TARGET_STRATEGY, extras.strategyType());
+            if (fields.has(field))
+            {
+                message.add(field.fixTag, fields.get(field));
+            }
         }
         if (PegPriceType.NONE != extras.pegPriceType())
         {

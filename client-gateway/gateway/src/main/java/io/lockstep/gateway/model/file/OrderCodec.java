@@ -8,10 +8,11 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
-import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 /** Writes an order to a {@link ModelSerializer}, or reads one. */
 public final class OrderCodec
@@ -44,10 +45,27 @@ public final class OrderCodec
         }
 
         return new OrderExtras(
-            image.value(known.strategyId()), image.value(known.strategyType()),
-            PegPriceType.get(image.code(known.pegPriceType().value())), image.value(known.pegOffset()),
-            image.value(known.decrementedQuantity()), image.value(known.preventedMatchId()),
-            image.value(known.isClosedWhilePending()));
+            image(image, known.fields()), image.value(known.decrementedQuantity()),
+            image.value(known.preventedMatchId()), image.value(known.isClosedWhilePending()));
+    }
+
+    private static OrderFieldValues image(final ModelSerializer image, final OrderFieldValues known)
+    {
+        final OrderFieldValues fields = new OrderFieldValues();
+        if (!image.isSince(9))
+        {
+            return fields.setShortForm(image.value(0L), image.value(0), image.code((short)0), image.value(0));
+        }
+        final long presence = image.value(known.presence());
+        if (0 != presence >>> OrderField.ALL.size())
+        {
+            throw new IllegalArgumentException("an order has a field of a later release: upgrade the gateway");
+        }
+        for (final OrderField field : OrderField.ALL)
+        {
+            fields.set(field, 0 == (presence & field.bit()) ? field.absentValue : image.value(known.get(field)));
+        }
+        return fields;
     }
 
     private static OrderTerms image(final ModelSerializer image, final OrderTerms known)

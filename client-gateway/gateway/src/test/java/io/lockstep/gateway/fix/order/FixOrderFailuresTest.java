@@ -26,6 +26,7 @@ import static io.lockstep.gateway.fix.RawFixClient.frame;
 import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
 import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a FIX client is told, and what becomes of its orders, when a gateway or the cluster dies. */
@@ -126,6 +127,29 @@ class FixOrderFailuresTest
             client.send("G", "11=b|41=a|55=BTCUSDT|54=1|40=2|38=1|44=101");
             assertTrue(FixClient.get(client.next("9", "39=0"), 58).contains("feature level 7"));
             client.send("G", "11=b|41=a|55=BTCUSDT|54=1|40=2|38=0.5|44=100").next("8", "150=5", "151=0.500000");
+        }
+    }
+
+    @Test
+    void shouldContinueAChainOfLevel7AfterTheRaise() throws IOException
+    {
+        final String buy = "|55=BTCUSDT|54=1|40=2|38=10|44=";
+        final String sell = "|55=BTCUSDT|54=2|40=2|38=2|44=100|59=3";
+        try (FixExchange exchange = new FixExchange(directory, 7, Map.of());
+            RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(BOB);
+            RawFixClient seller = exchange.connect(ORDER_ENTRY, PLAIN).logOn(ALICE))
+        {
+            client.send("D", "11=a" + buy + 100).next("8", "150=0");
+            seller.send("D", "11=s" + sell);
+            client.next("8", "150=F", "14=2.000000");
+            client.send("G", "11=b|41=a" + buy + 101).next("8", "150=5", "151=8.000000", "14=2.000000");
+            assertTrue(exchange.ok(BOB, "GET", "/api/v3/openOrders", "").contains("\"strategyType\":-1000"));
+
+            exchange.admin("feature-level", "featureLevel=8");
+            seller.send("D", "11=t" + sell);
+            client.next("8", "150=F", "14=4.000000");
+            client.send("G", "11=c|41=b" + buy + 102).next("8", "150=5", "151=6.000000", "14=4.000000");
+            assertFalse(exchange.ok(BOB, "GET", "/api/v3/openOrders", "").contains("strategy"));
         }
     }
 
