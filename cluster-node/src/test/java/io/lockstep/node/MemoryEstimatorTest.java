@@ -70,15 +70,21 @@ class MemoryEstimatorTest
         return Long.parseLong(total[2]);
     }
 
+    /** The serial collector leaves dead objects in place, as arrays, in three of four full collections. */
+    private static long liveBytes() throws JMException
+    {
+        return Math.min(Math.min(usedBytes(), usedBytes()), Math.min(usedBytes(), usedBytes()));
+    }
+
     /** Waits until nothing goes any more of what earlier tests left. */
     private static long settledBytes() throws JMException
     {
         long before;
-        long bytes = usedBytes();
+        long bytes = liveBytes();
         do
         {
             before = bytes;
-            bytes = usedBytes();
+            bytes = liveBytes();
         }
         while (before - bytes > SETTLED_BYTES);
         return bytes;
@@ -91,7 +97,7 @@ class MemoryEstimatorTest
         final long recordsBefore = machine.recordBytes();
         fill();
         final MemoryEstimator taken =
-            new MemoryEstimator(settledBytes() - heapBefore, machine.recordBytes() - recordsBefore);
+            new MemoryEstimator(liveBytes() - heapBefore, machine.recordBytes() - recordsBefore);
         assertEquals(ORDERS, machine.openOrderCount());
         // The account that fees are paid into is one more.
         final MemoryEstimator told =
@@ -117,7 +123,7 @@ class MemoryEstimatorTest
             accept(machine.putApiKey(ApiKeyAction.IMPORT, key));
         }
         final MemoryEstimator told = MemoryEstimator.of(0, 0, 0, 0, 0, API_KEYS, 0);
-        assertWithin(settledBytes() - heapBefore, told.heapBytes());
+        assertWithin(liveBytes() - heapBefore, told.heapBytes());
         assertWithin(machine.recordBytes() - recordsBefore, told.recordBytes());
     }
 
