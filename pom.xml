@@ -295,8 +295,8 @@
       <!-- Mutation testing of the classes that decide identity, permission, approval and money. -->
       <id>mutation</id>
       <properties>
-        <mutation.core>io.lockstep.core.ApiKeyHandler,io.lockstep.core.Approval*,io.lockstep.core.ClosureHandler,io.lockstep.core.MoneyCommandHandler</mutation.core>
-        <mutation.gateway>io.lockstep.gateway.security.ApiKeyStore,io.lockstep.gateway.security.KeySealer,io.lockstep.gateway.security.KeyFileReconciler,io.lockstep.gateway.security.KeyFileJournal,io.lockstep.gateway.api.SignerVerifier</mutation.gateway>
+        <mutation.core>io.lockstep.core.ApiKeyHandler,io.lockstep.core.Approval*,io.lockstep.core.ClosureHandler,io.lockstep.core.MoneyCommandHandler,io.lockstep.core.ubs.*,io.lockstep.service.ingress.*</mutation.core>
+        <mutation.gateway>io.lockstep.gateway.security.ApiKeyStore,io.lockstep.gateway.security.KeySealer,io.lockstep.gateway.security.KeyFileReconciler,io.lockstep.gateway.security.KeyFileJournal,io.lockstep.gateway.security.DeletedKeyFinder,io.lockstep.gateway.api.SignerVerifier,io.lockstep.gateway.api.ApiRequestFilter,io.lockstep.gateway.security.ApiKey,io.lockstep.gateway.security.SignedPayload,io.lockstep.gateway.security.HmacSecret,io.lockstep.gateway.security.PublicKeyCredential,io.lockstep.gateway.security.RecvWindowValidator</mutation.gateway>
       </properties>
       <build>
         <plugins>
@@ -311,7 +311,9 @@
             <configuration>
               <targetClasses>${mutation.core},${mutation.gateway}</targetClasses>
               <targetTests>${mutation.tests}</targetTests>
-              <excludedTestClasses><test>*FuzzTest</test></excludedTestClasses>
+              <excludedTestClasses><test>*FuzzTest</test><test>*.IdempotencyScenarioTest</test></excludedTestClasses>
+              <!-- These only warm up or prefetch, so no result depends on them. -->
+              <excludedClasses><class>*.CommandScript*</class><class>*.LogPrefetcher</class></excludedClasses>
               <excludedMethods><method>toString</method></excludedMethods>
               <!-- Surefire's line has properties that only Surefire resolves. -->
               <parseSurefireArgLine>false</parseSurefireArgLine>

@@ -7,7 +7,7 @@
   <artifactId>gateway</artifactId>
   <name>Lockstep :: Gateway</name>
   <properties>
-    <mutation.tests>*.ApiKeyStoreTest,*.KeySealerTest,*.KeyFileReconcilerTest,*.SessionKeyTest,*.SignerVerifierTest</mutation.tests>
+    <mutation.tests>*.ApiKeyStoreTest,*.KeySealerTest,*.KeyFileReconcilerTest,*.SessionKeyTest,*.SignerVerifierTest,*.KeyFileUpgradeTest,*.SignatureTest,*.RecvWindowValidatorTest,*.PublicKeyCredentialTest,*.ApiRequestFilterTest</mutation.tests>
   </properties>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>

@@ -1,0 +1,114 @@
+package io.lockstep.core.ubs;
+
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.InvariantViolation;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+import java.util.Arrays;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The last line of defence of the balances. No command reaches it while the handlers' own checks are right. */
+class UBSCoreTest
+{
+    private static final int ASSET = 3;
+
+    private final UBSCore ubs = new UBSCore();
+    private final BalanceLeg leg = new BalanceLeg();
+    private final int account = ubs.createAccount(7, 0).accountIndex();
+    private final int balance = ubs.openBalance(account, ASSET);
+
+    private void assertState(final long available, final long held, final long version, final long netDeposits)
+    {
+        assertEquals(
+            List.of(available, held, version, netDeposits),
+            List.of(ubs.available(balance), ubs.held(balance), ubs.version(balance), ubs.netDeposits(ASSET)));
+        assertEquals(List.of(available, held, version), List.of(leg.available(), leg.held(), leg.version()));
+    }
+
+    private static void assertStops(final Executable... changes)
+    {
+        for (int i = 0; i < changes.length; i++)
+        {
+            assertThrows(InvariantViolation.class, changes[i], "change " + i);
+        }
+    }
+
+    @Test
+    void shouldCountOnlyMoneyThatEntersOrLeavesTheExchange()
+    {
+        ubs.deposit(balance, 100, leg);
+        ubs.withdraw(balance, 10, leg);
+        assertState(90, 0, 2, 90);
+        ubs.hold(balance, 50, leg);
+        ubs.withdrawHeld(balance, 20, leg);
+        assertState(40, 30, 4, 70);
+        ubs.rehold(balance, 30, 35, leg);
+        ubs.settleDebit(balance, 10, 5, leg);
+        assertState(40, 20, 6, 70);
+    }
+
+    @Test
+    void shouldStopAtAnAmountThatIsNotPositiveOrNotCovered()
+    {
+        ubs.deposit(balance, 10, leg);
+        ubs.hold(balance, 4, leg);
+
+        assertStops(
+            () -> ubs.deposit(balance, 0, leg), () -> ubs.deposit(balance, Long.MAX_VALUE - 9, leg),
+            () -> ubs.withdraw(balance, 0, leg), () -> ubs.withdrawHeld(balance, 0, leg),
+            () -> ubs.hold(balance, 0, leg), () -> ubs.hold(balance, 7, leg),
+            () -> ubs.release(balance, 0, leg), () -> ubs.release(balance, 5, leg),
+            () -> ubs.transferOut(balance, 0, leg), () -> ubs.transferIn(balance, 0, leg),
+            () -> ubs.rehold(balance, 0, 1, leg), () -> ubs.rehold(balance, 1, 0, leg),
+            () -> ubs.settleDebit(balance, 0, 1, leg), () -> ubs.settleDebit(balance, 2, -1, leg),
+            () -> ubs.createAccount(7, 0));
+        assertState(6, 4, 2, 10);
+    }
+
+    @Test
+    void shouldRestoreOnlyBalancesThatFitTheirAssetsTotal()
+    {
+        final int other = ubs.createAccount(8, 0).accountIndex();
+        assertStops(
+            () -> ubs.restoreBalance(account, ASSET, -1, 1, 1), () -> ubs.restoreBalance(account, ASSET, 1, -1, 1),
+            () -> ubs.restoreBalance(account, ASSET, 1, 0, 0), () -> ubs.restoreBalance(account, ASSET, 0, 1, 0),
+            () -> ubs.restoreBalance(account, ASSET, 0, 0, -1),
+            () -> ubs.restoreBalance(account, ASSET, Long.MAX_VALUE, Long.MAX_VALUE, 1));
+
+        ubs.restoreBalance(other, ASSET + 1, 0, 0, 0);
+        ubs.restoreBalance(account, ASSET, Long.MAX_VALUE - 2, 2, 9);
+        ubs.read(balance, leg);
+        assertState(Long.MAX_VALUE - 2, 2, 9, Long.MAX_VALUE);
+        assertStops(() -> ubs.restoreBalance(other, ASSET, 1, 1, 1));
+    }
+
+    @Test
+    void shouldKeepTheBalancesOfManyAccountsApart()
+    {
+        for (int id = 300; id > 7; id--)
+        {
+            final int index = ubs.createAccount(id, 0).accountIndex();
+            ubs.deposit(ubs.openBalance(index, 1), id, leg);
+            ubs.deposit(ubs.openBalance(index, ExchangeLimits.MAX_ASSETS), 1, leg);
+        }
+
+        final int[] assetIds = new int[ExchangeLimits.MAX_ASSETS];
+        for (int id = 8; id <= 300; id++)
+        {
+            assertEquals(id, ubs.available(ubs.balance(ubs.accountIndex(id), 1)));
+            assertEquals(id, ubs.accountAt(ubs.accountsById()[id - 7]).accountId());
+            assertArrayEquals(
+                new int[]{1, ExchangeLimits.MAX_ASSETS},
+                Arrays.copyOf(assetIds, ubs.copyAssetIds(ubs.accountIndex(id), assetIds)));
+        }
+        assertTrue(ubs.hasRoomFor(ExchangeLimits.MAX_BALANCES - ubs.balanceCount()));
+        assertFalse(ubs.hasRoomFor(ExchangeLimits.MAX_BALANCES - ubs.balanceCount() + 1));
+    }
+}
