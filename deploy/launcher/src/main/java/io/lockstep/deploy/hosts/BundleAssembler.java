@@ -108,7 +108,7 @@ final class BundleAssembler
         {
             final String all = HostFiles.read(keys.resolve("api-keys.properties"));
             final Map<String, String> sealing = HostFiles.parse(all);
-            sealing.keySet().retainAll(List.of("sealing.keys"));
+            sealing.keySet().removeIf((key) -> !SealingKeys.KEY.equalsIgnoreCase(key));
             secrets.put(HostFiles.API_KEYS, Boolean.parseBoolean(settings.get("api.keys.import")) ? all :
                 HostFiles.format("The first gateway imports the API keys.", sealing));
         }

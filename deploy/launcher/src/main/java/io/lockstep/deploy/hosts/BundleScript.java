@@ -1,5 +1,6 @@
 package io.lockstep.deploy.hosts;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ final class BundleScript
           esac
         fi
         """;
+    private static final String SUM = "sum=";
     /** Two builds may have one version, so the checksum says whether this package is installed. */
     private static final String INSTALL = """
         export DEBIAN_FRONTEND=noninteractive PATH="$PATH:/usr/sbin:/sbin"
@@ -57,6 +59,16 @@ final class BundleScript
 
     private BundleScript()
     {
+    }
+
+    /** The checksum of the package that a bundle carries; empty if it has none. */
+    static String packageSumIn(final Path bundle) throws IOException
+    {
+        try (BufferedReader script = Files.newBufferedReader(bundle, StandardCharsets.ISO_8859_1))
+        {
+            return script.lines().takeWhile((line) -> !line.startsWith("exec ")).filter((line) -> line.startsWith(SUM))
+                .map((line) -> line.substring(SUM.length())).findFirst().orElse("");
+        }
     }
 
     /**

@@ -8,6 +8,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.Rule;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -87,9 +88,10 @@ public final class ClusterDirectory
         site.saveNodes(cluster);
 
         final String deb = cluster.values().get(ClusterDescription.PACKAGE);
+        final String packageSum = null == deb ? "" : Digest.of(List.of(Path.of(deb)));
         bundles.forEach((host, bundle) ->
         {
-            final String change = change(host, bundle);
+            final String change = change(host, bundle, packageSum);
             bundle.write(bundle(host), null == deb ? null : Path.of(deb));
             out.accept(bundle(host) + ": " + cluster.address(host) + ", " +
                 bundle.roles().stream().map(Role::word).collect(Collectors.joining("+")) + "; " + change);
@@ -157,9 +159,7 @@ public final class ClusterDirectory
             return;
         }
         SettingsCheck.requireValid(role, RoleSettings.of(cluster, cluster.hosts(role).get(0), role));
-        overrides.keySet().stream().filter((key) -> key.matches(".*\\.ports?")).forEach((key) -> out.accept(
-            "warning: --set " + role.word() + "." + key + ": the firewall and the other hosts know only the " +
-            "standard ports"));
+        RoleSettings.requireReachable(cluster, role);
     }
 
     /** Only a warning, because a store may run on the one host that uses it. No host's own address is loopback. */
@@ -186,6 +186,16 @@ public final class ClusterDirectory
         {
             credentials.addFeed(instance);
         }
+        if (!cluster.hosts(Role.STANDBY).isEmpty())
+        {
+            credentials.addFenceIfMissing(instance);
+        }
+        if (HostFiles.properties(instance.principalsFile()).getOrDefault("principal.gateway.roles", "")
+            .contains("BRIDGE"))
+        {
+            out.accept("warning: " + instance.principalsFile() + " gives the gateway the role BRIDGE, which it does " +
+                "not need; delete it from principal.gateway.roles, and run this command again");
+        }
         for (final Role role : List.of(Role.GATEWAY, Role.BRIDGE, Role.FEED))
         {
             if (!cluster.hosts(role).isEmpty() && !Files.exists(instance.clusterKeyFile(role.word())))
@@ -203,20 +213,24 @@ public final class ClusterDirectory
     }
 
     /** What joining will do on a host that has the previous bundle. */
-    private String change(final String host, final Bundle bundle)
+    private String change(final String host, final Bundle bundle, final String packageSum)
     {
         final Bundle before;
+        final List<String> changed = new ArrayList<>();
         try
         {
             before = Bundle.read(bundle(host));
+            if (!packageSum.isEmpty() && !packageSum.equals(BundleScript.packageSumIn(bundle(host))))
+            {
+                changed.add("package");
+            }
         }
-        catch (final CommandFailure ex)
+        catch (final CommandFailure | IOException ex)
         {
             return "new";
         }
         final TreeSet<String> paths = new TreeSet<>(bundle.files().keySet());
         paths.addAll(before.files().keySet());
-        final List<String> changed = new ArrayList<>();
         paths.stream().filter((path) -> !Objects.equals(before.files().get(path), bundle.files().get(path)))
             .forEach((path) -> changed.add(Path.of(path).getFileName().toString()));
         return changed.isEmpty() ? "unchanged" : "changed: " + String.join(", ", changed);

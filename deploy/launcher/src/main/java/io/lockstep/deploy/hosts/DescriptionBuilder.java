@@ -205,9 +205,10 @@ public final class DescriptionBuilder
         requireSameIds(cluster.hosts(Role.NODE), previous.hosts(Role.NODE));
         if (hasWireGuard)
         {
-            // An operator or SBE client with a single address gets a tunnel too, because the nodes listen only there.
+            // A single address that talks to the nodes gets a tunnel too, because they listen only there.
             final List<String> peers = Stream.concat(cluster.hosts().stream(),
-                Stream.of(Audience.OPERATOR, Audience.SBE_CLIENT).flatMap((kind) -> cluster.networks(kind).stream())
+                Stream.of(Audience.OPERATOR, Audience.SBE_CLIENT, Audience.CONSUMER)
+                    .flatMap((kind) -> cluster.networks(kind).stream())
                     .filter((network) -> !network.contains("/") && !names.containsKey(network))).distinct().toList();
             WireGuard.assignAddresses(peers, inheritedTunnels(cluster, previous))
                 .forEach((peer, address) -> values.put(TUNNEL + peer, address));

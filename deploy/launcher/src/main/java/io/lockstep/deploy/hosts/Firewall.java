@@ -40,7 +40,7 @@ public final class Firewall
         {
             if (!Collections.disjoint(row.listeners(), cluster.roles(host)) && isUsed(row, cluster))
             {
-                final String match = row.protocol() + " dport " + row.ports();
+                final String match = row.protocol() + " dport " + row.portsIn(cluster);
                 rules.add("# " + row.purpose().replace("`", ""));
                 rules.addAll(admissions(cluster, row, match));
                 drops.add(match + " counter drop");

@@ -5,8 +5,12 @@ import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.util.UncheckedIo;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
@@ -36,11 +40,11 @@ final class HostFiles
         return root.resolve(path.replaceFirst("^/+", ""));
     }
 
-    static String read(final Path file)
+    static String read(final Path file, final OpenOption... options)
     {
-        try
+        try (InputStream in = Files.newInputStream(file, options))
         {
-            return Files.readString(file);
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(in.readAllBytes())).toString();
         }
         catch (final AccessDeniedException ex)
         {

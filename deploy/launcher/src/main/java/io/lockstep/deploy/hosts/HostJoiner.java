@@ -4,6 +4,7 @@ import io.lockstep.deploy.hosts.Bundle.Access;
 import io.lockstep.deploy.hosts.Bundle.Content;
 import io.lockstep.deploy.instance.DirectoryTree;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -106,13 +107,36 @@ public final class HostJoiner
     {
         if (HostFiles.API_KEYS.equals(path) && Files.exists(at(path)))
         {
-            // The gateway edits this file, and it may have the only copy of a sealing key.
+            // The gateway edits the other lines of this file.
+            updateSealingKeys(SealingKeys.in(content.text()));
             return;
         }
         keepHandWritten(path, content);
         if (installer.install(path, content))
         {
             report("wrote " + path);
+        }
+    }
+
+    private void updateSealingKeys(final List<String> ofBundle)
+    {
+        // The services' user may write to this folder, so root follows no link there.
+        final String text = HostFiles.read(at(HostFiles.API_KEYS), LinkOption.NOFOLLOW_LINKS);
+        final List<String> ofHost = SealingKeys.in(text);
+        final List<String> merged = SealingKeys.merge(ofHost, ofBundle);
+        if (!merged.equals(ofHost))
+        {
+            // Saved first, so that a repetition of an interrupted run still restarts the gateway.
+            state.remove(Role.GATEWAY.unit());
+            saveState();
+            installer.install(HostFiles.API_KEYS, new Content(Access.SERVICE, SealingKeys.replace(text, merged)));
+            report("changed " + SealingKeys.KEY + " in " + HostFiles.API_KEYS);
+        }
+        if (!merged.equals(ofBundle))
+        {
+            out.accept("warning: " + SealingKeys.KEY + " in " + HostFiles.API_KEYS + " has an entry that the bundle " +
+                "lacks, so a new gateway or site may open no API key; add it to keys/api-keys.properties of " +
+                "lockstep cluster init, or delete it here if it is retired");
         }
     }
 
@@ -150,6 +174,11 @@ public final class HostJoiner
 
     private void removeFormerSecrets()
     {
+        if (!bundle.roles().contains(Role.GATEWAY) && Files.exists(at(HostFiles.API_KEYS)))
+        {
+            out.accept("warning: " + HostFiles.API_KEYS + " has secrets that this host no longer needs; delete it " +
+                "once keys/api-keys.properties of lockstep cluster init has its " + SealingKeys.KEY);
+        }
         Arrays.stream(state.getOrDefault(SECRETS, "").split(","))
             .filter((path) -> !path.isEmpty() && !bundle.files().containsKey(path))
             .filter((path) -> !bundle.filesExpectedOnHost().containsValue(path)).forEach((path) ->

@@ -1,13 +1,16 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.net.ReplyPorts;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static io.lockstep.deploy.hosts.Audience.CLIENT;
+import static io.lockstep.deploy.hosts.Audience.CONSUMER;
 import static io.lockstep.deploy.hosts.Audience.MONITOR;
 import static io.lockstep.deploy.hosts.Audience.OPERATOR;
 import static io.lockstep.deploy.hosts.Audience.SBE_CLIENT;
@@ -34,6 +37,11 @@ final class PortTable
     private static final Set<Role> ALL = EnumSet.allOf(Role.class);
     private static final Set<Audience> WATCHERS = EnumSet.of(OPERATOR, MONITOR);
 
+    /** The settings of the gateway's two rows. No other host has these ports in its settings, so they may move. */
+    private static final Map<Needs, List<String>> MOVABLE_KEYS = Map.of(
+        Needs.NOTHING, List.of("http.port"),
+        Needs.FIX, List.of("fix.order.entry.port", "fix.drop.copy.port", "fix.market.data.port"));
+
     /** The option without which a port is not used. */
     enum Needs
     {
@@ -49,10 +57,21 @@ final class PortTable
         Set<Role> listeners, String protocol, String ports, String purpose, Set<Role> peers, Set<Audience> audiences,
         Needs needs)
     {
+        /** The ports after the operator's settings, as nftables writes them. */
+        String portsIn(final ClusterDescription cluster)
+        {
+            final List<String> keys = listeners.equals(Set.of(GATEWAY)) ? MOVABLE_KEYS.get(needs) : List.of();
+            if (Collections.disjoint(keys, cluster.overrides(GATEWAY).keySet()))
+            {
+                return ports;
+            }
+            final Map<String, String> settings = RoleSettings.of(cluster, cluster.hosts(GATEWAY).get(0), GATEWAY);
+            return keys.stream().map(settings::get).collect(Collectors.joining(", ", "{ ", " }"));
+        }
     }
 
     static final List<Row> ROWS = List.of(
-        row(NODE, UDP, ARCHIVE, "archive", ALL, Set.of(OPERATOR)),
+        row(NODE, UDP, ARCHIVE, "archive", ALL, Set.of(OPERATOR, CONSUMER)),
         row(NODE, UDP, INGRESS, "ingress", ALL, Set.of(OPERATOR, SBE_CLIENT)),
         row(NODE, UDP, NODE_BASE + 3, "consensus", Set.of(NODE, STANDBY), Set.of()),
         row(NODE, UDP, (NODE_BASE + 4) + "-" + (NODE_BASE + 5), "log, catch-up", Set.of(NODE), Set.of()),
@@ -70,8 +89,8 @@ final class PortTable
         row(STANDBY, UDP, STANDBY_BASE + 1, "archive", Set.of(), Set.of()),
         row(STANDBY, UDP, STANDBY_BASE + 3, "backup responses", Set.of(NODE), Set.of()),
         row(STANDBY, TCP, STANDBY.httpPort, "status", ALL, WATCHERS),
-        new Row(ALL, UDP, "" + WIREGUARD, "the tunnel, with `--wireguard`", ALL, Set.of(OPERATOR, SBE_CLIENT),
-            Needs.WIREGUARD));
+        new Row(ALL, UDP, "" + WIREGUARD, "the tunnel, with `--wireguard`", ALL,
+            Set.of(OPERATOR, SBE_CLIENT, CONSUMER), Needs.WIREGUARD));
 
     private PortTable()
     {
@@ -82,6 +101,11 @@ final class PortTable
         final Set<Audience> audiences)
     {
         return new Row(Set.of(listener), protocol, ports.toString(), purpose, peers, audiences, Needs.NOTHING);
+    }
+
+    static boolean isMovable(final Role role, final String key)
+    {
+        return GATEWAY == role && MOVABLE_KEYS.values().stream().anyMatch((keys) -> keys.contains(key));
     }
 
     /** The table in install.md. */

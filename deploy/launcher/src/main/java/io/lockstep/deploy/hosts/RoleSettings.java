@@ -1,5 +1,7 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.net.ReplyPorts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,41 @@ final class RoleSettings
 
     static Map<String, String> of(final ClusterDescription cluster, final String host, final Role role)
     {
+        final Map<String, String> settings = standard(cluster, host, role);
+        settings.putAll(cluster.overrides(role));
+        return settings;
+    }
+
+    /** @throws UsageFailure if a setting puts a listener where the firewall or the other hosts do not expect it. */
+    static void requireReachable(final ClusterDescription cluster, final Role role)
+    {
+        final Map<String, String> standard = standard(cluster, cluster.hosts(role).get(0), role);
+        standard.put("reply.ports", ReplyPorts.DEFAULT.toString());
+        cluster.overrides(role).forEach((key, value) ->
+        {
+            final String expected = standard.get(key);
+            if (key.matches("http\\.host|.*\\.ports?") && !value.equals(expected))
+            {
+                final String option = "--set " + role.word() + "." + key + "=" + value + ": ";
+                if (null == expected)
+                {
+                    throw new UsageFailure(option + "the firewall would not guard this port; add --fix");
+                }
+                if (!PortTable.isMovable(role, key))
+                {
+                    throw new UsageFailure(option + "must be " + expected + ", because the firewall and the other " +
+                        "hosts rely on it; leave it out");
+                }
+                if (!value.matches("[1-9]\\d*"))
+                {
+                    throw new UsageFailure(option + "must be a fixed port, so that the firewall can guard it");
+                }
+            }
+        });
+    }
+
+    private static Map<String, String> standard(final ClusterDescription cluster, final String host, final Role role)
+    {
         final RoleSettings settings = new RoleSettings(cluster, host);
         switch (role)
         {
@@ -46,7 +83,6 @@ final class RoleSettings
         {
             settings.values.put("datagram.bytes", WireGuard.DATAGRAM_BYTES);
         }
-        settings.values.putAll(cluster.overrides(role));
         return settings.values;
     }
 

@@ -28,6 +28,7 @@ public final class Credentials
 
     private static final Principal FEED = new Principal(Instance.FEED, "EVENT_READER", "");
     private static final Principal CASHIER = new Principal("cashier", "CASHIER", "");
+    private static final Principal STANDBY = new Principal(FENCE, "ADMIN", "");
     private static final List<Principal> PRINCIPALS = List.of(
         new Principal("node", "NODE", ""),
         // The gateway sends the commands of its CASHIER and ADMIN API keys.
@@ -36,9 +37,7 @@ public final class Credentials
         FEED,
         new Principal("admin", "ADMIN,CASHIER", ""));
     /** A local instance uses the administrator's key for both. */
-    private static final List<Principal> PRODUCTION = List.of(
-        CASHIER,
-        new Principal(FENCE, "ADMIN", ""));
+    private static final List<Principal> PRODUCTION = List.of(CASHIER, STANDBY);
     private static final List<Principal> EXAMPLES = List.of(
         new Principal("trader-1001", "TRADER", "1001"),
         new Principal("trader-1002", "TRADER", "1002"));
@@ -127,6 +126,15 @@ public final class Credentials
     public void addFeed(final Instance instance)
     {
         add(instance, FEED);
+    }
+
+    /** Adopted keys lack the standby's principal. Without it a standby would need the administrator's. */
+    public void addFenceIfMissing(final Instance instance)
+    {
+        if (lacks(instance, STANDBY))
+        {
+            add(instance, STANDBY);
+        }
     }
 
     private void add(final Instance instance, final Principal principal)

@@ -102,10 +102,11 @@ class ClusterDirectoryTest
         final Bundle.Content cashier = Bundle.read(directory(dir).bundle("b")).files().get("/etc/lockstep/cashier.key");
         assertNotNull(cashier);
         assertEquals(
-            principals + "principal.cashier.roles=CASHIER\n" + cashier.text().replace(":", ".secret=")
-                .replace("cashier.secret", "principal.cashier.secret"),
+            principals + "principal.cashier.roles=CASHIER\nprincipal." + cashier.text().replace(":", ".secret=") +
+                "principal.standby.roles=ADMIN\nprincipal." +
+                Files.readString(instance.clusterKeyFile("standby")).replace(":", ".secret="),
             Bundle.read(directory(dir).bundle("n0")).files().get(HostFiles.PRINCIPALS).text());
-        assertEquals("admin",
+        assertEquals("standby",
             Bundle.read(directory(dir).bundle("s")).properties(Role.STANDBY.settingsFile()).get("fence.principal"));
         assertNull(genesis(dir));
         assertTrue(lines.get(0).contains("example traders trader-1001 and trader-1002"), lines.get(0));
@@ -207,6 +208,37 @@ class ClusterDirectoryTest
         final byte[] bytes = Files.readAllBytes(directory(dir).bundle("b"));
         final Path cut = Files.write(dir.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 30));
         assertFails("is not a complete bundle", () -> Bundle.read(cut));
+    }
+
+    @Test
+    void shouldSayThatAnotherBuildOfThePackageChangesEveryBundle() throws IOException
+    {
+        final Path deb = TestClusters.deb(dir);
+        final List<String> lines = new ArrayList<>();
+        final ClusterDirectory directory = new ClusterDirectory(dir, lines::add);
+        directory.init(full().debianPackage(deb));
+        directory.init(full().debianPackage(deb));
+        Files.writeString(deb, Files.readString(deb).replace("2.0", "2.1"));
+        directory.init(full().debianPackage(deb));
+
+        assertEquals(List.of("new", "unchanged", "changed: package"), lines.stream()
+            .filter((line) -> line.contains("b.bundle")).map((line) -> line.replaceFirst(".*; ", "")).toList());
+    }
+
+    @Test
+    void shouldRejectAListenerThatTheFirewallOrThePeersWouldMiss()
+    {
+        Map.of(
+            "node.http.port=21006", "must be 20006",
+            "node.reply.ports=32768-60999", "must be 20400-20463",
+            "feed.feed.port=21007", "must be 20007",
+            "gateway.http.host=127.0.0.1", "must be 0.0.0.0",
+            "gateway.http.port=0", "must be a fixed port",
+            "gateway.fix.order.entry.port=9000", "add --fix")
+            .forEach((setting, error) -> assertFails(error, () -> directory(dir).init(full().set(setting))));
+
+        assertEquals("8080", bundle(dir, full().set("gateway.http.port=8080").set("node.http.port=20006"), "g1")
+            .properties(Role.GATEWAY.settingsFile()).get("http.port"));
     }
 
     @Test

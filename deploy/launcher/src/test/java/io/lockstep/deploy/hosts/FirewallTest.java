@@ -53,6 +53,27 @@ class FirewallTest
     }
 
     @Test
+    void shouldAdmitAConsumerOnlyToTheArchive()
+    {
+        final DescriptionBuilder options = full().admit(Audience.CONSUMER, List.of("198.51.100.9"));
+
+        assertTrue(rules(options, "n0", "20001").get(0).contains("198.51.100.9"));
+        assertFalse(rules(options, "n0", "20002").get(0).contains("198.51.100.9"));
+    }
+
+    @Test
+    void shouldGuardTheGatewaysPortsWhereTheOperatorPutsThem()
+    {
+        final DescriptionBuilder moved =
+            full().fix(true).set("gateway.http.port=8080").set("gateway.fix.drop.copy.port=9443");
+
+        assertEquals(rules(full(), "g1", "3001").stream().map((rule) -> rule.replace("3001", "{ 8080 }")).toList(),
+            rules(moved, "g1", "{ 8080 }"));
+        assertEquals(2, rules(moved, "g1", "{ 9000, 9443, 9002 }").size());
+        assertEquals(List.of(), rules(moved, "g1", "3001"));
+    }
+
+    @Test
     void shouldAdmitDatagramsOnlyThroughTheTunnelIfThereIsOne()
     {
         assertEquals(List.of(
@@ -66,6 +87,7 @@ class FirewallTest
     {
         assumeTrue(HostSystem.LOCAL.run("unshare", "-rn", "nft", "list", "tables").isSuccess(), "needs nft");
         final ClusterDescription cluster = describe(full().fix(true).wireGuard(true).spareUdp(List.of("50000-60999"))
+            .set("gateway.fix.drop.copy.port=9443")
             .hosts(Role.GATEWAY, List.of("n0")).hosts(Role.BRIDGE, List.of("n0")).hosts(Role.FEED, List.of("n0"))
             .hosts(Role.STANDBY, List.of("n0")));
         final Path file = Files.writeString(dir.resolve("firewall.nft"), Firewall.rules(cluster, "n0"));

@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.lockstep.deploy.hosts.TestClusters.full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -102,14 +105,50 @@ class HostJoinerTest
     void shouldStopAFormerRoleAndRemoveItsKeyButKeepTheGatewaysOwnFile() throws IOException
     {
         host.join(bundle(shared()));
-        host.write(HostFiles.API_KEYS, "edited");
+        final String edited = Files.readString(host.at(HostFiles.API_KEYS)) + "# edited";
+        host.write(HostFiles.API_KEYS, edited);
         host.join(bundle(shared()));
 
-        host.join(bundle(full()));
+        assertTrue(host.join(bundle(full())).toString().contains("has secrets that this host no longer needs"));
 
         assertEquals(List.of("disable lockstep-gateway.service", RELOAD), host.actions);
         assertFalse(Files.exists(host.at("/etc/lockstep/gateway.key")));
-        assertEquals("edited", Files.readString(host.at(HostFiles.API_KEYS)));
+        assertEquals(edited, Files.readString(host.at(HostFiles.API_KEYS)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # host  | bundle  | result      | warns
+        OLD     | OLD,NEW | OLD,NEW     | false
+        OLD,NEW | NEW,OLD | NEW,OLD     | false
+        NEW,OLD | NEW     | NEW,OLD     | true
+        OWN,OLD | OLD,NEW | OWN,OLD,NEW | true
+        """)
+    void shouldTakeTheBundlesSealingKeysAndLoseNone(
+        final String ofHost, final String ofBundle, final String result, final boolean warns) throws IOException
+    {
+        host.join(bundle(shared()));
+        host.write(HostFiles.API_KEYS, "sealing.keys = " + ofHost.replace(",", ",\\\n  ") + "\n# own\n");
+        Files.writeString(dir.resolve("exchange/keys/api-keys.properties"), "sealing.keys=" + ofBundle);
+
+        final String output = host.join(bundle(shared())).toString();
+
+        final String text = Files.readString(host.at(HostFiles.API_KEYS));
+        assertEquals(Map.of("sealing.keys", result), HostFiles.parse(text));
+        assertTrue(text.endsWith("# own\n"), text);
+        assertEquals(result.equals(ofHost) ? List.of() : List.of(GATEWAY), host.actions);
+        assertEquals(warns, output.contains("has an entry that the bundle lacks"), output);
+    }
+
+    @Test
+    void shouldNotCopyAFileThatTheGatewaysUserHasLinked() throws IOException
+    {
+        host.join(bundle(shared()));
+        Files.delete(host.at(HostFiles.API_KEYS));
+        Files.createSymbolicLink(host.at(HostFiles.API_KEYS), Files.writeString(dir.resolve("roots"), "secret"));
+
+        assertThrows(CommandFailure.class, () -> host.join(bundle(shared())));
+        assertTrue(Files.isSymbolicLink(host.at(HostFiles.API_KEYS)));
     }
 
     @Test

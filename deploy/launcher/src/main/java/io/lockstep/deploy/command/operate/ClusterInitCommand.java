@@ -74,6 +74,10 @@ final class ClusterInitCommand implements Runnable
         description = "Admit these addresses to ingress and the feeds; repeatable.")
     private List<String> sbeClients = new ArrayList<>();
 
+    @Option(names = "--consumer", paramLabel = NETWORK,
+        description = "Admit these addresses to the nodes' event stream; repeatable.")
+    private List<String> consumers = new ArrayList<>();
+
     @Option(names = "--monitor", paramLabel = NETWORK,
         description = "Admit these addresses to all status ports; repeatable.")
     private List<String> monitors = new ArrayList<>();
@@ -105,7 +109,7 @@ final class ClusterInitCommand implements Runnable
         final DescriptionBuilder options = new DescriptionBuilder()
             .hosts(Role.NODE, nodes).hosts(Role.GATEWAY, gateways).hosts(Role.BRIDGE, bridges).hosts(Role.FEED, feeds)
             .hosts(Role.STANDBY, null == standby ? List.of() : List.of(standby))
-            .admit(Audience.OPERATOR, operators).admit(Audience.CLIENT, clients)
+            .admit(Audience.OPERATOR, operators).admit(Audience.CLIENT, clients).admit(Audience.CONSUMER, consumers)
             .admit(Audience.SBE_CLIENT, sbeClients).admit(Audience.MONITOR, monitors)
             .stores(kafka, cql, replication).spareUdp(sparedUdp).fix(hasFix).wireGuard(hasWireGuard).debianPackage(deb);
         settings.forEach(options::set);
