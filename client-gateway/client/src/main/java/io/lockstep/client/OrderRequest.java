@@ -178,13 +178,15 @@ public final class OrderRequest
      */
     public OrderRequest peg(final PegPriceType type, final int offsetLevels)
     {
-        return field(OrderField.PEG_PRICE_TYPE, (null == type ? PegPriceType.NULL_VAL : type).value())
-            .field(OrderField.PEG_OFFSET, offsetLevels);
+        fields.set(OrderField.PEG_PRICE_TYPE, (null == type ? PegPriceType.NULL_VAL : type).value())
+            .set(OrderField.PEG_OFFSET, offsetLevels);
+        return this;
     }
 
     /** Sets any optional field; its absent value removes it. Needs the field's feature level. */
     public OrderRequest field(final OrderField field, final long value)
     {
+        Arguments.range(field.name(), value, field.minValue, field.maxValue);
         fields.set(field, value);
         return this;
     }

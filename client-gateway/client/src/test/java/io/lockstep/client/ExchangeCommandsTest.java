@@ -201,6 +201,14 @@ class ExchangeCommandsTest
             .clientListId());
     }
 
+    @Test
+    void shouldRejectAValueThatItsFieldCannotHold()
+    {
+        assertEquals("STRATEGY_TYPE must be -2147483648 to 2147483647: 2147483648", assertThrows(
+            IllegalArgumentException.class, () -> new OrderRequest().field(OrderField.STRATEGY_TYPE, 1L << 31))
+            .getMessage());
+    }
+
     /** Otherwise a FIX replacement would need a second attempt in a cluster at feature level 7. */
     @Test
     void shouldSendAChainWithoutTagsInTheOldEnvelope()

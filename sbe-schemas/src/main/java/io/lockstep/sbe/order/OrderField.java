@@ -37,6 +37,7 @@ public enum OrderField
     public final int lengthBytes;
     /** The value of an absent field: SBE's null for one of 8 bytes, and otherwise 0. */
     public final long absentValue;
+    public final long minValue;
     public final long maxValue;
     /** The name of the HTTP parameter and of the field in an order's JSON, or null. */
     public final String jsonName;
@@ -61,6 +62,7 @@ public enum OrderField
         this.lengthBytes = lengthBytes;
         this.absentValue = isLong() ? Long.MIN_VALUE : 0;
         this.maxValue = isLong() ? Long.MAX_VALUE : Integer.BYTES == lengthBytes ? Integer.MAX_VALUE : 0xFF;
+        this.minValue = Byte.BYTES == lengthBytes ? 0 : -maxValue - 1;
         this.jsonName = jsonName;
         this.streamKey = streamKey;
         this.fixTag = fixTag;

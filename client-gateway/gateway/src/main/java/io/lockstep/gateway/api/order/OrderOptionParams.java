@@ -31,16 +31,15 @@ record OrderOptionParams(String prefix)
     private static final Map<String, PegPriceType> PEGS =
         Map.of("PRIMARY_PEG", PegPriceType.PRIMARY_PEG, "MARKET_PEG", PegPriceType.MARKET_PEG);
 
-    private String name(final String capitalised)
+    private String name(final String single)
     {
-        return prefix.isEmpty() ? Character.toLowerCase(capitalised.charAt(0)) + capitalised.substring(1) :
-            prefix + capitalised;
+        return prefix.isEmpty() ? single : prefix + Character.toUpperCase(single.charAt(0)) + single.substring(1);
     }
 
     /** The limit price, which a pegged order may omit. */
     long price(final Params params, final String priceName, final Instrument instrument)
     {
-        return params.has(name("PegPriceType")) && !params.has(priceName) ? OrderInfo.NONE :
+        return params.has(name("pegPriceType")) && !params.has(priceName) ? OrderInfo.NONE :
             OrderParams.price(params, priceName, instrument);
     }
 
@@ -49,11 +48,9 @@ record OrderOptionParams(String prefix)
     {
         for (final OrderField field : OrderField.IN_JSON)
         {
-            final String name = prefix.isEmpty() ? field.jsonName :
-                prefix + Character.toUpperCase(field.jsonName.charAt(0)) + field.jsonName.substring(1);
-            order.field(field, params.optionalLong(name, 0, field.maxValue, field.absentValue));
+            order.field(field, params.optionalLong(name(field.jsonName), 0, field.maxValue, field.absentValue));
         }
-        final String typeName = name("StrategyType");
+        final String typeName = name("strategyType");
         if (params.has(typeName) && order.strategyType() < MIN_STRATEGY_TYPE)
         {
             throw ApiErrors.invalid(
@@ -61,11 +58,11 @@ record OrderOptionParams(String prefix)
                 .forBinanceKeys(-1134, "strategyType was less than 1000000.");
         }
 
-        final String pegName = name("PegPriceType");
+        final String pegName = name("pegPriceType");
         if (!params.has(pegName))
         {
-            OrderParams.forbid(params, name("PegOffsetType"), "only with " + pegName);
-            OrderParams.forbid(params, name("PegOffsetValue"), "only with " + pegName);
+            OrderParams.forbid(params, name("pegOffsetType"), "only with " + pegName);
+            OrderParams.forbid(params, name("pegOffsetValue"), "only with " + pegName);
             return;
         }
 
@@ -100,8 +97,8 @@ record OrderOptionParams(String prefix)
 
     private int pegOffset(final Params params)
     {
-        final String typeName = name("PegOffsetType");
-        final String valueName = name("PegOffsetValue");
+        final String typeName = name("pegOffsetType");
+        final String valueName = name("pegOffsetValue");
         if (params.has(typeName))
         {
             OrderParams.choice(
