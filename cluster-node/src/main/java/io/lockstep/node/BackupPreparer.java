@@ -12,6 +12,8 @@ import io.lockstep.restore.RestoreManifest;
 import io.lockstep.sbe.IdFloor;
 import io.lockstep.service.status.LogCheckpoint;
 import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,39 +27,33 @@ import java.util.function.Consumer;
  * Turns a backup into a {@link PreparedBackup}. The exchange is closed on an {@link IsolatedNode}, so the nodes that
  * start from the result are closed before any client can reach them.
  */
-public final class BackupPreparer
+@Command(name = "BackupPreparer", mixinStandardHelpOptions = true,
+    description = "Copies a backup into a new folder, and closes the exchange in the copy.")
+public final class BackupPreparer implements Runnable
 {
     /** Marks an unfinished target as ours, so that no other folder of that name is deleted. */
     private static final String WORK_MARK = "preparing";
+
+    @Parameters(paramLabel = "BACKUP")
+    private Path from;
+
+    @Parameters(paramLabel = "TARGET")
+    private Path into;
 
     private BackupPreparer()
     {
     }
 
-    /**
-     * Prepares a backup. Exits with 0 on success, 1 on failure and 2 on a usage error.
-     *
-     * @param args the backup, and the target directory.
-     */
     public static void main(final String[] args)
     {
         System.setProperty("logback.configurationFile", "io/lockstep/node/logback-tool.xml");
-        if (2 != args.length)
-        {
-            System.err.println("Usage: BackupPreparer BACKUP TARGET\n" +
-                "Copies a backup into a new folder, and closes the exchange in the copy.");
-            System.exit(2);
-        }
-        try
-        {
-            prepare(Path.of(args[0]), Path.of(args[1]), System.out::println);
-            System.exit(0);
-        }
-        catch (final RuntimeException ex)
-        {
-            System.err.println(ex.getMessage());
-            System.exit(ex instanceof ConfigurationException ? 2 : 1);
-        }
+        System.exit(NodeTool.of(new BackupPreparer(), (ex) -> System.err.println(ex.getMessage())).execute(args));
+    }
+
+    @Override
+    public void run()
+    {
+        prepare(from, into, System.out::println);
     }
 
     /**

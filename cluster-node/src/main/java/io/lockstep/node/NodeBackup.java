@@ -2,6 +2,8 @@ package io.lockstep.node;
 
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.restore.DurableFiles;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -10,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
@@ -17,45 +20,35 @@ import java.util.stream.Stream;
  * Takes an online backup of a running cluster into a directory. Any node can start with a copy of that directory as its
  * {@code data.dir}.
  */
-public final class NodeBackup
+@Command(name = "NodeBackup", mixinStandardHelpOptions = true,
+    description = "Copies the data of the running nodes into a new folder while trading continues. The command " +
+        "\"lockstep restore\" restores it.")
+public final class NodeBackup implements Callable<Integer>
 {
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 32_000;
     private static final int PORTS = 6;
 
+    @Parameters(paramLabel = "CONFIG.properties", description = "Of any node.")
+    private Path config;
+
+    @Parameters(paramLabel = "FOLDER")
+    private Path target;
+
     private NodeBackup()
     {
     }
 
-    /**
-     * Takes a backup. Exits with 0 on success, 1 on failure and 2 on a usage error.
-     *
-     * @param args the configuration file of any node, and the target directory.
-     */
     public static void main(final String[] args)
     {
-        if (2 != args.length)
-        {
-            System.err.println("Usage: NodeBackup CONFIG.properties FOLDER\n" +
-                "Copies the data of the running nodes into a new folder while trading continues.\n" +
-                "The command \"lockstep restore\" restores it.");
-            System.exit(2);
-        }
-        try
-        {
-            run(NodeConfiguration.read(Path.of(args[0])), Path.of(args[1]).toAbsolutePath());
-            System.exit(0);
-        }
-        catch (final ConfigurationException ex)
-        {
-            System.err.println(ex.getMessage());
-            System.exit(2);
-        }
-        catch (final IOException | RuntimeException ex)
-        {
-            NodeLog.LOG.error("backup failed", ex);
-            System.exit(1);
-        }
+        System.exit(NodeTool.of(new NodeBackup(), (ex) -> NodeLog.LOG.error("backup failed", ex)).execute(args));
+    }
+
+    @Override
+    public Integer call() throws IOException
+    {
+        run(NodeConfiguration.read(config), target.toAbsolutePath());
+        return 0;
     }
 
     /**

@@ -5,6 +5,10 @@ import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.restore.DurableFiles;
 import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +16,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,12 +34,40 @@ public final class ScheduledBackup
         LIST.gauge("lockstep_backup_duration_seconds", "Duration of the last successful backup.");
     private static final Metric SIZE = LIST.gauge("lockstep_backup_bytes", "Size of the last successful backup.");
 
-    private static final String USAGE = """
-        Usage: ScheduledBackup [--keep N] [--metrics-file FILE] CONFIG.properties FOLDER
-        Copies the data of the running nodes into a new folder in FOLDER, named after the time. Trading continues.
-          --keep N              delete the oldest when there are more than N; 7 by default, at least 1
-          --metrics-file FILE   write age and size as metrics, in the text format of Prometheus""";
     private static final String NAME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ";
+
+    @Command(name = "ScheduledBackup", mixinStandardHelpOptions = true,
+        description = "Copies the data of the running nodes into a new folder in FOLDER, named after the time. " +
+            "Trading continues.")
+    private static final class Arguments implements Callable<Integer>
+    {
+        @Option(names = "--keep", paramLabel = "N",
+            description = "Delete the oldest when there are more than N; 7 by default, at least 1.")
+        private int kept = 7;
+
+        @Option(names = "--metrics-file", paramLabel = "FILE",
+            description = "Write age and size as metrics, in the text format of Prometheus.")
+        private Path metricsFile;
+
+        @Parameters(paramLabel = "CONFIG.properties")
+        private Path config;
+
+        @Parameters(paramLabel = "FOLDER")
+        private Path folder;
+
+        @Override
+        public Integer call() throws IOException
+        {
+            if (kept < 1)
+            {
+                throw new ConfigurationException("--keep: must be 1 or more, not " + kept);
+            }
+            final ScheduledBackup backups = new ScheduledBackup(NodeConfiguration.read(config),
+                folder.toAbsolutePath(), kept, null == metricsFile ? null : metricsFile.toAbsolutePath());
+            System.out.println("backup: " + backups.run(Instant.now()));
+            return 0;
+        }
+    }
 
     private final NodeConfiguration node;
     private final Path folder;
@@ -57,62 +88,14 @@ public final class ScheduledBackup
         this.metricsFile = metricsFile;
     }
 
-    /**
-     * Takes a backup. Exits with 0 on success, 1 on failure and 2 on a usage error.
-     *
-     * @param args see {@link #USAGE}.
-     */
     public static void main(final String[] args)
     {
-        try
-        {
-            final Path made = of(args).run(Instant.now());
-            System.out.println("backup: " + made);
-            System.exit(0);
-        }
-        catch (final ConfigurationException ex)
-        {
-            System.err.println(ex.getMessage());
-            System.exit(2);
-        }
-        catch (final IOException | RuntimeException ex)
-        {
-            NodeLog.LOG.error("backup failed", ex);
-            System.exit(1);
-        }
+        System.exit(commandLine().execute(args));
     }
 
-    static ScheduledBackup of(final String... args)
+    static CommandLine commandLine()
     {
-        final Deque<String> words = new ArrayDeque<>(List.of(args));
-        int kept = 7;
-        Path metricsFile = null;
-        while (words.size() > 2)
-        {
-            final String option = words.remove();
-            final String value = words.remove();
-            switch (option)
-            {
-                case "--keep" -> kept = count(value);
-                case "--metrics-file" -> metricsFile = Path.of(value).toAbsolutePath();
-                default -> throw new ConfigurationException("no such option: " + option + "\n" + USAGE);
-            }
-        }
-        if (2 != words.size())
-        {
-            throw new ConfigurationException(USAGE);
-        }
-        return new ScheduledBackup(NodeConfiguration.read(Path.of(words.remove())),
-            Path.of(words.remove()).toAbsolutePath(), kept, metricsFile);
-    }
-
-    private static int count(final String value)
-    {
-        if (!value.matches("[1-9]\\d{0,8}"))
-        {
-            throw new ConfigurationException("--keep: must be 1 or more, not " + value);
-        }
-        return Integer.parseInt(value);
+        return NodeTool.of(new Arguments(), (ex) -> NodeLog.LOG.error("backup failed", ex));
     }
 
     Path run(final Instant now) throws IOException

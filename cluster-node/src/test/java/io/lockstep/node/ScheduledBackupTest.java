@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,7 +27,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("system")
@@ -97,15 +98,16 @@ class ScheduledBackupTest
     void shouldNameWhatIsWrong()
     {
         assertRefused("--keep: must be 1 or more, not 0", "--keep", "0", "node.properties", "x");
-        assertRefused("no such option: --kept", "--kept", "1", "node.properties", "x");
-        assertRefused("Usage", "node.properties");
+        assertRefused("--keep=N", "--kept", "1", "node.properties", "x");
+        assertRefused("FOLDER", "node.properties");
+        assertRefused("-node.properties: cannot be read", "--keep", "1", "--keep", "2", "-node.properties", "x");
     }
 
     private static void assertRefused(final String words, final String... args)
     {
-        final String message =
-            assertThrows(ConfigurationException.class, () -> ScheduledBackup.of(args)).getMessage();
-        assertTrue(message.startsWith(words), message);
+        final StringWriter err = new StringWriter();
+        assertEquals(2, ScheduledBackup.commandLine().setErr(new PrintWriter(err, true)).execute(args));
+        assertTrue(err.toString().contains(words), err::toString);
     }
 
     @Test

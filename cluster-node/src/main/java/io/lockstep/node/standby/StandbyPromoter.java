@@ -2,64 +2,58 @@ package io.lockstep.node.standby;
 
 import io.lockstep.node.BackupPreparer;
 import io.lockstep.node.ConfigurationException;
+import io.lockstep.node.NodeTool;
 import io.lockstep.restore.PreparedBackup;
 import org.agrona.CloseHelper;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** Promotes a standby: has it close the old cluster and make its copy final. If none runs, it runs one meanwhile. */
-public final class StandbyPromoter
+@Command(name = "StandbyPromoter", mixinStandardHelpOptions = true,
+    description = "Ends the standby's following for good, and closes the old cluster if it answers.")
+public final class StandbyPromoter implements Callable<Integer>
 {
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    @Parameters(index = "0", paramLabel = "CONFIG.properties")
+    private Path config;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FOLDER",
+        description = "Becomes the data.dir of a cluster that starts closed.")
+    private Path into;
 
     private StandbyPromoter()
     {
     }
 
-    /**
-     * Exits with 0 on success, 1 on failure and 2 on a usage error.
-     *
-     * @param args the standby's configuration file, and optionally the folder to prepare for the new nodes.
-     */
     public static void main(final String[] args)
     {
         System.setProperty("logback.configurationFile", "io/lockstep/node/logback-tool.xml");
-        if (args.length < 1 || args.length > 2)
+        System.exit(NodeTool.of(new StandbyPromoter(),
+            (ex) -> System.err.println("the promotion failed, and can be repeated: " + ex)).execute(args));
+    }
+
+    @Override
+    public Integer call() throws IOException
+    {
+        if (null == into)
         {
-            System.err.println("Usage: StandbyPromoter CONFIG.properties [FOLDER]\n" +
-                "Ends the standby's following for good, and closes the old cluster if it answers.\n" +
-                "FOLDER becomes the data.dir of a cluster that starts closed.");
-            System.exit(2);
+            promote(StandbyConfiguration.read(config), System.out::println);
         }
-        try
+        else
         {
-            final StandbyConfiguration configuration = StandbyConfiguration.read(Path.of(args[0]));
-            if (1 == args.length)
-            {
-                promote(configuration, System.out::println);
-            }
-            else
-            {
-                promoteInto(configuration, Path.of(args[1]), System.out::println);
-            }
-            System.exit(0);
+            promoteInto(StandbyConfiguration.read(config), into, System.out::println);
         }
-        catch (final ConfigurationException ex)
-        {
-            System.err.println(ex.getMessage());
-            System.exit(2);
-        }
-        catch (final IOException | RuntimeException ex)
-        {
-            System.err.println("the promotion failed, and can be repeated: " + ex);
-            System.exit(1);
-        }
+        return 0;
     }
 
     /**
