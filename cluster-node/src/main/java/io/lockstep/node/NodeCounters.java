@@ -38,11 +38,6 @@ final class NodeCounters
         AeronMetrics.add(counters, scrape);
     }
 
-    CountersReader all()
-    {
-        return counters;
-    }
-
     /** The node's Raft role; CANDIDATE during an election. */
     Cluster.Role role()
     {

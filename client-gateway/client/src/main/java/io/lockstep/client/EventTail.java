@@ -444,11 +444,6 @@ public final class EventTail implements AutoCloseable
             return this;
         }
 
-        String archives()
-        {
-            return archives;
-        }
-
         /**
          * Sets the folder of the event archive, which has the events that the nodes have deleted. The default, null,
          * means that only the nodes are read.
@@ -472,11 +467,6 @@ public final class EventTail implements AutoCloseable
         {
             this.nodeOrder = nodeOrder;
             return this;
-        }
-
-        int[] nodeOrder()
-        {
-            return nodeOrder;
         }
 
         /**
@@ -520,11 +510,6 @@ public final class EventTail implements AutoCloseable
             return this;
         }
 
-        Checkpoint checkpoint()
-        {
-            return checkpoint;
-        }
-
         /**
          * Sets the unsigned chain id of the consumer's data. A different chain is rejected at its first event. The
          * default, 0, accepts any chain.
@@ -535,21 +520,11 @@ public final class EventTail implements AutoCloseable
             return this;
         }
 
-        long chainId()
-        {
-            return chainId;
-        }
-
         /** Sets the event handler, which {@link EventTail#poll(int)} calls. Required. */
         public Context handler(final EventHandler handler)
         {
             this.handler = handler;
             return this;
-        }
-
-        EventHandler handler()
-        {
-            return handler;
         }
 
         /**
@@ -560,11 +535,6 @@ public final class EventTail implements AutoCloseable
         {
             this.leaderPresent = leaderPresent;
             return this;
-        }
-
-        BooleanSupplier leaderPresent()
-        {
-            return leaderPresent;
         }
 
         /** Sets the timeout for each step of connecting to a node. Default: 5 s. */
@@ -604,21 +574,11 @@ public final class EventTail implements AutoCloseable
             return this;
         }
 
-        long behindTimeoutNs()
-        {
-            return behindTimeoutNs;
-        }
-
         /** Sets the maximum backoff between two rounds over all nodes. Default: 1 s. */
         public Context maxBackoffNs(final long maxBackoffNs)
         {
             this.maxBackoffNs = maxBackoffNs;
             return this;
-        }
-
-        long maxBackoffNs()
-        {
-            return maxBackoffNs;
         }
 
         private void validate()

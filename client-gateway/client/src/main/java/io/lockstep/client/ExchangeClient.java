@@ -277,11 +277,6 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return this;
         }
 
-        long connectTimeoutNs()
-        {
-            return connectTimeoutNs;
-        }
-
         /**
          * Sets the timeout for one attempt to connect or to reach a new leader, after which a new attempt starts.
          * Default: 5 s.

@@ -12,16 +12,6 @@ public enum BalanceReason
     TRANSFER_IN(7),
     ADJUSTMENT(8);
 
-    private static final BalanceReason[] BY_CODE = new BalanceReason[9];
-
-    static
-    {
-        for (final BalanceReason value : values())
-        {
-            BY_CODE[value.code] = value;
-        }
-    }
-
     private final int code;
 
     BalanceReason(final int code)
@@ -32,11 +22,5 @@ public enum BalanceReason
     public int code()
     {
         return code;
-    }
-
-    /** Returns the value for an SBE code, or null for an unknown code. */
-    public static BalanceReason of(final int code)
-    {
-        return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }
 }

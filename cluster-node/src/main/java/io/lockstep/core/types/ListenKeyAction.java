@@ -10,11 +10,6 @@ public enum ListenKeyAction
 
     private static final ListenKeyAction[] BY_CODE = values();
 
-    public int code()
-    {
-        return ordinal();
-    }
-
     /** Returns the value for an SBE code, or null for an unknown code. */
     public static ListenKeyAction of(final int code)
     {

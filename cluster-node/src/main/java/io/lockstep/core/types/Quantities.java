@@ -60,15 +60,4 @@ public final class Quantities
         final long rest = amount % PPM;
         return whole * ppm + rest * ppm / PPM;
     }
-
-    /** Returns 10^exponent, for an exponent from 0 to 18. */
-    public static long powerOfTen(final int exponent)
-    {
-        long value = 1;
-        for (int i = 0; i < exponent; i++)
-        {
-            value *= 10;
-        }
-        return value;
-    }
 }

@@ -42,11 +42,6 @@ public final class PortClaim implements AutoCloseable
         }
     }
 
-    public int port()
-    {
-        return lock.getLocalPort();
-    }
-
     @Override
     public void close()
     {

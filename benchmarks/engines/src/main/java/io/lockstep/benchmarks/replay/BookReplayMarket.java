@@ -80,12 +80,6 @@ final class BookReplayMarket implements ReplayMarket
             rules.makerFeePpm, rules.takerFeePpm, rules.priceBandBps, InstrumentStatus.TRADING));
     }
 
-    @Override
-    public int instrumentCount()
-    {
-        return 1;
-    }
-
     /** Adds the commands that create and fund the accounts, and passes each command's index to {@code each}. */
     void fund(final PreparedCommands prepared, final IntConsumer each)
     {

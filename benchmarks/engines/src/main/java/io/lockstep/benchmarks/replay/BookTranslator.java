@@ -237,11 +237,6 @@ final class BookTranslator extends NoEvents
         return rejection;
     }
 
-    BookReplayMarket market()
-    {
-        return market;
-    }
-
     PreparedCommands prepared()
     {
         return prepared;

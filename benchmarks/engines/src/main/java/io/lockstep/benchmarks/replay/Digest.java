@@ -18,11 +18,6 @@ final class Digest
         return this;
     }
 
-    long value()
-    {
-        return value;
-    }
-
     @Override
     public String toString()
     {

@@ -20,6 +20,4 @@ interface ReplayMarket
 
     /** Initialises a new state machine with the assets and instruments. */
     void open(ExchangeStateMachine machine, InstrumentRules rules);
-
-    int instrumentCount();
 }

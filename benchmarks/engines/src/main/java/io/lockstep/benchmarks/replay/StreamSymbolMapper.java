@@ -145,12 +145,6 @@ final class StreamSymbolMapper implements ReplayMarket
         }
     }
 
-    @Override
-    public int instrumentCount()
-    {
-        return stream.symbolCount();
-    }
-
     private InstrumentDefinition instrument(final int symbol, final InstrumentRules rules)
     {
         final long tick = tickSize(symbol);

@@ -28,9 +28,4 @@ public record TimeRange(long startNs, long endNs)
     {
         return hasStart() || Long.MAX_VALUE != endNs;
     }
-
-    boolean contains(final long timeNs)
-    {
-        return timeNs >= startNs && timeNs <= endNs;
-    }
 }

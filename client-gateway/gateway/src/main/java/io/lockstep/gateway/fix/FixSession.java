@@ -42,9 +42,6 @@ public interface FixSession
     /** Sends a Reject in Binance's profile, and a BusinessMessageReject in the plain one. Callable from any thread. */
     void reject(FixMessage message, ApiException error);
 
-    /** Sends a Reject. Callable from any thread. */
-    void reject(FixMessage message, FixRejectException error);
-
     /** Sends a Logout and ends the session. Callable from any thread. */
     void logout(String text);
 

@@ -232,12 +232,6 @@ final class LoggedOnSession implements FixSession
     }
 
     @Override
-    public void reject(final FixMessage message, final FixRejectException error)
-    {
-        send(sender.rejectOf(message.seqNum(), message.type(), error));
-    }
-
-    @Override
     public void logout(final String text)
     {
         end(EndReason.APPLICATION, text);

@@ -17,7 +17,6 @@ public final class Tags
     public static final int TARGET_COMP_ID = 56;
     public static final int TEXT = 58;
     public static final int RAW_DATA = 96;
-    public static final int POSS_RESEND = 97;
     public static final int ENCRYPT_METHOD = 98;
     public static final int HEART_BT_INT = 108;
     public static final int TEST_REQ_ID = 112;

@@ -30,13 +30,6 @@ public final class ConnectionInitializer extends ChannelInitializer<Channel>
     private final SslContext tls;
     private final ConnectionUpgrade upgrade;
 
-    /** For plain HTTP, without WebSocket upgrades. */
-    public ConnectionInitializer(
-        final int maxConnections, final int maxBodyBytes, final RequestDispatcher dispatcher, final SslContext tls)
-    {
-        this(new ConnectionLimits(maxConnections, 0, maxBodyBytes), dispatcher, tls, ConnectionUpgrade.NONE);
-    }
-
     public ConnectionInitializer(
         final ConnectionLimits limits,
         final RequestDispatcher dispatcher,

@@ -52,11 +52,6 @@ public final class AccountOrderLimiter
         }
     }
 
-    public RateLimits limits()
-    {
-        return limits;
-    }
-
     private static void require(
         final FixedWindowCounter window, final long limit, final int orders, final String span, final long nowMs)
     {

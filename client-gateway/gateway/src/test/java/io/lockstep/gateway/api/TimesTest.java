@@ -6,9 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Times go in and out in milliseconds or microseconds. */
 class TimesTest
@@ -41,11 +39,9 @@ class TimesTest
     void shouldHoldBothEnds()
     {
         final TimeRange range = range("startTime=1700000000001&endTime=1700000000002");
-        assertFalse(range.contains(1_700_000_000_000_999_999L));
-        assertTrue(range.contains(1_700_000_000_001_000_000L));
-        assertTrue(range.contains(1_700_000_000_002_999_999L));
-        assertFalse(range.contains(1_700_000_000_003_000_000L));
-        assertTrue(range("").contains(Long.MAX_VALUE));
+        assertEquals(1_700_000_000_001_000_000L, range.startNs());
+        assertEquals(1_700_000_000_002_999_999L, range.endNs());
+        assertEquals(Long.MAX_VALUE, range("").endNs());
     }
 
     @ParameterizedTest

@@ -35,7 +35,8 @@ class ConnectionTest
         }));
         channel.freezeTime();
         channel.pipeline()
-            .addLast(new ConnectionInitializer(1, 1_024, new ApiRequestFilter(router, null, () -> 0), null));
+            .addLast(new ConnectionInitializer(new ConnectionLimits(1, 0, 1_024),
+                new ApiRequestFilter(router, null, () -> 0), null, ConnectionUpgrade.NONE));
     }
 
     @AfterEach

@@ -200,12 +200,6 @@ public final class FeedTranslator
         return packets.sequence();
     }
 
-    /** The cluster time of the latest increment, or of the session's beginning. */
-    public long timeNs()
-    {
-        return packets.timeNs();
-    }
-
     public long lastEventSeq()
     {
         return lastEventSeq;

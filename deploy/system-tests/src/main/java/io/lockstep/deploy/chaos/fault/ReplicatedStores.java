@@ -12,8 +12,4 @@ import io.lockstep.deploy.chaos.topology.ReplicaSet;
  */
 public record ReplicatedStores(BrokerSet brokers, ReplicaSet cqlNodes, OutageRecorder failovers)
 {
-    static ReplicatedStores none()
-    {
-        return new ReplicatedStores(null, null, new OutageRecorder());
-    }
 }

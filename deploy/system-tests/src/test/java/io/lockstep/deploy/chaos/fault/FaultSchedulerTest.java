@@ -24,7 +24,8 @@ class FaultSchedulerTest
 
     private FaultScheduler scheduler(final SettlementFaultPlan numbers, final long seed)
     {
-        return new FaultScheduler(exchange, ReplicatedStores.none(), numbers, new Random(seed), done::onRecovered);
+        return new FaultScheduler(exchange, new ReplicatedStores(null, null, new OutageRecorder()), numbers,
+            new Random(seed), done::onRecovered);
     }
 
     private boolean step(final FaultScheduler scheduler)
