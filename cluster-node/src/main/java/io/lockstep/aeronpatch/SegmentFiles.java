@@ -2,6 +2,7 @@ package io.lockstep.aeronpatch;
 
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.core.types.Invariants;
+import io.lockstep.restore.DurableFiles;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,7 +68,7 @@ public record SegmentFiles(Path archiveDir, long recordingId, long startPosition
                 force(file);
                 begin += fileLength;
             }
-            forceFolder(archiveDir);
+            DurableFiles.sync(archiveDir);
         }
         catch (final IOException ex)
         {
@@ -92,15 +93,6 @@ public record SegmentFiles(Path archiveDir, long recordingId, long startPosition
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE))
         {
             channel.force(false);
-        }
-    }
-
-    /** A new file is durable only once its directory is fsynced too. */
-    private static void forceFolder(final Path folder) throws IOException
-    {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ))
-        {
-            channel.force(true);
         }
     }
 }

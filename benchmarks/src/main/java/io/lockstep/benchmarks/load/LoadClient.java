@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.load;
 
 import io.lockstep.settings.SettingsException;
 import io.lockstep.tools.ToolException;
+import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,7 +11,6 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 
 /**
@@ -103,7 +103,7 @@ public final class LoadClient implements Callable<Integer>
 
     private String hold(final LoadSession session, final long rate)
     {
-        try
+        return UncheckedIo.get(() ->
         {
             final LoadSession.Outcome outcome = session.run(rate);
             final String failure = outcome.failure();
@@ -113,10 +113,6 @@ public final class LoadClient implements Callable<Integer>
                 .print(out);
             out.println();
             return failure;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 }

@@ -7,6 +7,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.sbe.archive.EventFile;
+import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
@@ -304,12 +305,7 @@ public final class EventTail implements AutoCloseable
     {
         if (null == fileLoader)
         {
-            fileLoader = Executors.newSingleThreadExecutor((task) ->
-            {
-                final Thread thread = new Thread(task, "lockstep-tail-files");
-                thread.setDaemon(true);
-                return thread;
-            });
+            fileLoader = Executors.newSingleThreadExecutor((task) -> Threads.daemon("lockstep-tail-files", task));
         }
         return fileLoader;
     }

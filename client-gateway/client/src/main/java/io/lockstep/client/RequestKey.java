@@ -1,10 +1,10 @@
 package io.lockstep.client;
 
 import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.util.Digests;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The idempotency key of a request that a program, such as a gateway, forwards for its users. All commands with the
@@ -17,7 +17,7 @@ import java.security.NoSuchAlgorithmException;
  */
 public record RequestKey(long high, long low, long requestTimeNs, ClientOrderIdReuse clientOrderIdReuse)
 {
-    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(RequestKey::sha256);
+    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(Digests::sha256);
 
     /**
      * Derives a key from the SHA-256 digest of a request's parts.
@@ -40,17 +40,5 @@ public record RequestKey(long high, long low, long requestTimeNs, ClientOrderIdR
         }
         final ByteBuffer hash = ByteBuffer.wrap(digest.digest());
         return new RequestKey(hash.getLong(), hash.getLong(), requestTimeNs, clientOrderIdReuse);
-    }
-
-    private static MessageDigest sha256()
-    {
-        try
-        {
-            return MessageDigest.getInstance("SHA-256");
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException("every JVM has SHA-256", ex);
-        }
     }
 }

@@ -3,11 +3,8 @@ package io.lockstep.projection;
 import io.lockstep.sbe.client.AttributedCommandDecoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.CreateAccountDecoder;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -48,14 +45,7 @@ public final class CommandNames
 
     private static Map<Integer, String> read()
     {
-        try (InputStream schema = AttributedCommandDecoder.class.getResourceAsStream("/client-protocol.xml"))
-        {
-            return MESSAGE.matcher(new String(schema.readAllBytes(), StandardCharsets.UTF_8)).results().collect(
-                Collectors.toMap((match) -> Integer.valueOf(match.group(2)), (match) -> match.group(1)));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return MESSAGE.matcher(UncheckedIo.resource(AttributedCommandDecoder.class, "/client-protocol.xml")).results()
+            .collect(Collectors.toMap((match) -> Integer.valueOf(match.group(2)), (match) -> match.group(1)));
     }
 }

@@ -15,6 +15,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.proof.ProofEnvelope;
 import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.util.Threads;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -23,8 +24,6 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -66,15 +65,11 @@ final class SiteFence implements AutoCloseable
     /** The nodes that answer, without those of the promoted cluster, which may have taken over the old host names. */
     List<NodeReport> oldNodes()
     {
-        try
+        return UncheckedIo.get(() ->
         {
             final String successor = folder.successor();
             return site.reports().stream().filter((node) -> !node.restoreId().equals(successor)).toList();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     private void run()

@@ -64,7 +64,7 @@ public final class DurableFiles
     private static Path unfinishedInFolder(final Path file)
     {
         final Path folder = file.toAbsolutePath().getParent();
-        try
+        return UncheckedIo.get(() ->
         {
             // Some JDKs reject a symbolic link to a folder here.
             if (!Files.isDirectory(folder))
@@ -72,16 +72,12 @@ public final class DurableFiles
                 Files.createDirectories(folder);
             }
             return unfinished(file);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     private static Path create(final Path path, final byte[] content, final FileAttribute<?>... attributes)
     {
-        try
+        return UncheckedIo.get(() ->
         {
             // A remnant could have a wider mode, or be a link.
             Files.deleteIfExists(path);
@@ -91,11 +87,7 @@ public final class DurableFiles
                 out.write(content);
             }
             return path;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     /** Fsyncs a finished file or folder, and gives it its name. */

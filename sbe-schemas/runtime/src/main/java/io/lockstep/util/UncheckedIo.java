@@ -1,8 +1,10 @@
 package io.lockstep.util;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,6 +61,18 @@ public final class UncheckedIo
         {
             return entries.sorted().toList();
         }
+    }
+
+    /** Reads a text in UTF-8 from the class path, as {@link Class#getResourceAsStream} finds it. */
+    public static String resource(final Class<?> owner, final String name)
+    {
+        return get(() ->
+        {
+            try (InputStream in = owner.getResourceAsStream(name))
+            {
+                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            }
+        });
     }
 
     /** Reads a properties file in UTF-8. */

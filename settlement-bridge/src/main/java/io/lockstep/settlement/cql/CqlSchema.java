@@ -8,13 +8,10 @@ import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -56,20 +53,13 @@ public final class CqlSchema
     /** Returns the statements that create the keyspace and then each table. */
     public static List<String> statements(final SettlementConfiguration configuration)
     {
-        try (InputStream in = CqlSchema.class.getResourceAsStream("/schema/trading.cql"))
-        {
-            final String text = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
-                .filter((line) -> !line.startsWith("--"))
-                .collect(Collectors.joining("\n"))
-                .replace("${keyspace}", configuration.cqlKeyspace())
-                .replace("${replication}", configuration.cqlKeyspaceReplication())
-                .replace("${options}", configuration.cqlKeyspaceOptions());
-            return Arrays.stream(text.split(";")).map(String::strip).filter((part) -> !part.isEmpty()).toList();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        final String text = UncheckedIo.resource(CqlSchema.class, "/schema/trading.cql").lines()
+            .filter((line) -> !line.startsWith("--"))
+            .collect(Collectors.joining("\n"))
+            .replace("${keyspace}", configuration.cqlKeyspace())
+            .replace("${replication}", configuration.cqlKeyspaceReplication())
+            .replace("${options}", configuration.cqlKeyspaceOptions());
+        return Arrays.stream(text.split(";")).map(String::strip).filter((part) -> !part.isEmpty()).toList();
     }
 
     /** Returns all tables, with schema_version first. */

@@ -8,7 +8,6 @@ import io.lockstep.settlement.source.EventSource;
 import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -173,17 +172,13 @@ final class NodesCheck
 
     private CheckpointFolder.Found findCheckpoint(final NodeEventSource node)
     {
-        try
+        return UncheckedIo.get(() ->
         {
             // Only a later event can prove a checkpoint.
             return checkpoints.newest(
                 (mark) -> mark.last().position() < end && mark.last().eventSeq() < firstWantedSeq,
                 (mark) -> ChainProbe.mismatch((chainId, from, handler) -> node.open(from, handler), mark.last()));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     private EventModel firstModel()

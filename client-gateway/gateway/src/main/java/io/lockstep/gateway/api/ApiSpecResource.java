@@ -1,9 +1,6 @@
 package io.lockstep.gateway.api;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.lockstep.util.UncheckedIo;
 
 import static io.lockstep.gateway.api.Router.sync;
 
@@ -25,13 +22,6 @@ public final class ApiSpecResource
 
     private static String read(final String name)
     {
-        try (InputStream document = ApiSpecResource.class.getResourceAsStream(name))
-        {
-            return new String(document.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return UncheckedIo.resource(ApiSpecResource.class, name);
     }
 }

@@ -1,11 +1,8 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.json.Json;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,13 +132,6 @@ public final class OpenApiDocument
 
     private static Map<String, Object> load(final String name)
     {
-        try (InputStream file = OpenApiDocument.class.getResourceAsStream(name))
-        {
-            return asObject(Json.parse(new String(file.readAllBytes(), StandardCharsets.UTF_8)));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return asObject(Json.parse(UncheckedIo.resource(OpenApiDocument.class, name)));
     }
 }

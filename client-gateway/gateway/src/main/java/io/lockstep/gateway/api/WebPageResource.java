@@ -2,10 +2,8 @@ package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.util.Digests;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -99,14 +97,7 @@ public final class WebPageResource
 
     private static String read(final String file)
     {
-        try (InputStream in = WebPageResource.class.getResourceAsStream("page/" + file))
-        {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(file, ex);
-        }
+        return UncheckedIo.resource(WebPageResource.class, "page/" + file);
     }
 
     private static String hashOf(final Map<String, String> files)

@@ -1,11 +1,10 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.util.Digests;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -23,7 +22,7 @@ final class Digest
     /** Hashes the files' concatenation, and skips those that do not exist. */
     static String of(final List<Path> files)
     {
-        try
+        return UncheckedIo.get(() ->
         {
             final MessageDigest digest = Digests.sha256();
             for (final Path file : files.stream().filter(Files::isRegularFile).toList())
@@ -34,10 +33,6 @@ final class Digest
                 }
             }
             return HexFormat.of().formatHex(digest.digest());
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 }

@@ -203,18 +203,14 @@ public final class Instance
         requireNoCluster();
         final Properties properties = new Properties();
         settings.writeTo(properties);
-        try
+        UncheckedIo.run(() ->
         {
             Files.createDirectories(dir);
             try (var writer = Files.newBufferedWriter(dir.resolve(MARKER)))
             {
                 properties.store(writer, "Decided when this instance was set up; its data depends on it.");
             }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     /** The process names of the gateways. No data depends on their number, so it is no saved setting. */

@@ -1,8 +1,8 @@
 package io.lockstep.deploy.instance;
 
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.util.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -27,7 +27,7 @@ public final class InstanceLock
      */
     public static <T> T whileHeld(final Instance instance, final Supplier<T> action)
     {
-        try
+        return UncheckedIo.get(() ->
         {
             Files.createDirectories(instance.dir());
             try (FileChannel channel =
@@ -40,11 +40,7 @@ public final class InstanceLock
                 }
                 return action.get();
             }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     private static FileLock tryLock(final FileChannel channel) throws IOException

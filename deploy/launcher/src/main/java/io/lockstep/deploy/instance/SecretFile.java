@@ -1,7 +1,8 @@
 package io.lockstep.deploy.instance;
 
+import io.lockstep.util.UncheckedIo;
+
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ public final class SecretFile
     public static void create(final Path file, final String text)
     {
         final var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        try
+        UncheckedIo.run(() ->
         {
             createFolder(file.getParent());
             final Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -34,11 +35,7 @@ public final class SecretFile
                     channel.write(bytes);
                 }
             }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     private static void createFolder(final Path folder) throws IOException

@@ -6,6 +6,7 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.util.Digests;
+import io.lockstep.util.UncheckedIo;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -115,7 +116,7 @@ public final class CdsArchives
     /** Hashes the inputs that the JVM validates an archive against: the JDK, and each jar's path, size and mtime. */
     private static String fingerprint(final Path java, final Collection<Path> classpath)
     {
-        try
+        return UncheckedIo.get(() ->
         {
             final MessageDigest digest = Digests.sha256();
             final Path modules = java.toRealPath().resolveSibling("../lib/modules").normalize();
@@ -125,11 +126,7 @@ public final class CdsArchives
                 add(digest, jar);
             }
             return HexFormat.of().formatHex(digest.digest(), 0, 6);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     private static void add(final MessageDigest digest, final Path file) throws IOException

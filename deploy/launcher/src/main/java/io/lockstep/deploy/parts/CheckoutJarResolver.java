@@ -104,7 +104,7 @@ final class CheckoutJarResolver implements ClassPathResolver
         {
             throw notBuilt(module);
         }
-        try
+        return UncheckedIo.get(() ->
         {
             final List<Path> jars = new ArrayList<>();
             for (final String entry : Files.readString(file).trim().split(File.pathSeparator))
@@ -117,11 +117,7 @@ final class CheckoutJarResolver implements ClassPathResolver
                 jars.add(Path.of(entry));
             }
             return jars;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     private static CommandFailure notBuilt(final String module)

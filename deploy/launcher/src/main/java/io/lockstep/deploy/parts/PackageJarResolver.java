@@ -1,8 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.process.CommandFailure;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.lockstep.util.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +42,7 @@ final class PackageJarResolver implements ClassPathResolver
             throw new CommandFailure(module + " is not in " + root + ". The tar.gz has every module except " +
                 "exchange-core, so bench core needs a source checkout");
         }
-        try
+        return UncheckedIo.get(() ->
         {
             final List<Path> jars = Files.readAllLines(file).stream().map(root::resolve).toList();
             for (final Path jar : jars)
@@ -55,10 +54,6 @@ final class PackageJarResolver implements ClassPathResolver
                 }
             }
             return jars;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 }

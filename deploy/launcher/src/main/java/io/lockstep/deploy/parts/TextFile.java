@@ -3,8 +3,8 @@ package io.lockstep.deploy.parts;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.util.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -81,14 +81,10 @@ public final class TextFile
     /** Creates the folder too. */
     public static void write(final Path file, final String text)
     {
-        try
+        UncheckedIo.run(() ->
         {
             Files.createDirectories(file.getParent());
             Files.writeString(file, text);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 }

@@ -7,7 +7,7 @@ import io.lockstep.restore.DurableFiles;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
-import java.io.IOException;
+import io.lockstep.util.UncheckedIo;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ public final class NodeInstaller
     /** @throws CommandFailure if the node is running, or the prepared backup is damaged or was replaced before. */
     public void install(final PreparedBackup prepared)
     {
-        try
+        UncheckedIo.run(() ->
         {
             Files.createDirectories(dataDir);
             try (FileChannel lock =
@@ -54,11 +54,7 @@ public final class NodeInstaller
                 finishIncoming();
                 replaceWith(prepared);
             }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     private void replaceWith(final PreparedBackup prepared)

@@ -3,9 +3,9 @@ package io.lockstep.deploy.sandbox;
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.instance.ServerIdentity;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,12 +57,9 @@ record SandboxFiles(Path dir)
         }
     }
 
-    static String resource(final String name) throws IOException
+    static String resource(final String name)
     {
-        try (InputStream in = SandboxFiles.class.getResourceAsStream(name))
-        {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+        return UncheckedIo.resource(SandboxFiles.class, name);
     }
 
     private static String hosts() throws IOException

@@ -18,11 +18,10 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.Reply;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -223,7 +222,7 @@ final class SiteWorkload implements Workload
     private Set<String> listedOrders()
     {
         final Set<String> listed = new HashSet<>();
-        try
+        UncheckedIo.run(() ->
         {
             for (final Path record : records().stream().filter((path) -> !earlierRecords.contains(path)).toList())
             {
@@ -233,11 +232,7 @@ final class SiteWorkload implements Workload
                     .filter((row) -> "PLACED".equals(row[columns.indexOf("change")])).forEach((row) ->
                     listed.add(row[columns.indexOf("order_id")] + " " + row[columns.indexOf("client_order_id")]));
             }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
         return listed;
     }
 }

@@ -1,11 +1,8 @@
 package io.lockstep.deploy.command.admin;
 
 import io.lockstep.json.Json;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,16 +17,9 @@ final class AdminRoutes
     static List<AdminRoute> all()
     {
         final List<AdminRoute> all = new ArrayList<>();
-        try (InputStream file = AdminRoutes.class.getResourceAsStream("admin-routes.json"))
-        {
-            Json.asObject(Json.parse(new String(file.readAllBytes(), StandardCharsets.UTF_8))).forEach((name, route) ->
-                section(route, "commands").forEach((command, declared) ->
+        Json.asObject(Json.parse(UncheckedIo.resource(AdminRoutes.class, "admin-routes.json"))).forEach((name, route) ->
+            section(route, "commands").forEach((command, declared) ->
                 all.add(subcommand(command, Json.asObject(declared), name.split(" "), route))));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
         return all;
     }
 

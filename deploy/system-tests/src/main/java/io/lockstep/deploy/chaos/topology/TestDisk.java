@@ -3,11 +3,11 @@ package io.lockstep.deploy.chaos.topology;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.util.UncheckedIo;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -76,7 +76,7 @@ public final class TestDisk
     {
         final Path synced = mountPoint.get().resolve("synced");
         final Path unsynced = mountPoint.get().resolve("unsynced");
-        try
+        UncheckedIo.run(() ->
         {
             Files.write(synced, new byte[BLOCK], StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
             Files.write(unsynced, new byte[BLOCK]);
@@ -90,11 +90,7 @@ public final class TestDisk
                     (Files.exists(unsynced) ? "there" : "gone"));
             }
             Files.delete(synced);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     /** Fills the disk completely. */
