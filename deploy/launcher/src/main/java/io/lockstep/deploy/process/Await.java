@@ -3,6 +3,7 @@ package io.lockstep.deploy.process;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Polls a condition until a deadline. Stateless. */
 public final class Await
@@ -39,6 +40,15 @@ public final class Await
                 return false;
             }
             pause();
+        }
+    }
+
+    /** Like {@link #until}, but a timeout throws a {@link CommandFailure} with the given message. */
+    public static void require(final long timeoutMs, final BooleanSupplier condition, final Supplier<String> failure)
+    {
+        if (!until(timeoutMs, condition))
+        {
+            throw new CommandFailure(failure.get());
         }
     }
 

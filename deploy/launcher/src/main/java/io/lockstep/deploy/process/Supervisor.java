@@ -297,10 +297,8 @@ public final class Supervisor
             return false;
         }
         ProcessHandle.of(pid.getAsLong()).ifPresent(ProcessHandle::destroyForcibly);
-        if (!Await.until(TimeUnit.SECONDS.toMillis(10), () -> pidFile.livePid().isEmpty()))
-        {
-            throw new CommandFailure(name + " (pid " + pid.getAsLong() + ") survives SIGKILL: it hangs in the kernel");
-        }
+        Await.require(TimeUnit.SECONDS.toMillis(10), () -> pidFile.livePid().isEmpty(),
+            () -> name + " (pid " + pid.getAsLong() + ") survives SIGKILL: it hangs in the kernel");
         return true;
     }
 

@@ -60,10 +60,8 @@ public final class KeysBench extends ExchangeBench
         for (final int size : new TreeSet<>(options.sizes()))
         {
             final long eventSeq = fill(size);
-            if (!Await.until(Await.TIMEOUT_MS, () -> isAt(http, eventSeq)))
-            {
-                throw new CommandFailure("timed out waiting for the gateway to catch up");
-            }
+            Await.require(Await.TIMEOUT_MS, () -> isAt(http, eventSeq),
+                () -> "timed out waiting for the gateway to catch up");
             final int before = count;
             final long[] durationsNs = create(http);
             print("with %,d keys, a new key takes %.2f ms at the median, %.2f ms at p99, %.2f ms at most",

@@ -12,7 +12,6 @@ import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.json.Json;
 import picocli.CommandLine.Model.CommandSpec;
@@ -78,12 +77,9 @@ final class ClientsPreset extends Preset
         sinks.give("cql", "pause", "chaos clients");
         exchange.startBridge(QUICK_COMPILER);
         final int port = instance.settings().ports().bridge();
-        if (!Await.until(Await.TIMEOUT_MS, () -> "RUNNING".equals(
-            Json.asObject(StatusPageClient.get(port, "/status").fields().get("operations")).get("state"))))
-        {
-            throw new CommandFailure(
-                "the bridge is not consuming balance.operations; see " + instance.log(Instance.BRIDGE));
-        }
+        Await.require(Await.TIMEOUT_MS, () -> "RUNNING".equals(
+            Json.asObject(StatusPageClient.get(port, "/status").fields().get("operations")).get("state")),
+            () -> "the bridge is not consuming balance.operations; see " + instance.log(Instance.BRIDGE));
         sinks.give("kafka", "pause", "chaos clients");
     }
 }

@@ -147,15 +147,11 @@ final class SiteWorkload implements Workload
             topology.start(Instance.BRIDGE);
         }
         final long eventSeq = Json.number(topology.status(0).get("eventSeq"));
-        if (!Await.until(Await.TIMEOUT_MS, () -> topology.storedSeqs("journal")[0] >= eventSeq))
-        {
-            throw new CommandFailure("the bridge does not follow the nodes; see " + instance.log(Instance.BRIDGE));
-        }
+        Await.require(Await.TIMEOUT_MS, () -> topology.storedSeqs("journal")[0] >= eventSeq,
+            () -> "the bridge does not follow the nodes; see " + instance.log(Instance.BRIDGE));
         final Readiness standby = new ExchangeParts(SourceTree.find(), instance).standby().readiness();
-        if (!Await.until(Await.TIMEOUT_MS, () -> standby.reasonNotReady().isEmpty()))
-        {
-            throw new CommandFailure("the standby is not ready: " + standby.reasonNotReady());
-        }
+        Await.require(Await.TIMEOUT_MS, () -> standby.reasonNotReady().isEmpty(),
+            () -> "the standby is not ready: " + standby.reasonNotReady());
     }
 
     /** One of the two orders meets the other, or an order that was resting. */

@@ -3,7 +3,6 @@ package io.lockstep.deploy.chaos;
 import io.lockstep.deploy.chaos.topology.Store;
 import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.json.Json;
 
@@ -34,11 +33,8 @@ final class StoreChecker
         final long head = Topology.NODES.stream().map(topology::status)
             .mapToLong((status) -> Json.number(status.get("eventSeq"))).max().orElseThrow();
         final Supplier<long[]> stored = () -> topology.storedSeqs(Store.KAFKA.sink(), Store.DATABASE.sink());
-        if (!Await.until(Await.TIMEOUT_MS, () -> head > 0 && LongStream.of(stored.get()).allMatch((at) -> at >= head)))
-        {
-            throw new CommandFailure(
-                "Kafka and the database are at " + Arrays.toString(stored.get()) + ", not at eventSeq " + head);
-        }
+        Await.require(Await.TIMEOUT_MS, () -> head > 0 && LongStream.of(stored.get()).allMatch((at) -> at >= head),
+            () -> "Kafka and the database are at " + Arrays.toString(stored.get()) + ", not at eventSeq " + head);
         List<String> lines = topology.verify();
         for (int i = 1; i < MAX_TRIES && VerifierFindings.isUnread(lines); i++)
         {

@@ -134,10 +134,7 @@ final class TrafficGenerator implements AutoCloseable
     void finish()
     {
         isFinishing = true;
-        if (!Await.until(FINISH_TIMEOUT_MS, () -> !thread.isAlive()))
-        {
-            throw new CommandFailure("timed out waiting for the last responses");
-        }
+        Await.require(FINISH_TIMEOUT_MS, () -> !thread.isAlive(), () -> "timed out waiting for the last responses");
         meter();
     }
 

@@ -257,10 +257,8 @@ final class AccountClient
     /** Retries until the request succeeds. The action must be idempotent. */
     void insist(final RequestKind kind, final Action action)
     {
-        if (!Await.until(Await.TIMEOUT_MS, () -> await(send(request(kind, Request.Target.NONE, action))).isSuccess()))
-        {
-            throw new CommandFailure(action + " does not succeed");
-        }
+        Await.require(Await.TIMEOUT_MS, () -> await(send(request(kind, Request.Target.NONE, action))).isSuccess(),
+            () -> action + " does not succeed");
     }
 
     /** Sends a request whose timestamp is too far ahead for both the gateway and the cluster. */

@@ -3,7 +3,6 @@ package io.lockstep.deploy.checker;
 import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
 import org.agrona.CloseHelper;
 
@@ -104,10 +103,8 @@ final class ClientPool implements AutoCloseable
     {
         for (final ApiKey key : keys.values())
         {
-            if (!Await.until(Transport.TIMEOUT_MS, () -> 200 == api.signed(key, "GET", "/api/v3/account").code()))
-            {
-                throw new CommandFailure("a gateway does not accept a key that was made at the first");
-            }
+            Await.require(Transport.TIMEOUT_MS, () -> 200 == api.signed(key, "GET", "/api/v3/account").code(),
+                () -> "a gateway does not accept a key that was made at the first");
         }
     }
 
@@ -172,10 +169,8 @@ final class ClientPool implements AutoCloseable
         awaitThreads();
         inParallel((i) ->
         {
-            if (!Await.until(Transport.TIMEOUT_MS, sockets.get(i)::connect))
-            {
-                throw new CommandFailure("client " + i + " cannot subscribe to its account's stream");
-            }
+            Await.require(Transport.TIMEOUT_MS, sockets.get(i)::connect,
+                () -> "client " + i + " cannot subscribe to its account's stream");
             Optional.ofNullable(fixClients.get(i)).ifPresent((fix) -> fix.finish(scenarios.get(i)::markLastOrder));
             sockets.get(i).finish(scenarios.get(i).markEnd());
         });
@@ -192,10 +187,8 @@ final class ClientPool implements AutoCloseable
 
     private void awaitThreads()
     {
-        if (!Await.until(Await.TIMEOUT_MS, () -> threads.stream().noneMatch(Thread::isAlive)))
-        {
-            throw new CommandFailure("timed out waiting for the client threads to finish");
-        }
+        Await.require(Await.TIMEOUT_MS, () -> threads.stream().noneMatch(Thread::isAlive),
+            () -> "timed out waiting for the client threads to finish");
     }
 
     @Override

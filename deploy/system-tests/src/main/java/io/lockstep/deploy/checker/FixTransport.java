@@ -2,7 +2,6 @@ package io.lockstep.deploy.checker;
 
 import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.ClientTls;
 
@@ -66,10 +65,7 @@ final class FixTransport implements Transport
      */
     void finish(final Supplier<String> lastOrder)
     {
-        if (!Await.until(TIMEOUT_MS, this::connect))
-        {
-            throw new CommandFailure("account " + accountId + " cannot log on over FIX");
-        }
+        Await.require(TIMEOUT_MS, this::connect, () -> "account " + accountId + " cannot log on over FIX");
         final String id = lastOrder.get();
         orderEntry.finish(id);
         dropCopy.finish(id);

@@ -154,10 +154,7 @@ final class KeyRevoker implements AutoCloseable
     List<Violation> finish()
     {
         isStopped = true;
-        if (!Await.until(Await.TIMEOUT_MS, () -> !thread.isAlive()))
-        {
-            throw new CommandFailure("timed out waiting for the last revocation");
-        }
+        Await.require(Await.TIMEOUT_MS, () -> !thread.isAlive(), () -> "timed out waiting for the last revocation");
         gateways.forEach((gateway) -> revoked.forEach((key) -> requireRefused(gateway, key)));
         if (findings.isEmpty() && !(haveAccepted.containsAll(gateways) && haveRejected.containsAll(gateways)))
         {

@@ -4,7 +4,6 @@ import io.lockstep.client.InstrumentRequest;
 import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
@@ -81,11 +80,9 @@ public record Markets(int round)
         query.addAll(hasBinanceRule ? List.of("clientOrderIdRule", "BINANCE") : List.of());
         final AtomicReference<GatewayJsonClient.Reply> reply = new AtomicReference<>();
         // Retry: the gateway's read model may not contain the account yet.
-        if (!Await.until(Transport.TIMEOUT_MS, () -> 200 == reply.updateAndGet(
-            (last) -> api.signed(admin, "POST", "/api/v1/admin/api-keys", query.toArray(String[]::new))).code()))
-        {
-            throw new CommandFailure("no API key for account " + accountId + ": " + reply.get());
-        }
+        Await.require(Transport.TIMEOUT_MS, () -> 200 == reply.updateAndGet(
+            (last) -> api.signed(admin, "POST", "/api/v1/admin/api-keys", query.toArray(String[]::new))).code(),
+            () -> "no API key for account " + accountId + ": " + reply.get());
         return new ApiKey(reply.get().json().get("apiKey").toString(), reply.get().json().get("secret").toString());
     }
 

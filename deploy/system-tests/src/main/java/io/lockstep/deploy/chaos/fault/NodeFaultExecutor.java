@@ -4,7 +4,6 @@ import io.lockstep.deploy.chaos.topology.TestClocks;
 import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.json.Json;
 
@@ -148,10 +147,7 @@ final class NodeFaultExecutor
     private void stop(final int node)
     {
         topology.stop(name(node));
-        if (!Await.until(Await.TIMEOUT_MS, () -> !topology.isRunning(name(node))))
-        {
-            throw new CommandFailure(name(node) + " does not stop");
-        }
+        Await.require(Await.TIMEOUT_MS, () -> !topology.isRunning(name(node)), () -> name(node) + " does not stop");
         stayAway(List.of(node));
     }
 
@@ -197,10 +193,8 @@ final class NodeFaultExecutor
         topology.network().dropPackets(follower, List.of(leader), 100);
         RecoveryMonitor.pause(LAG_MS);
         final int third = others(leader).stream().filter((node) -> node != follower).findFirst().orElseThrow();
-        if (!Await.until(STARTS_WITHIN_MS, () -> logPosition(follower) < logPosition(third)))
-        {
-            throw new CommandFailure(name(follower) + " does not lag, although it gets no packet from the leader");
-        }
+        Await.require(STARTS_WITHIN_MS, () -> logPosition(follower) < logPosition(third),
+            () -> name(follower) + " does not lag, although it gets no packet from the leader");
         topology.cutPower(List.of(leader));
         topology.network().heal(List.of(follower));
         stayAway(List.of(leader));

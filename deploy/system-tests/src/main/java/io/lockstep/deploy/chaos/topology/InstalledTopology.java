@@ -188,10 +188,8 @@ public final class InstalledTopology extends Topology
             final List<Optional<ProcessHandle>> before = mainProcesses(next);
             join(hosts.get(next));
             ReleaseInstaller.removeFirewall(hosts.get(next));
-            if (!Await.until(Await.TIMEOUT_MS, () -> Collections.disjoint(before, mainProcesses(next))))
-            {
-                throw new CommandFailure("the bundle of " + next + " left a process of the release running");
-            }
+            Await.require(Await.TIMEOUT_MS, () -> Collections.disjoint(before, mainProcesses(next)),
+                () -> "the bundle of " + next + " left a process of the release running");
             awaitRecovery.run();
             progress.say(next + " is upgraded");
         }

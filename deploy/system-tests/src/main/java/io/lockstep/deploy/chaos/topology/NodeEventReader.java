@@ -40,10 +40,8 @@ public final class NodeEventReader
             .chainId(endpoints.chainId())
             .handler((buffer, offset, length, eventSeq, position, hash) -> handler.accept(event.wrap(buffer, offset)))))
         {
-            if (!Await.until(Await.TIMEOUT_MS, () -> pollTo(tail, toSeq)))
-            {
-                throw new CommandFailure(archives + " served events up to " + tail.eventSeq() + ", expected " + toSeq);
-            }
+            Await.require(Await.TIMEOUT_MS, () -> pollTo(tail, toSeq),
+                () -> archives + " served events up to " + tail.eventSeq() + ", expected " + toSeq);
             checkpoint = tail.checkpoint();
             return checkpoint;
         }

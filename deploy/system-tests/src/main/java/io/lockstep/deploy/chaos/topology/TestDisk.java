@@ -58,11 +58,9 @@ public final class TestDisk
     /** Waits until the kernel has let go of an image whose mount namespace has ended. */
     void awaitDetached()
     {
-        if (!Await.until(Await.TIMEOUT_MS,
-            () -> commands.output("losetup", List.of("losetup", "-j", image.toString())).isEmpty()))
-        {
-            throw new CommandFailure(image + " is still mounted");
-        }
+        Await.require(Await.TIMEOUT_MS,
+            () -> commands.output("losetup", List.of("losetup", "-j", image.toString())).isEmpty(),
+            () -> image + " is still mounted");
     }
 
     /** Discards all writes that were not fsynced. The disk must then be mounted again. */
