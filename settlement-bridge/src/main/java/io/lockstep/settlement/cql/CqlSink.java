@@ -217,13 +217,6 @@ public final class CqlSink implements EventSink
         }
     }
 
-    /** Returns the position up to which all rows are acknowledged. */
-    public static SinkPosition position(final CqlSession session, final String keyspace)
-    {
-        return StoreProgress.position(PagedRowReader.one(session, SimpleStatement.newInstance(
-            "SELECT * FROM " + keyspace + ".settlement_progress WHERE id = ?", MAIN).setIdempotent(true)));
-    }
-
     @Override
     public long batchIntervalNs()
     {

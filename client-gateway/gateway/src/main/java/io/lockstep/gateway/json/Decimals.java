@@ -87,18 +87,10 @@ public final class Decimals
         return mantissa;
     }
 
-    /** Appends a mantissa with exactly {@code scale} decimal places, 0 to 18. */
-    public static void append(final StringBuilder target, final long mantissa, final int scale)
-    {
-        io.lockstep.client.event.Decimals.append(target, mantissa, scale);
-    }
-
     /** Formats a mantissa with exactly {@code scale} decimal places, 0 to 18. */
     public static String toText(final long mantissa, final int scale)
     {
-        final StringBuilder target = new StringBuilder(24);
-        append(target, mantissa, scale);
-        return target.toString();
+        return io.lockstep.client.event.Decimals.format(mantissa, scale);
     }
 
     /** Formats a mantissa that may exceed a {@code long}. */

@@ -11,7 +11,6 @@ import java.util.List;
  */
 final class ControlSteps
 {
-    private final DemoContext world;
     private final CheckReporter checks;
     private final DemoClient market;
     private final DemoTrader ann;
@@ -20,7 +19,6 @@ final class ControlSteps
 
     ControlSteps(final DemoContext world)
     {
-        this.world = world;
         this.checks = world.checks();
         this.market = world.market();
         this.ann = new DemoTrader(world, DemoClient.ANN);
