@@ -34,12 +34,12 @@ final class ExpectedOrders
         "cum_quantity", "cum_quote_amount", "leaves_quantity"};
 
     private final ExpectedTables tables;
-    private final Long2ObjectHashMap<OrderState> books;
+    private final Long2ObjectHashMap<ReplayedOrder> books;
 
     /** The order whose row has begun with its options, one event before the order itself; or 0. */
     private long announcedOrderId;
 
-    ExpectedOrders(final ExpectedTables tables, final Long2ObjectHashMap<OrderState> books)
+    ExpectedOrders(final ExpectedTables tables, final Long2ObjectHashMap<ReplayedOrder> books)
     {
         this.tables = tables;
         this.books = books;
@@ -58,7 +58,7 @@ final class ExpectedOrders
     private ExpectedRow order(final long orderId)
     {
         final ExpectedRow row = tables.updated(Table.ORDERS, orderId).set("updated_at_ns", tables.timeNs());
-        final OrderState state = books.get(orderId);
+        final ReplayedOrder state = books.get(orderId);
         return null == state ? row : row
             .set("user_id", state.accountId).set("instrument_id", state.instrumentId)
             .set("side", state.side).set("order_type", state.orderType)

@@ -47,7 +47,7 @@ final class OrderModel
     private final Check triggers = new Check("triggers");
     private final Check sequences = new Check("account sequences");
     private final Long2LongHashMap accountSeqs = new Long2LongHashMap(0);
-    private final Long2ObjectHashMap<OrderState> orders = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<ReplayedOrder> orders = new Long2ObjectHashMap<>();
     private long listId;
     private int listOrderCount;
     private ContingencyType listType;
@@ -99,11 +99,11 @@ final class OrderModel
     {
         final long orderId = order.orderId();
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(order.instrumentId());
-        final OrderState state = new OrderState(order, null == instrument ? 0 :
+        final ReplayedOrder state = new ReplayedOrder(order, null == instrument ? 0 :
             Side.BUY == order.side() ? instrument.quoteAssetId : instrument.baseAssetId);
         state.workingOrderId = listId;
         state.isPegged = orderId == peggedOrderId;
-        final OrderState working = orders.get(listId);
+        final ReplayedOrder working = orders.get(listId);
         if (null != working && (ContingencyType.OPO == listType || ContingencyType.OPOCO == listType))
         {
             state.proceeds = 0;
@@ -116,9 +116,9 @@ final class OrderModel
     }
 
     /** Checks the activation of a pending order. */
-    private void place(final long orderId, final OrderState pending, final OrderState state)
+    private void place(final long orderId, final ReplayedOrder pending, final ReplayedOrder state)
     {
-        final OrderState working = orders.get(pending.workingOrderId);
+        final ReplayedOrder working = orders.get(pending.workingOrderId);
         fills.require(
             (null == working || OrderStatus.FILLED == working.status) && pending.accountId == state.accountId &&
             (pending.price == state.price || pending.isPegged) && 0 == pending.reserved &&
@@ -129,7 +129,7 @@ final class OrderModel
         orders.remove(orderId);
     }
 
-    private boolean isPaid(final OrderState state, final long proceeds)
+    private boolean isPaid(final ReplayedOrder state, final long proceeds)
     {
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);
         return null != instrument &&
@@ -145,7 +145,7 @@ final class OrderModel
 
     void pegged(final OrderPeggedDecoder order)
     {
-        final OrderState state = orders.get(order.orderId());
+        final ReplayedOrder state = orders.get(order.orderId());
         triggers.require(
             null != state && state.isPegged && !state.hasPrice() && OrderStatus.PENDING_TRIGGER == state.status,
             () -> "order " + order.orderId() + " got a pegged price, but is not a pegged stop without one");
@@ -157,8 +157,8 @@ final class OrderModel
 
     void prevented(final SelfTradePreventedDecoder match)
     {
-        final OrderState taker = orders.get(match.takerOrderId());
-        final OrderState maker = orders.get(match.makerOrderId());
+        final ReplayedOrder taker = orders.get(match.takerOrderId());
+        final ReplayedOrder maker = orders.get(match.makerOrderId());
         fills.require(
             null != taker && null != maker && taker.isWorking() && maker.isWorking() && taker.side != maker.side &&
             taker.accountId == match.accountId() && maker.accountId == match.accountId() &&
@@ -169,7 +169,7 @@ final class OrderModel
 
     void cancelRequested(final CancelRequestedDecoder order)
     {
-        final OrderState state = orders.get(order.orderId());
+        final ReplayedOrder state = orders.get(order.orderId());
         fills.require(null != state && state.isOpen() && state.accountId == order.accountId(),
             () -> "order " + order.orderId() + " is to be cancelled, but is not an open order of account " +
             order.accountId());
@@ -223,7 +223,7 @@ final class OrderModel
     /** A trailing stop triggers on a retracement of the price, not at its stop price. */
     void following(final OrderFollowingDecoder order)
     {
-        final OrderState state = orders.get(order.orderId());
+        final ReplayedOrder state = orders.get(order.orderId());
         triggers.require(
             null != state && OrderStatus.PENDING_TRIGGER == state.status && order.trailingDelta() > 0 &&
             (0 == state.trailingDelta || state.trailingDelta == order.trailingDelta()),
@@ -248,7 +248,7 @@ final class OrderModel
     void raised(final OrderHoldRaisedDecoder order)
     {
         final long orderId = order.orderId();
-        final OrderState state = orders.get(orderId);
+        final ReplayedOrder state = orders.get(orderId);
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(order.instrumentId());
         if (null == state || null == instrument)
         {
@@ -272,10 +272,10 @@ final class OrderModel
 
     void accepted(final EventView event, final OrderAcceptedDecoder order)
     {
-        final OrderState state = new OrderState(order);
+        final ReplayedOrder state = new ReplayedOrder(order);
         final long orderId = order.orderId();
         final long amount = order.holdAmount();
-        final OrderState before = orders.get(orderId);
+        final ReplayedOrder before = orders.get(orderId);
         if (null != before && OrderStatus.PENDING_NEW == before.status)
         {
             place(orderId, before, state);
@@ -295,7 +295,7 @@ final class OrderModel
         report(event, state, order.accountSeq());
     }
 
-    private void add(final long orderId, final OrderState state)
+    private void add(final long orderId, final ReplayedOrder state)
     {
         fills.require(null == orders.put(orderId, state), () -> "order " + orderId + " was accepted twice");
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);
@@ -305,7 +305,7 @@ final class OrderModel
             return;
         }
         final BigInteger needed = expectedHold(instrument, state);
-        final OrderState sharer = orders.get(state.sharesWith);
+        final ReplayedOrder sharer = orders.get(state.sharesWith);
         final BigInteger expected = null == needed ? null : lessShared(needed, state);
         final boolean mayTrail = null != expected && Side.BUY == state.side && state.isConditional() &&
             !state.hasPrice() && BigInteger.valueOf(state.reserved).compareTo(expected) > 0;
@@ -318,14 +318,14 @@ final class OrderModel
             (null == expected ? "" : " instead of " + expected));
     }
 
-    private BigInteger lessShared(final BigInteger needed, final OrderState state)
+    private BigInteger lessShared(final BigInteger needed, final ReplayedOrder state)
     {
-        final OrderState sharer = orders.get(state.sharesWith);
+        final ReplayedOrder sharer = orders.get(state.sharesWith);
         return null == sharer ? needed : needed.subtract(BigInteger.valueOf(sharer.reserved)).max(BigInteger.ZERO);
     }
 
     /** Returns the hold that docs/trading/money.md specifies, or null if it depends on the book. */
-    private BigInteger expectedHold(final ReferenceDataModel.InstrumentState instrument, final OrderState order)
+    private BigInteger expectedHold(final ReferenceDataModel.InstrumentState instrument, final ReplayedOrder order)
     {
         if (order.hasPrice())
         {
@@ -357,7 +357,7 @@ final class OrderModel
 
     /** Returns the hold that a quantity of a limit order needs. */
     private BigInteger reserved(
-        final ReferenceDataModel.InstrumentState instrument, final OrderState order, final long quantity)
+        final ReferenceDataModel.InstrumentState instrument, final ReplayedOrder order, final long quantity)
     {
         return Side.BUY == order.side ? reference.quoteAmount(instrument, order.price, quantity) :
             reference.baseAmount(instrument, quantity);
@@ -371,7 +371,7 @@ final class OrderModel
     void triggered(final EventView event, final OrderTriggeredDecoder order)
     {
         final long orderId = order.orderId();
-        final OrderState state = orders.get(orderId);
+        final ReplayedOrder state = orders.get(orderId);
         if (null == state)
         {
             triggers.fail("order " + orderId + " was triggered but never accepted");
@@ -393,7 +393,7 @@ final class OrderModel
     void reduced(final EventView event, final OrderReducedDecoder order)
     {
         final long orderId = order.orderId();
-        final OrderState state = orders.get(orderId);
+        final ReplayedOrder state = orders.get(orderId);
         if (null == state)
         {
             fills.fail("order " + orderId + " was reduced but never accepted");
@@ -427,7 +427,7 @@ final class OrderModel
      * Checks the amount by which a limit order's hold shrinks when a part of its quantity is reduced or filled. For a
      * fill, that is the amount spent plus any refund.
      */
-    private void checkRelease(final long orderId, final OrderState state, final long quantity, final long amount)
+    private void checkRelease(final long orderId, final ReplayedOrder state, final long quantity, final long amount)
     {
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);
         if (state.hasPrice() && null != instrument)
@@ -439,7 +439,7 @@ final class OrderModel
     }
 
     /** Checks that the hold of an amended order outside the book shrinks in proportion, or to what it can spend. */
-    private void checkShare(final long orderId, final OrderState state, final long quantity, final long amount)
+    private void checkShare(final long orderId, final ReplayedOrder state, final long quantity, final long amount)
     {
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(state.instrumentId);
         if (null == instrument || state.leavesQuantity <= 0 || quantity <= 0)
@@ -457,7 +457,7 @@ final class OrderModel
 
     void renamed(final OrderRenamedDecoder order)
     {
-        final OrderState state = orders.get(order.orderId());
+        final ReplayedOrder state = orders.get(order.orderId());
         fills.require(null != state && state.isOpen() && state.accountId == order.accountId() &&
             state.instrumentId == order.instrumentId(),
             () -> "order " + order.orderId() + " was renamed, but is not an open order of account " +
@@ -467,7 +467,7 @@ final class OrderModel
     void moved(final EventView event, final OrderMovedDecoder order)
     {
         final long orderId = order.orderId();
-        final OrderState state = orders.get(orderId);
+        final ReplayedOrder state = orders.get(orderId);
         final ReferenceDataModel.InstrumentState instrument = reference.instrument(order.instrumentId());
         if (null == state || null == instrument)
         {
@@ -495,13 +495,13 @@ final class OrderModel
     void replaced(final EventView event, final OrderReplacedDecoder order)
     {
         final long oldOrderId = order.replacedOrderId();
-        final OrderState old = orders.get(oldOrderId);
+        final ReplayedOrder old = orders.get(oldOrderId);
         if (null == old)
         {
             fills.fail("order " + oldOrderId + " was replaced but never accepted");
             return;
         }
-        final OrderState state = new OrderState(order);
+        final ReplayedOrder state = new ReplayedOrder(order);
         fills.require(old.isWorking() && old.side == state.side && old.accountId == state.accountId &&
             old.instrumentId == state.instrumentId && old.price == order.replacedPrice() &&
             old.leavesQuantity == order.replacedLeavesQuantity(),
@@ -523,7 +523,7 @@ final class OrderModel
     void closed(final EventView event, final OrderClosedDecoder order)
     {
         final long orderId = order.orderId();
-        final OrderState state = orders.get(orderId);
+        final ReplayedOrder state = orders.get(orderId);
         if (null == state)
         {
             fills.fail("order " + orderId + " was closed but never accepted");
@@ -547,7 +547,7 @@ final class OrderModel
         report(event, state, order.accountSeq());
     }
 
-    private void requireAllReleased(final long orderId, final OrderState state)
+    private void requireAllReleased(final long orderId, final ReplayedOrder state)
     {
         fills.require(0 == state.reserved, () -> "order " + orderId + " is closed but still reserves " +
             state.reserved);
@@ -556,10 +556,10 @@ final class OrderModel
     void filled(final EventView event, final TradeDecoder trade, final long paid)
     {
         tradePrices.computeIfAbsent(trade.instrumentId(), (any) -> new HashSet<>()).add(trade.price());
-        final OrderState buyer = orders.get(trade.buyerOrderId());
+        final ReplayedOrder buyer = orders.get(trade.buyerOrderId());
         for (int i = 1; null != buyer && i <= buyer.paidOrderCount; i++)
         {
-            final OrderState pending = orders.get(trade.buyerOrderId() + i);
+            final ReplayedOrder pending = orders.get(trade.buyerOrderId() + i);
             if (null != pending)
             {
                 pending.proceeds += trade.baseAmount() - trade.buyerFee();
@@ -595,7 +595,7 @@ final class OrderModel
         final long paid,
         final long[] after)
     {
-        final OrderState state = orders.get(orderId);
+        final ReplayedOrder state = orders.get(orderId);
         if (null == state)
         {
             fills.fail("trade " + trade.tradeId() + " fills order " + orderId + " that was never accepted");
@@ -622,14 +622,14 @@ final class OrderModel
         report(event, state, accountSeq);
     }
 
-    private void release(final OrderState state, final long amount)
+    private void release(final ReplayedOrder state, final long amount)
     {
         state.reserved -= amount;
         ledger.reserve(state.accountId, state.holdAssetId, -amount);
     }
 
     /** Checks that an account's execution reports are numbered without gaps. */
-    private void report(final EventView event, final OrderState state, final long accountSeq)
+    private void report(final EventView event, final ReplayedOrder state, final long accountSeq)
     {
         final long before = accountSeqs.get(state.accountId);
         sequences.require(accountSeq == before + 1, () -> "event " + event.header().eventSeq() + " account " +
@@ -642,7 +642,7 @@ final class OrderModel
         return accountSeqs.get(accountId);
     }
 
-    Long2ObjectHashMap<OrderState> orders()
+    Long2ObjectHashMap<ReplayedOrder> orders()
     {
         return orders;
     }

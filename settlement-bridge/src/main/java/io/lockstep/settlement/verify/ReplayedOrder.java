@@ -10,7 +10,7 @@ import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 
 /** The verifier's state of one order. Absent numbers are {@link Fields#MISSING}. Single-threaded. */
-final class OrderState
+final class ReplayedOrder
 {
     final long accountId;
     final int instrumentId;
@@ -44,7 +44,7 @@ final class OrderState
     /** Null while the order is open, and if a fill closed it. */
     CloseReason reason;
 
-    OrderState(final OrderAcceptedDecoder order)
+    ReplayedOrder(final OrderAcceptedDecoder order)
     {
         accountId = order.accountId();
         instrumentId = order.instrumentId();
@@ -60,7 +60,7 @@ final class OrderState
         status = OrderTypes.acceptedStatus(orderType);
     }
 
-    OrderState(final OrderPendingDecoder order, final int holdAssetId)
+    ReplayedOrder(final OrderPendingDecoder order, final int holdAssetId)
     {
         accountId = order.accountId();
         instrumentId = order.instrumentId();
@@ -76,7 +76,7 @@ final class OrderState
         status = OrderStatus.PENDING_NEW;
     }
 
-    OrderState(final OrderReplacedDecoder order)
+    ReplayedOrder(final OrderReplacedDecoder order)
     {
         accountId = order.accountId();
         instrumentId = order.instrumentId();
