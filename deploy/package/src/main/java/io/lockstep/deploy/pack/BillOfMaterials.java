@@ -4,12 +4,11 @@ import io.lockstep.deploy.pack.Library.Licence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Date;
 import java.util.HexFormat;
+import io.lockstep.util.Digests;
 import org.cyclonedx.Version;
 import org.cyclonedx.exception.GeneratorException;
 import org.cyclonedx.generators.BomGeneratorFactory;
@@ -93,13 +92,6 @@ final class BillOfMaterials
 
     private static String sha256(final Path file) throws IOException
     {
-        try
-        {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
+        return HexFormat.of().formatHex(Digests.sha256().digest(Files.readAllBytes(file)));
     }
 }

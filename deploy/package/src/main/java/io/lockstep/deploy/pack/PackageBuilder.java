@@ -1,8 +1,8 @@
 package io.lockstep.deploy.pack;
 
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.util.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
@@ -61,13 +61,7 @@ public final class PackageBuilder
     /** Kafka's and Cassandra's modules have no jar of their own, only a class path. */
     private static boolean isServer(final Path root, final String module)
     {
-        try
-        {
-            return "pom".equals(XmlReader.text(XmlReader.read(root.resolve(module).resolve("pom.xml")), "packaging"));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        final Path pom = root.resolve(module).resolve("pom.xml");
+        return "pom".equals(XmlReader.text(UncheckedIo.get(() -> XmlReader.read(pom)), "packaging"));
     }
 }
