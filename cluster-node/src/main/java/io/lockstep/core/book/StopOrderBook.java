@@ -179,20 +179,21 @@ public final class StopOrderBook implements PriceListener
     {
         if (!due.isEmpty() || !reached.isEmpty())
         {
-            // A rising stop price of 0 is always reached, which makes the engine work off the queues.
+            // Every price is above 0, which makes the engine work off the queues.
             instrument.nearestStops(0, Long.MAX_VALUE);
             return;
         }
-        final long risingTicks = rising.isEmpty() ? Long.MAX_VALUE : rising.bestTicks();
+        final long belowRisingTicks = rising.isEmpty() ? Long.MAX_VALUE : rising.bestTicks() - 1;
         final long fallingTicks = falling.isEmpty() ? 0 : falling.bestTicks();
         if (null == trailingBuys)
         {
-            instrument.nearestStops(risingTicks, fallingTicks);
+            instrument.nearestStops(belowRisingTicks, fallingTicks);
         }
         else
         {
+            final boolean hasTrailingBuys = Order.NONE != trailingBuys.oldest();
             instrument.nearestStops(
-                Math.min(risingTicks, trailingBuys.nearestTicks()),
+                hasTrailingBuys ? Math.min(belowRisingTicks, trailingBuys.nearestTicks() - 1) : belowRisingTicks,
                 Math.max(fallingTicks, trailingSells.nearestTicks()));
         }
     }

@@ -39,7 +39,7 @@ public final class Instrument
     private boolean hasTraded;
     private long lowestBandTicks;
     private long highestBandTicks;
-    private long lowestRisingStopTicks = Long.MAX_VALUE;
+    private long belowRisingStopsTicks = Long.MAX_VALUE;
     private long highestFallingStopTicks;
     private PriceListener priceListener;
 
@@ -278,12 +278,13 @@ public final class Instrument
     /**
      * Caches the nearest stop prices for {@link #isStopReached}.
      *
-     * @param lowestRisingTicks lowest stop that triggers on a rise; Long.MAX_VALUE for none.
+     * @param belowRisingTicks highest price that reaches no rising stop. It is not the lowest such stop, because the
+     *        last price can be Long.MAX_VALUE, which would leave no value for "none".
      * @param highestFallingTicks highest stop that triggers on a fall; 0 for none.
      */
-    public void nearestStops(final long lowestRisingTicks, final long highestFallingTicks)
+    public void nearestStops(final long belowRisingTicks, final long highestFallingTicks)
     {
-        lowestRisingStopTicks = lowestRisingTicks;
+        belowRisingStopsTicks = belowRisingTicks;
         highestFallingStopTicks = highestFallingTicks;
     }
 
@@ -296,7 +297,7 @@ public final class Instrument
     public boolean isStopReached()
     {
         return hasTraded &&
-            (anchorPriceTicks >= lowestRisingStopTicks || anchorPriceTicks <= highestFallingStopTicks);
+            (anchorPriceTicks > belowRisingStopsTicks || anchorPriceTicks <= highestFallingStopTicks);
     }
 
     /** Records a trade price and centres the price band on it. */

@@ -2,6 +2,9 @@ package io.lockstep.core.scenario;
 
 import io.lockstep.core.order.OrderState;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -38,6 +41,38 @@ class InstrumentUpdateScenarioTest
             => STATUS #1 FILLED cum 2 for 40
             query 7 c
             => STATUS #3 NEW cum 0 for 0
+            """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldReachNoStopAtTheLargestPrice(final boolean hadTrailingStop)
+    {
+        final Scenario scenario = Scenario.simple().run(Scenario.FUNDS).run("""
+            place 8 a SELL LIMIT 1@5
+            => ACCEPTED #1 hold 1 of 1 (99/1 v2)
+            place 7 b BUY LIMIT 1@5
+            => ACCEPTED #2 hold 5 of 2 (995/5 v2)
+            => TRADE 1 #2 buys 1@5 of #1 fees 0,0 refund 0 leaves 0,0 buyer (995/0 v3)(101/0 v2) seller (99/0 v3)(1005/0 v2) revenue (-)(-)
+            """);
+        if (hadTrailingStop)
+        {
+            scenario.run("""
+                trail 1000 7 t BUY STOP_LOSS_LIMIT 1@9
+                => ACCEPTED #3 hold 9 of 2 (986/9 v4)
+                => FOLLOWING #3 by 1000 from 5
+                cancel 7 t
+                => CANCELED #3 USER_REQUEST leaves 1 release 9 (995/0 v5)
+                """);
+        }
+        scenario.run("""
+            update 1 minPrice:9223372036854775807 maxPrice:9223372036854775807
+            => UPDATED 1 tick 1 from 9223372036854775807 to 9223372036854775807, lot 1 from 1 to 1000000, last 9223372036854775807
+            status 1 POST_ONLY
+            => STATUS_CHANGED 1 TRADING to POST_ONLY
+            status 1 TRADING
+            => STATUS_CHANGED 1 POST_ONLY to TRADING
             """);
     }
 

@@ -151,7 +151,7 @@ final class Mutants
         add("best price forgets the next page", "book/BookSide.java",
             "null == page.higher ? NONE : ticks(page.higher,", "true ? NONE : ticks(page.higher,");
         add("stop triggers above and not at", "instrument/Instrument.java",
-            "anchorPriceTicks >= lowestRisingStopTicks", "anchorPriceTicks > lowestRisingStopTicks");
+            "anchorPriceTicks > belowRisingStopsTicks", "anchorPriceTicks - 1 > belowRisingStopsTicks");
         add("falling stops first", "book/StopOrderBook.java",
             "if (!rising.isEmpty() && rising.bestTicks() <= lastTicks)",
             "if (!rising.isEmpty() && rising.bestTicks() <= lastTicks && " +
