@@ -99,11 +99,20 @@ public final class KeyFileReconciler
         final List<KeyDigest> deleted = journal.digests().stream()
             .filter((digest) -> null == file.find(digest) && !journal.history(digest).isEmpty())
             .filter((digest) -> !isRevoked(replica.sealedKeys().find(digest))).toList();
-        if (deleted.size() > MAX_DELETED_KEYS ||
-            journal.digests().stream().allMatch((digest) -> null == file.find(digest)))
+        final List<KeyDigest> kept = journal.digests().stream().filter((digest) -> null != file.find(digest)).toList();
+        // Release 0.6.0's manual advised deleting all imported lines, and an operator may still do so.
+        final boolean hasLostAllTraders =
+            deleted.stream().filter(this::isTrader).count() > 1 && kept.stream().noneMatch(this::isTrader);
+        if (deleted.size() > MAX_DELETED_KEYS || kept.isEmpty() || hasLostAllTraders)
         {
             deleted.forEach(journal::recordDoubt);
         }
+    }
+
+    private boolean isTrader(final KeyDigest digest)
+    {
+        final SealedKey sealed = replica.sealedKeys().find(digest);
+        return null != sealed && ApiKey.NO_ACCOUNT != sealed.accountId();
     }
 
     private static boolean isRevoked(final SealedKey sealed)

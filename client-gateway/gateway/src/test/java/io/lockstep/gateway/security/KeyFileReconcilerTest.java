@@ -285,6 +285,16 @@ class KeyFileReconcilerTest
     }
 
     @ParameterizedTest
+    @CsvSource({"false, REVOKE", "true, REJECT"})
+    void shouldRevokeNothingIfSeveralTradersAreDeletedAndOnlyStaffIsLeft(final boolean isSeveral, final String action)
+        throws IOException
+    {
+        final String staff = "key.staff.secret=s\nkey.staff.permissions=ADMIN\n";
+        start(staff + linesOf("same") + (isSeveral ? OTHER : ""));
+        assertEquals(action, start(staff));
+    }
+
+    @ParameterizedTest
     @CsvSource({"100, REVOKE", "101, REJECT"})
     void shouldRevokeAtMostAHundredKeysAtOnce(final int deleted, final String action) throws IOException
     {
