@@ -46,6 +46,14 @@ public record OrderExtras(
         return null != whole ? whole : new OrderFieldValues().unpack(strategyId, packed);
     }
 
+    /** The fields as the APIs show them. Programs recognise an order of a chain by its tags, at every level. */
+    public OrderFieldValues shownFields()
+    {
+        final OrderFieldValues fields = fields();
+        return null != whole ? whole : fields.set(OrderField.STRATEGY_TYPE, fields.shortFormStrategyType())
+            .set(OrderField.STRATEGY_ID, strategyId);
+    }
+
     public PegPriceType pegPriceType()
     {
         return PegPriceType.get((short)fields().get(OrderField.PEG_PRICE_TYPE));

@@ -214,7 +214,7 @@ final class ExecutionReport
 
     private void writeOptions(final JsonGenerator json, final Instrument instrument) throws IOException
     {
-        final OrderFieldValues fields = extras.fields();
+        final OrderFieldValues fields = extras.shownFields();
         for (final OrderField field : OrderField.IN_STREAM)
         {
             if (fields.has(field))

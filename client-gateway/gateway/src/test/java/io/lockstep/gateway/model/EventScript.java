@@ -556,7 +556,6 @@ public final class EventScript
         return emit();
     }
 
-    /** An event that changes nothing. */
     /** Begins a command; its own event must follow. */
     public EventScript attributed(
         final long accountId, final int templateId, final String requestedBy, final String reason)

@@ -344,7 +344,7 @@ public final class OrderJsonWriter
     private static void options(final JsonWriter json, final OrderInfo order, final Instrument instrument)
     {
         final OrderExtras extras = order.extras();
-        final OrderFieldValues fields = extras.fields();
+        final OrderFieldValues fields = extras.shownFields();
         for (final OrderField field : OrderField.IN_JSON)
         {
             if (fields.has(field))

@@ -348,7 +348,7 @@ final class ReportWriter
 
     private static void addExtras(final FixWriter message, final OrderExtras extras)
     {
-        final OrderFieldValues fields = extras.fields();
+        final OrderFieldValues fields = extras.shownFields();
         for (final OrderField field : OrderField.IN_FIX)
         {
             if (fields.has(field))

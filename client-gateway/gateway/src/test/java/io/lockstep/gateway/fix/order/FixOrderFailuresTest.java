@@ -26,7 +26,6 @@ import static io.lockstep.gateway.fix.RawFixClient.frame;
 import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
 import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a FIX client is told, and what becomes of its orders, when a gateway or the cluster dies. */
@@ -149,7 +148,8 @@ class FixOrderFailuresTest
             seller.send("D", "11=t" + sell);
             client.next("8", "150=F", "14=4.000000");
             client.send("G", "11=c|41=b" + buy + 102).next("8", "150=5", "151=6.000000", "14=4.000000");
-            assertFalse(exchange.ok(BOB, "GET", "/api/v3/openOrders", "").contains("strategy"));
+            final String open = exchange.ok(BOB, "GET", "/api/v3/openOrders", "");
+            assertTrue(open.contains("\"strategyId\":4000000,\"strategyType\":-1000"), open);
         }
     }
 
