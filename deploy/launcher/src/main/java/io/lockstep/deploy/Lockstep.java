@@ -1,5 +1,6 @@
 package io.lockstep.deploy;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.admin.AdminCommand;
 import io.lockstep.deploy.command.audit.ArchiveCommand;
 import io.lockstep.deploy.command.audit.CqlCommand;
@@ -44,9 +45,6 @@ import io.lockstep.settings.SettingsException;
 import io.lockstep.tools.ToolException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -56,7 +54,6 @@ import java.util.Locale;
 /** Entry point of {@code deploy/lockstep COMMAND}. Exit codes: 0 success, 1 failure, 2 usage error. */
 @Command(
     name = "lockstep",
-    mixinStandardHelpOptions = true,
     version = "lockstep 0.7.0",
     description = "Runs a complete exchange on this machine: three Aeron Cluster nodes, a gateway, a settlement " +
         "bridge, Kafka and Cassandra.",
@@ -82,11 +79,8 @@ import java.util.Locale;
         DrillCommand.class, PromoteCommand.class, LossCommand.class, HaltCommand.class, ResumeCommand.class,
         RestoreCommand.class, CloseCommand.class, OpenCommand.class,
         BadDayCommand.class, ClusterCommand.class, PreflightCommand.class})
-public final class Lockstep implements Runnable
+public final class Lockstep extends BaseCommand implements Runnable
 {
-    @Spec
-    private CommandSpec spec;
-
     public static void main(final String[] arguments)
     {
         // Rendered configuration and command lines must not depend on the user's locale.
@@ -123,6 +117,6 @@ public final class Lockstep implements Runnable
     @Override
     public void run()
     {
-        throw new ParameterException(spec.commandLine(), "missing command");
+        throw usageError("missing command");
     }
 }

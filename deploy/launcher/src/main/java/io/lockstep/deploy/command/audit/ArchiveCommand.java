@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.audit;
 
-import io.lockstep.deploy.command.BridgeToolCommand;
+import io.lockstep.deploy.command.BridgeTools;
 import io.lockstep.deploy.command.InstanceOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +17,7 @@ public final class ArchiveCommand
             "if there is one, 2 if the folder or all nodes are unreadable.")
     int check(@Mixin final InstanceOption instanceOption)
     {
-        return BridgeToolCommand.run("io.lockstep.settlement.archive.ArchiveTool", "check",
-            BridgeToolCommand.configuration(instanceOption.instance()));
+        return BridgeTools.run("io.lockstep.settlement.archive.ArchiveTool", "check",
+            BridgeTools.configuration(instanceOption.instance()));
     }
 }

@@ -6,38 +6,27 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.ColumnDefinition;
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.TextTable;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.CqlSessions;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /** The {@code cql} command: executes one statement and prints the rows. */
 @Command(
     name = "cql",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Run one CQL statement and print its rows.",
     footer = {"", "Example: deploy/lockstep cql \"SELECT * FROM trading.settled_trades\""})
-public final class CqlCommand implements Callable<Integer>
+public final class CqlCommand extends InstanceCommand
 {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Parameters(paramLabel = "STATEMENT", description = "The statement, in quotes.")
     private String statement;
 
@@ -48,11 +37,11 @@ public final class CqlCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        final Instance instance = instanceOption.instance();
+        final Instance instance = instance();
         final int port = instance.settings().ports().cql();
         try (CqlSession session = CqlSessions.open(port))
         {
-            print(CqlSessions.await(session.executeAsync(statement)), spec.commandLine().getOut());
+            print(CqlSessions.await(session.executeAsync(statement)), out());
             return 0;
         }
         catch (final AllNodesFailedException ex)

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command.audit;
 
-import io.lockstep.deploy.command.BridgeToolCommand;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.BridgeTools;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.Command;
@@ -19,7 +19,6 @@ import java.util.List;
  */
 @Command(
     name = "export",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Export records into one file per UTC day. Each file gets a .proof file, which identifies the " +
         "recorded events that it was derived from.",
@@ -28,11 +27,8 @@ import java.util.List;
         "Examples:",
         "  deploy/lockstep export trades --from 2026-12-01 --to 2026-12-31 --out records",
         "  deploy/lockstep export check records/trades-2026-12-01.csv.proof"})
-public final class ExportCommand extends BridgeToolCommand
+public final class ExportCommand extends InstanceCommand
 {
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Mixin
     private CheckpointsOption checkpoints;
 
@@ -68,7 +64,7 @@ public final class ExportCommand extends BridgeToolCommand
     @Override
     public Integer call()
     {
-        final Instance instance = instanceOption.instance();
+        final Instance instance = instance();
         final String tool = "io.lockstep.settlement.export.ExportTool";
         if ("check".equals(what))
         {
@@ -76,14 +72,16 @@ public final class ExportCommand extends BridgeToolCommand
             {
                 throw new CommandFailure("check: FILE is missing; pass a .proof file");
             }
-            return run(tool, checkpoints.before(what, configuration(instance), proof.toAbsolutePath().toString()));
+            return BridgeTools.run(tool,
+                checkpoints.before(what, BridgeTools.configuration(instance), proof.toAbsolutePath().toString()));
         }
         if (!what.matches("trades|order-records|order-book|changes"))
         {
             throw new CommandFailure("WHAT: must be trades, order-records, order-book, changes or check, not " + what);
         }
         final LocalDate first = null == from ? LocalDate.now(ZoneOffset.UTC) : from;
-        return run(tool, checkpoints.before(what, configuration(instance), out.toAbsolutePath().toString(),
-            first.toString(), (null == to ? first : to).toString(), mic, lei, String.join(",", dtis)));
+        return BridgeTools.run(tool, checkpoints.before(what, BridgeTools.configuration(instance),
+            out.toAbsolutePath().toString(), first.toString(), (null == to ? first : to).toString(), mic, lei,
+            String.join(",", dtis)));
     }
 }

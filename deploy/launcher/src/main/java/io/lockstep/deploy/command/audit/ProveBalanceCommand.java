@@ -1,11 +1,12 @@
 package io.lockstep.deploy.command.audit;
 
-import io.lockstep.deploy.command.BridgeToolCommand;
+import io.lockstep.deploy.command.BridgeTools;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 
 /** The {@code prove-balance} command: writes one customer's inclusion proof for a proof of liabilities. */
 @Command(
@@ -13,7 +14,7 @@ import java.nio.file.Path;
     mixinStandardHelpOptions = true,
     description = "Write a customer's inclusion proof, which shows that their balances are part of the published " +
         "liabilities. It reveals no other customer's balance.")
-public final class ProveBalanceCommand extends BridgeToolCommand
+public final class ProveBalanceCommand implements Callable<Integer>
 {
     static final String TOOL = "io.lockstep.settlement.liabilities.LiabilityTool";
 
@@ -31,7 +32,7 @@ public final class ProveBalanceCommand extends BridgeToolCommand
     public Integer call()
     {
         final Path file = null == out ? Path.of("balance-" + accountId + ".json") : out;
-        return run(TOOL, "balance", from.toAbsolutePath().toString(), Long.toString(accountId),
+        return BridgeTools.run(TOOL, "balance", from.toAbsolutePath().toString(), Long.toString(accountId),
             file.toAbsolutePath().toString());
     }
 }

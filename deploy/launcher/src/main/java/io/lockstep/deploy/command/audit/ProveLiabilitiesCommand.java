@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command.audit;
 
-import io.lockstep.deploy.command.BridgeToolCommand;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.BridgeTools;
+import io.lockstep.deploy.command.InstanceCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -11,14 +11,10 @@ import java.nio.file.Path;
 /** The {@code prove-liabilities} command: builds the Merkle sum tree of all customer balances. */
 @Command(
     name = "prove-liabilities",
-    mixinStandardHelpOptions = true,
     description = "Build a Merkle sum tree of all balances, in which each customer can verify their own. Publish " +
         "liabilities.json, and keep balances.private.csv secret.")
-public final class ProveLiabilitiesCommand extends BridgeToolCommand
+public final class ProveLiabilitiesCommand extends InstanceCommand
 {
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Mixin
     private CheckpointsOption checkpoints;
 
@@ -32,9 +28,9 @@ public final class ProveLiabilitiesCommand extends BridgeToolCommand
     @Override
     public Integer call()
     {
-        final String configuration = configuration(instanceOption.instance());
+        final String configuration = BridgeTools.configuration(instance());
         final String directory = out.toAbsolutePath().toString();
-        return run(ProveBalanceCommand.TOOL, null == lastEventSeq ?
+        return BridgeTools.run(ProveBalanceCommand.TOOL, null == lastEventSeq ?
             checkpoints.before("prove", configuration, directory) :
             checkpoints.before("prove", configuration, directory, "--at-event", lastEventSeq.toString()));
     }

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.audit;
 
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.TopicReader;
 import io.lockstep.deploy.process.CommandFailure;
@@ -8,31 +8,20 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 
 /** The {@code topic} command: prints the records of a Kafka topic. */
 @Command(
     name = "topic",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Print records of a Kafka topic: offset, key, headers, value. Text is printed unchanged, binary " +
         "values as a decoded SBE header and hex.",
     footer = {"", "Example: deploy/lockstep topic balance.events --count 5"})
-public final class TopicCommand implements Callable<Integer>
+public final class TopicCommand extends InstanceCommand
 {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Parameters(paramLabel = "NAME", description = "Topic, such as engine.outputs or balance.events.")
     private String topic;
 
@@ -48,9 +37,9 @@ public final class TopicCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        final Instance instance = instanceOption.instance();
+        final Instance instance = instance();
         final int port = instance.settings().ports().kafka();
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         try (TopicReader reader = new TopicReader(port))
         {
             final int printed = reader.read(topic, fromOffset, count, (record) -> print(record, out));

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command.audit;
 
-import io.lockstep.deploy.command.BridgeToolCommand;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.BridgeTools;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
@@ -13,7 +13,6 @@ import picocli.CommandLine.Option;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -23,16 +22,12 @@ import java.util.stream.Collectors;
  */
 @Command(
     name = "verify",
-    mixinStandardHelpOptions = true,
     description = "Verify the nodes' events, Kafka and the database against each other: no gaps, an intact hash " +
         "chain, conservation of funds, and every column and record. Exit code 1 on a difference or a missing node, 2 " +
         "if a store or all nodes are unreadable.")
-public final class VerifyCommand implements Callable<Integer>
+public final class VerifyCommand extends InstanceCommand
 {
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(24);
-
-    @Mixin
-    private InstanceOption instanceOption;
 
     @Mixin
     private CheckpointsOption checkpoints;
@@ -58,10 +53,10 @@ public final class VerifyCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        final Instance instance = instanceOption.instance();
+        final Instance instance = instance();
         instance.settings();
         // Fails if the bridge never ran.
-        BridgeToolCommand.configuration(instance);
+        BridgeTools.configuration(instance);
         final ExchangeParts parts = new ExchangeParts(SourceTree.find(), instance);
         return Foreground.run("verify", new ProcessBuilder(parts.verifyCommand(options()))
             .directory(instance.dir().toFile())

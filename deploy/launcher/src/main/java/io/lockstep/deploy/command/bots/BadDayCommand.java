@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.bots;
 
 import io.lockstep.deploy.cluster.GatewayJsonClient;
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
@@ -9,9 +10,7 @@ import io.lockstep.tools.ApiKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -23,17 +22,13 @@ import java.util.Map;
 /** The {@code bad-day} command: has the gateway inject faults for one API key, and prints its report. */
 @Command(
     name = "bad-day",
-    mixinStandardHelpOptions = true,
     description = "Inject faults for one API key, and report what its bot did wrong. It needs up --testing.")
-public final class BadDayCommand
+public final class BadDayCommand extends BaseCommand
 {
     private static final String PATH = "/api/v1/admin/bad-days";
     private static final String KEY_HELP = "The bot's API key, or its key file.";
     private static final String OPTIONAL_KEY_HELP = KEY_HELP + " Needed if several keys have had a bad day.";
     private static final int NOT_TESTING = 403;
-
-    @Spec
-    private CommandSpec spec;
 
     @Command(name = "start", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Start a bad day. It replaces the report of the key's last one.",
@@ -61,7 +56,7 @@ public final class BadDayCommand
         final Instance instance = instanceOption.instance();
         final Map<String, Object> day = call(instance, "POST",
             "apiKey", nameOf(key), "seed", seed, "faults", faults, "maxSeconds", maxSeconds, "keyless", keyless);
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         new BadDayPrinter(day, out).printPlan();
         out.println("next      run the bot, then: " + instance.command("bad-day end"));
         out.flush();
@@ -76,7 +71,7 @@ public final class BadDayCommand
     {
         final Instance instance = instanceOption.instance();
         final Map<String, Object> day = call(instance, "DELETE", "apiKey", nameOf(key));
-        spec.commandLine().getOut().println("the bad day of account " + day.get("accountId") +
+        out().println("the bad day of account " + day.get("accountId") +
             " has ended; see what the bot did: " + instance.command("bad-day report"));
         return ExitCode.OK;
     }
@@ -98,10 +93,10 @@ public final class BadDayCommand
         }
         catch (final CommandFailure ex)
         {
-            spec.commandLine().getErr().println("lockstep: " + ex.getMessage());
+            err().println("lockstep: " + ex.getMessage());
             return BadDayPrinter.NO_VERDICT;
         }
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final BadDayPrinter printer = new BadDayPrinter(report, out);
         if (isJson)
         {

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.bots;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.command.PortOptions;
 import io.lockstep.deploy.command.run.UpCommand;
@@ -20,11 +21,8 @@ import io.lockstep.market.FileReplay;
 import io.lockstep.market.file.ReadOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -39,7 +37,6 @@ import java.util.concurrent.TimeUnit;
  */
 @Command(
     name = "play",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Make the markets follow your files of trades or candles. It checks the files, starts the nodes " +
         "and the gateway if they are not running, and takes the place of the market simulator.",
@@ -48,15 +45,12 @@ import java.util.concurrent.TimeUnit;
         "The exchange keeps running afterwards. See docs/bots/replay.md for the formats. For example:",
         "  deploy/lockstep play BTCUSDT-aggTrades-2025-01-31.zip",
         "  deploy/lockstep play --speed 60 --symbol ETH/USDT candles.csv"})
-public final class PlayCommand implements Callable<Integer>
+public final class PlayCommand extends BaseCommand implements Callable<Integer>
 {
     private static final double MIN_SPEED = 0.01;
     private static final double MAX_SPEED = 1_000_000;
     private static final int MAX_DECIMALS = 8;
     private static final long MAX_DELAY_S = TimeUnit.DAYS.toSeconds(1);
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(arity = "1..*", paramLabel = "FILE",
         description = "Binance's trades, aggTrades or klines, or CSV with named columns; plain, zip or gzip.")
@@ -102,8 +96,8 @@ public final class PlayCommand implements Callable<Integer>
         final Progress progress = new Progress(System.out);
         final FileReplay replay = new FileReplay(
             files, new ReadOptions(symbol, decimalMark, dateOrder, priceDecimals, quantityDecimals), progress::say);
-        replay.summary().forEach(spec.commandLine().getOut()::println);
-        spec.commandLine().getOut().flush();
+        replay.summary().forEach(out()::println);
+        out().flush();
         return isCheck ? 0 : play(replay, progress);
     }
 
@@ -124,10 +118,7 @@ public final class PlayCommand implements Callable<Integer>
 
     private void require(final boolean isValid, final String option, final String rule, final Object value)
     {
-        if (!isValid)
-        {
-            throw new ParameterException(spec.commandLine(), option + " must be " + rule + ", not " + value);
-        }
+        require(isValid, option + " must be " + rule + ", not " + value);
     }
 
     private int play(final FileReplay replay, final Progress progress)

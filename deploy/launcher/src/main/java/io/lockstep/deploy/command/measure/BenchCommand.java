@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.measure;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.instance.Instance;
@@ -20,7 +21,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
 import java.nio.file.Path;
@@ -37,13 +37,12 @@ import java.util.function.Function;
 /** The {@code bench} command. Each benchmark is a subcommand. */
 @Command(
     name = "bench",
-    mixinStandardHelpOptions = true,
     description = "Run a benchmark of the core, the cluster, the gateway, the feed or the bridge.",
     preprocessor = BenchCommand.NameFirst.class,
     subcommands = {
         BenchCommand.Core.class, BenchCommand.Latency.class, BenchCommand.Cluster.class, BenchCommand.Gateway.class,
         BenchCommand.Isolation.class, BenchCommand.Settlement.class, RegressionBench.class})
-public final class BenchCommand
+public final class BenchCommand extends BaseCommand
 {
     private static final Set<String> NODES_AND_GATEWAY =
         Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY);
@@ -93,9 +92,6 @@ public final class BenchCommand
     @Option(names = "--dir", paramLabel = "DIR", scope = ScopeType.INHERIT,
         description = "The instance that gateway and idle measure. Default: deploy/target/run")
     private Path dir;
-
-    @Spec
-    private CommandSpec spec;
 
     @Command(name = "capacity", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Start a temporary exchange and fill it with open orders over SBE. Then trade over HTTP while " +

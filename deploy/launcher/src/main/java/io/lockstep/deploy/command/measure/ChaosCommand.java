@@ -1,13 +1,11 @@
 package io.lockstep.deploy.command.measure;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.PortOptions;
 import io.lockstep.deploy.instance.StoreLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,9 +13,8 @@ import java.util.Map;
 /** The {@code chaos} command. Each subcommand is a preset of the fault harness in deploy/system-tests. */
 @Command(
     name = "chaos",
-    mixinStandardHelpOptions = true,
     description = "Inject faults into a temporary exchange, and check for lost or duplicated data.")
-public final class ChaosCommand
+public final class ChaosCommand extends BaseCommand
 {
     /** Internal option, added when the command re-executes itself in private Linux namespaces. */
     public static final String ISOLATED = "--isolated";
@@ -33,9 +30,6 @@ public final class ChaosCommand
     private static final String ONLY = "Inject only this fault, N times, such as leader-killed=5. Repeatable.";
     private static final long NO_DEADLINE_MINUTES = 525_600;
     private static final String DIR = "Instance directory; must be new or empty. Default: deploy/target/";
-
-    @Spec
-    private CommandSpec spec;
 
     @Command(name = "settlement", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Start a temporary exchange with a simulated market. Kill the bridge, Kafka, the database and " +
@@ -114,11 +108,7 @@ public final class ChaosCommand
         @Mixin final PortOptions ports)
     {
         requireAtLeast(1, "--seeds", seeds);
-        if (seeds > MAX_SEEDS)
-        {
-            throw new ParameterException(
-                spec.commandLine(), "--seeds: must be at most " + MAX_SEEDS + ", not " + seeds);
-        }
+        require(seeds <= MAX_SEEDS, "--seeds: must be at most " + MAX_SEEDS + ", not " + seeds);
         return run(new ChaosOptions(new ChaosOptions.Clients(seeds), isShort, only, NO_DEADLINE_MINUTES,
             isShort && null == seed ? 1 : orRandom(seed), dir, isIsolated, ports));
     }
@@ -189,19 +179,13 @@ public final class ChaosCommand
 
     private int servers(final String option, final int value)
     {
-        if (1 != value && StoreLayout.REPLICAS != value)
-        {
-            throw new ParameterException(
-                spec.commandLine(), option + ": must be 1 or " + StoreLayout.REPLICAS + ", not " + value);
-        }
+        require(1 == value || StoreLayout.REPLICAS == value,
+            option + ": must be 1 or " + StoreLayout.REPLICAS + ", not " + value);
         return value;
     }
 
     private void requireAtLeast(final int min, final String option, final Integer value)
     {
-        if (null != value && value < min)
-        {
-            throw new ParameterException(spec.commandLine(), option + ": must be at least " + min + ", not " + value);
-        }
+        require(null == value || value >= min, option + ": must be at least " + min + ", not " + value);
     }
 }

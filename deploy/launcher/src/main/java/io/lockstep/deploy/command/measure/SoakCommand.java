@@ -1,11 +1,9 @@
 package io.lockstep.deploy.command.measure;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -13,13 +11,12 @@ import java.util.concurrent.Callable;
 /** The {@code soak} command: parses the options of an hours-long load test, which deploy/system-tests executes. */
 @Command(
     name = "soak",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Trade for hours at a varying rate on a temporary exchange, while Prometheus evaluates the alert " +
         "rules and the nodes purge old events and logs. The first quarter of the run fills the gateway's history. " +
         "Exit code 0 if resource use was flat afterwards, no critical alert fired and every order was answered. " +
         "Requires Prometheus.")
-public final class SoakCommand implements Callable<Integer>
+public final class SoakCommand extends BaseCommand implements Callable<Integer>
 {
     private static final int MAX_MINUTES = 30 * 24 * 60;
 
@@ -48,9 +45,6 @@ public final class SoakCommand implements Callable<Integer>
         description = "Directory for metrics and plots. Default: deploy/target/soak-report")
     private Path report;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call()
     {
@@ -58,13 +52,5 @@ public final class SoakCommand implements Callable<Integer>
         require(rate >= 1 && rate <= 1_000_000, "--rate: must be 1 to 1000000, not " + rate);
         return SystemTestLoader.run(
             "io.lockstep.deploy.soak.SoakRunner", spec, new SoakOptions(minutes, rate, profile, isSteady, report));
-    }
-
-    private void require(final boolean isMet, final String rule)
-    {
-        if (!isMet)
-        {
-            throw new ParameterException(spec.commandLine(), rule);
-        }
     }
 }

@@ -1,14 +1,11 @@
 package io.lockstep.deploy.command.operate;
 
-import io.lockstep.deploy.command.BridgeToolCommand;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.BridgeTools;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,20 +14,13 @@ import java.util.List;
 /** The {@code check-stores} command: runs the bridge's Kafka and CQL checks and returns their exit code. */
 @Command(
     name = "check-stores",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Test each Kafka and CQL feature that the bridge relies on, with the bridge's credentials, in " +
         "temporary topics and tables. Exit code 1 if a check fails, 2 if a store could not be checked.",
     footer = {"", "Example: deploy/lockstep check-stores /etc/lockstep/bridge.properties"})
-public final class CheckStoresCommand extends BridgeToolCommand
+public final class CheckStoresCommand extends InstanceCommand
 {
     private static final int EXIT_NOT_CHECKED = 2;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
 
     @Parameters(paramLabel = "CONFIG", arity = "0..1",
         description = "A bridge's properties file, which names the stores. Default: the local instance's")
@@ -45,13 +35,13 @@ public final class CheckStoresCommand extends BridgeToolCommand
         final List<String> arguments = new ArrayList<>(null == only ? List.of() : List.of("--only", only));
         try
         {
-            arguments.add(null == file ? configuration(instanceOption.instance()) : file.toString());
+            arguments.add(null == file ? BridgeTools.configuration(instance()) : file.toString());
         }
         catch (final CommandFailure ex)
         {
-            spec.commandLine().getErr().println(ex.getMessage() + "; or pass a bridge's properties file");
+            err().println(ex.getMessage() + "; or pass a bridge's properties file");
             return EXIT_NOT_CHECKED;
         }
-        return run("io.lockstep.settlement.check.CheckStores", arguments.toArray(String[]::new));
+        return BridgeTools.run("io.lockstep.settlement.check.CheckStores", arguments.toArray(String[]::new));
     }
 }

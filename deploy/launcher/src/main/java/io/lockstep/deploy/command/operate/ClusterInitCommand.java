@@ -1,14 +1,13 @@
 package io.lockstep.deploy.command.operate;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.hosts.Audience;
 import io.lockstep.deploy.hosts.ClusterDirectory;
 import io.lockstep.deploy.hosts.DescriptionBuilder;
 import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -18,18 +17,14 @@ import java.util.List;
 /** The {@code cluster init} command: describes a cluster, and writes its keys and bundles. */
 @Command(
     name = "init",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     abbreviateSynopsis = true,
     description = "Describe a cluster, and write one bundle for each host. To change the cluster, run it again with " +
         "all options: it keeps the keys and the chain id. A host may have several roles.")
-final class ClusterInitCommand implements Runnable
+final class ClusterInitCommand extends BaseCommand implements Runnable
 {
     private static final String HOST = "NAME[=IP]";
     private static final String NETWORK = "CIDR";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--dir", required = true, paramLabel = "DIR",
         description = "Directory for the description, the keys and the bundles. Keep it secret, and back it up.")
@@ -113,7 +108,7 @@ final class ClusterInitCommand implements Runnable
             .admit(Audience.SBE_CLIENT, sbeClients).admit(Audience.MONITOR, monitors)
             .stores(kafka, cql, replication).spareUdp(sparedUdp).fix(hasFix).wireGuard(hasWireGuard).debianPackage(deb);
         settings.forEach(options::set);
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         new ClusterDirectory(dir, out::println).init(options);
         out.println("Copy each bundle to its host, and run there as root: " +
             (null == deb ? "lockstep cluster join NAME.bundle" : "sh NAME.bundle"));

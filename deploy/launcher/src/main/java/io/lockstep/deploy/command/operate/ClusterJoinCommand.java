@@ -1,15 +1,14 @@
 package io.lockstep.deploy.command.operate;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.hosts.Bundle;
 import io.lockstep.deploy.hosts.HostJoiner;
 import io.lockstep.deploy.hosts.HostSystem;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -18,15 +17,11 @@ import java.nio.file.Path;
 /** The {@code cluster join} command: installs and starts a bundle on its host. */
 @Command(
     name = "join",
-    mixinStandardHelpOptions = true,
     description = "Install this host's bundle, load its firewall, start its services, and run the preflight check. " +
         "Run it as root, on the hosts in any order. A repeated run restarts only what a changed bundle or package " +
         "affects.")
-final class ClusterJoinCommand implements Runnable
+final class ClusterJoinCommand extends BaseCommand implements Runnable
 {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "BUNDLE", description = "This host's file from DIR/bundles of cluster init.")
     private Path file;
 
@@ -50,7 +45,7 @@ final class ClusterJoinCommand implements Runnable
         {
             requireRoot();
         }
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final Bundle bundle = Bundle.read(file);
         final HostJoiner joiner = new HostJoiner(HostSystem.LOCAL, bundle, out::println);
         joiner.install();

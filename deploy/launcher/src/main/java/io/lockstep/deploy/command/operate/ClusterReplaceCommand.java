@@ -1,14 +1,13 @@
 package io.lockstep.deploy.command.operate;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.hosts.ClusterDirectory;
 import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.HostSystem;
 import io.lockstep.deploy.hosts.NodeResetter;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -18,15 +17,11 @@ import java.time.temporal.ChronoUnit;
 /** The {@code cluster replace} command: gives a node new data, or a new host. */
 @Command(
     name = "replace",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Replace a node. Without options, as root on its host: set its data aside, and let it copy the " +
         "data of the others. Both must be ready, and one must be the leader.")
-final class ClusterReplaceCommand implements Runnable
+final class ClusterReplaceCommand extends BaseCommand implements Runnable
 {
-    @Spec
-    private CommandSpec spec;
-
     @ArgGroup(exclusive = false, heading = "To give the node a new host, where cluster init ran:%n")
     private NewHost newHost;
 
@@ -51,7 +46,7 @@ final class ClusterReplaceCommand implements Runnable
     @Override
     public void run()
     {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         if (null == newHost)
         {
             ClusterJoinCommand.requireRoot();

@@ -1,20 +1,15 @@
 package io.lockstep.deploy.command.operate;
 
 import io.lockstep.client.ExchangeCommands;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Attempt;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Result;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.util.Threads;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -28,24 +23,17 @@ import java.util.function.Supplier;
  */
 @Command(
     name = "halt",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Halt trading in all markets. New orders are rejected, but cancels are still accepted. The " +
         "command tries the nodes and the gateway together until one confirms. The exchange records the user or " +
         "the admin key, and the reason.",
     footer = {"", "Exit codes: 0 trading is halted, 1 it may not be, 2 usage error."})
-public final class HaltCommand implements Callable<Integer>
+public final class HaltCommand extends InstanceCommand
 {
     private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long GRACE_MS = 2_000;
 
     private final CompletableFuture<Attempt> verdict = new CompletableFuture<>();
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
 
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit trail, at most 128 bytes.")
     private String reason;
@@ -58,12 +46,9 @@ public final class HaltCommand implements Callable<Integer>
     @Override
     public Integer call() throws InterruptedException
     {
-        if (timeoutSeconds < 1)
-        {
-            throw new ParameterException(spec.commandLine(), "--timeout must be at least 1, not " + timeoutSeconds);
-        }
+        require(timeoutSeconds >= 1, "--timeout must be at least 1, not " + timeoutSeconds);
         final MarketCommandSender sender = new MarketCommandSender(
-            instanceOption.instance(), ExchangeCommands::haltTrading, "/api/v1/admin/trading-halt", reason);
+            instance(), ExchangeCommands::haltTrading, "/api/v1/admin/trading-halt", reason);
 
         final long beginNs = System.nanoTime();
         final Thread toNodes = start("halt-nodes", sender::toNodes);
@@ -110,7 +95,7 @@ public final class HaltCommand implements Callable<Integer>
             {
                 if (!lastProblem.equals(attempt.problem()))
                 {
-                    spec.commandLine().getErr().println(attempt.problem() + "; trying again");
+                    err().println(attempt.problem() + "; trying again");
                 }
                 lastProblem = attempt.problem();
                 LockSupport.parkNanos(RETRY_INTERVAL_NS);
@@ -137,7 +122,7 @@ public final class HaltCommand implements Callable<Integer>
         {
             throw new CommandFailure("the halt was rejected, so trading may continue: " + attempt.problem());
         }
-        spec.commandLine().getOut().println(Result.DUPLICATE == attempt.result() ? "nothing trades" : String.format(
+        out().println(Result.DUPLICATE == attempt.result() ? "nothing trades" : String.format(
             Locale.ROOT, "trading is halted in every market, %.1f ms after the command",
             tookNs / (double)TimeUnit.MILLISECONDS.toNanos(1)));
     }

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.operate;
 
 import io.lockstep.deploy.cluster.LeaderMove;
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
@@ -10,10 +11,7 @@ import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,19 +24,15 @@ import java.util.stream.IntStream;
 /** The {@code node move-leader} command, for a local instance or on the host of an installed node. */
 @Command(
     name = "move-leader",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Make another node the leader, and wait until it serves. No process restarts. For installed nodes, " +
         "run it on any node's host, as root or as the node's user.",
     footer = {"", "Exit codes: 0 the node leads, 1 rejected and nothing changed, 2 usage error, " +
         "3 the move was requested but the node does not lead."})
-final class MoveLeaderCommand implements Callable<Integer>
+final class MoveLeaderCommand extends BaseCommand implements Callable<Integer>
 {
     private static final Path INSTALLED_CONFIG = Path.of("/etc/lockstep/node.properties");
     private static final int NOT_MOVED = 3;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--to", paramLabel = "ID",
         description = "Id of the next leader. Default: the first node after the leader that is up to date")
@@ -59,22 +53,13 @@ final class MoveLeaderCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        if (null != config && null != dir)
-        {
-            throw new ParameterException(spec.commandLine(), "--config and --dir exclude each other");
-        }
-        if (timeoutSeconds < 1)
-        {
-            throw new ParameterException(spec.commandLine(), "--timeout must be at least 1, not " + timeoutSeconds);
-        }
+        require(null == config || null == dir, "--config and --dir exclude each other");
+        require(timeoutSeconds >= 1, "--timeout must be at least 1, not " + timeoutSeconds);
         final LeaderMove move = find();
-        if (null != to && (to < 0 || to >= move.nodeCount()))
-        {
-            throw new ParameterException(
-                spec.commandLine(), "there is no node " + to + ", only 0 to " + (move.nodeCount() - 1));
-        }
+        require(null == to || to >= 0 && to < move.nodeCount(),
+            "there is no node " + to + ", only 0 to " + (move.nodeCount() - 1));
         final LeaderMove.Result result = move.run(to, TimeUnit.SECONDS.toMillis(timeoutSeconds));
-        (result.isDone() ? spec.commandLine().getOut() : spec.commandLine().getErr()).println(result.message());
+        (result.isDone() ? out() : err()).println(result.message());
         return result.isDone() ? 0 : NOT_MOVED;
     }
 

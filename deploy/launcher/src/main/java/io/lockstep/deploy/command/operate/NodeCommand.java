@@ -1,31 +1,22 @@
 package io.lockstep.deploy.command.operate;
 
-import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.AbortShutdownHook;
-import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The {@code node} command: kills or starts one cluster node, or moves the leader. */
 @Command(
     name = "node",
-    mixinStandardHelpOptions = true,
     subcommands = MoveLeaderCommand.class,
     description = "Move the leader, kill a node to simulate a crash, or restart it.")
-public final class NodeCommand
+public final class NodeCommand extends BaseCommand
 {
-    @Spec
-    private CommandSpec spec;
-
     @Command(name = "kill", mixinStandardHelpOptions = true, description = "Kill a node with SIGKILL.")
     int kill(
         @Mixin final InstanceOption instanceOption,
@@ -36,7 +27,7 @@ public final class NodeCommand
         return InstanceLock.whileHeld(instance, () ->
         {
             final boolean ran = exchange(instance).killNode(node);
-            spec.commandLine().getOut().println(Instance.node(node) + (ran ? " killed; start it again with: " +
+            out().println(Instance.node(node) + (ran ? " killed; start it again with: " +
                 instance.command("node start " + node) : " was not running"));
             return ran ? 0 : 1;
         });
@@ -55,7 +46,7 @@ public final class NodeCommand
             final LocalExchange exchange = exchange(instance);
             if (exchange.runningNames().contains(Instance.node(node)))
             {
-                spec.commandLine().getOut().println(Instance.node(node) + " is already running");
+                out().println(Instance.node(node) + " is already running");
                 return 0;
             }
             return AbortShutdownHook.during(exchange::abort, () ->
@@ -69,14 +60,6 @@ public final class NodeCommand
     private void requireNode(final Instance instance, final int node)
     {
         final int count = instance.settings().ports().nodes().size();
-        if (node < 0 || node >= count)
-        {
-            throw new ParameterException(spec.commandLine(), "there is no node " + node + ", only 0 to " + (count - 1));
-        }
-    }
-
-    private static LocalExchange exchange(final Instance instance)
-    {
-        return new LocalExchange(SourceTree.find(), instance, new Progress(System.out), new SbeGenesis());
+        require(node >= 0 && node < count, "there is no node " + node + ", only 0 to " + (count - 1));
     }
 }

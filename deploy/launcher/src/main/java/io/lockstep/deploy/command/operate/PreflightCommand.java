@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.operate;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.CommandFailure;
@@ -7,10 +8,7 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.preflight.Preflight;
 import io.lockstep.preflight.ProcessPlan.Role;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.File;
 import java.io.IOException;
@@ -29,18 +27,14 @@ import java.util.function.Predicate;
 /** Has each role's own program check its configuration, because only that program knows the file's keys. */
 @Command(
     name = "preflight",
-    mixinStandardHelpOptions = true,
     description = "Check this host's names, firewall, MTU, clock, memory and keys.",
     footer = "Exits with 0, or with 2 if a check failed. A node that is down fails no check.")
-public final class PreflightCommand implements Callable<Integer>
+public final class PreflightCommand extends BaseCommand implements Callable<Integer>
 {
     private static final Path INSTALLED = Path.of("/etc/lockstep");
     private static final Path SERVICE_ENVIRONMENT = Path.of("/etc/default/lockstep");
     private static final String SERVICE_USER = "lockstep";
     private static final long TIMEOUT_MS = TimeUnit.MINUTES.toMillis(2);
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "ROLE", arity = "0..1",
         description = "node, gateway, bridge, feed or standby. Default: each role that is enabled on this host")
@@ -58,7 +52,7 @@ public final class PreflightCommand implements Callable<Integer>
             Arrays.stream(Role.values()).filter((role) -> name(role).equals(roleName)).toList();
         if (roles.isEmpty())
         {
-            throw new ParameterException(spec.commandLine(), null == roleName ?
+            throw usageError(null == roleName ?
                 "no role is enabled on this host; name one, as in: lockstep preflight node [CONFIG]" :
                 "ROLE: must be node, gateway, bridge, feed or standby, not " + roleName);
         }
@@ -66,8 +60,8 @@ public final class PreflightCommand implements Callable<Integer>
         for (final Role role : roles)
         {
             final Path config = null == file ? INSTALLED.resolve(name(role) + ".properties") : file.toAbsolutePath();
-            spec.commandLine().getOut().println(name(role) + ", " + config);
-            spec.commandLine().getOut().flush();
+            out().println(name(role) + ", " + config);
+            out().flush();
             hasFailed |= 0 != Foreground.run("the check of the " + name(role), check(role, config), TIMEOUT_MS);
         }
         return hasFailed ? Preflight.EXIT_FAILED : 0;

@@ -1,17 +1,12 @@
 package io.lockstep.deploy.command.operate;
 
 import io.lockstep.client.ExchangeCommands;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Attempt;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Result;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-
-import java.util.concurrent.Callable;
 
 /**
  * The {@code resume} command. Unlike {@code halt} it never has two copies under way, because a late one could undo the
@@ -19,19 +14,12 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "resume",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Resume the markets that a halt stopped, each in its earlier state. A market whose state was set " +
         "since stays as it is.",
     footer = {"", "Exit codes: 0 no market waits for a resume, 1 one may, 2 usage error."})
-public final class ResumeCommand implements Callable<Integer>
+public final class ResumeCommand extends InstanceCommand
 {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit trail, at most 128 bytes.")
     private String reason;
 
@@ -39,11 +27,11 @@ public final class ResumeCommand implements Callable<Integer>
     public Integer call()
     {
         final MarketCommandSender sender = new MarketCommandSender(
-            instanceOption.instance(), ExchangeCommands::resumeTrading, "/api/v1/admin/trading-resume", reason);
+            instance(), ExchangeCommands::resumeTrading, "/api/v1/admin/trading-resume", reason);
         Attempt attempt = sender.toNodes();
         if (Result.NOT_SENT == attempt.result())
         {
-            spec.commandLine().getErr().println(attempt.problem() + "; trying the gateway");
+            err().println(attempt.problem() + "; trying the gateway");
             attempt = sender.toGateway();
         }
         if (!attempt.isApplied())
@@ -51,7 +39,7 @@ public final class ResumeCommand implements Callable<Integer>
             throw new CommandFailure("markets may still be halted: " + attempt.problem());
         }
 
-        spec.commandLine().getOut().println(Result.DUPLICATE == attempt.result() ? "no market waits for a resume" :
+        out().println(Result.DUPLICATE == attempt.result() ? "no market waits for a resume" :
             "the markets that the halt stopped are back in their earlier states");
         return 0;
     }

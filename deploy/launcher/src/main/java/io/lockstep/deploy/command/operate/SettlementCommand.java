@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.operate;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SinkControlClient;
@@ -9,11 +10,8 @@ import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.util.List;
@@ -23,10 +21,9 @@ import java.util.concurrent.TimeUnit;
 /** The {@code settlement} command: pauses, resumes, resets or rebuilds the bridge's Kafka and CQL sinks. */
 @Command(
     name = "settlement",
-    mixinStandardHelpOptions = true,
     description = "Pause or resume writes to a store, or rebuild it from the nodes' recorded events. Trading and the " +
         "other store are unaffected.")
-public final class SettlementCommand
+public final class SettlementCommand extends BaseCommand
 {
     private static final String KAFKA = "kafka";
     private static final String CQL = "cql";
@@ -51,9 +48,6 @@ public final class SettlementCommand
         @Option(names = "--yes", description = "Skip the confirmation prompt.")
         private boolean given;
     }
-
-    @Spec
-    private CommandSpec spec;
 
     @Command(name = "pause", mixinStandardHelpOptions = true,
         description = "Stop writing to a store until it is resumed. The pause survives restarts of the bridge.")
@@ -88,19 +82,12 @@ public final class SettlementCommand
             description = "The last eventSeq whose rows are complete; 0 for none.") final long eventSeq,
         @Mixin final Confirmation confirmation)
     {
-        if (Store.CQL != store)
-        {
-            throw new ParameterException(spec.commandLine(),
-                "a topic cannot be rewritten from an offset; use rebuild-topic");
-        }
-        if (eventSeq < 0)
-        {
-            throw new ParameterException(spec.commandLine(), "--to-seq: must be at least 0, not " + eventSeq);
-        }
+        require(Store.CQL == store, "a topic cannot be rewritten from an offset; use rebuild-topic");
+        require(eventSeq >= 0, "--to-seq: must be at least 0, not " + eventSeq);
         final Instance instance = existing(instanceOption);
         requireYes(confirmation, "write all rows after event " + eventSeq + " again");
         new SinkControlClient(instance).give(CQL, "reset", Long.toString(eventSeq));
-        spec.commandLine().getOut().println(
+        out().println(
             "reset requested; follow its progress with: " + instance.command("status"));
         return 0;
     }
@@ -118,15 +105,9 @@ public final class SettlementCommand
     {
         final Instance instance = existing(instanceOption);
         final String note = note(instance, store.word());
-        if (!note.startsWith("HALTED event " + eventSeq + " ") && !note.startsWith("HALTED event " + eventSeq + ":"))
-        {
-            throw new ParameterException(spec.commandLine(),
-                store.word() + " has not halted at event " + eventSeq + ": " + note);
-        }
-        if (reason.isBlank() || reason.indexOf('\n') >= 0)
-        {
-            throw new ParameterException(spec.commandLine(), "--reason must be one line of text");
-        }
+        require(note.startsWith("HALTED event " + eventSeq + " ") || note.startsWith("HALTED event " + eventSeq + ":"),
+            store.word() + " has not halted at event " + eventSeq + ": " + note);
+        require(!reason.isBlank() && reason.indexOf('\n') < 0, "--reason must be one line of text");
         requireYes(confirmation, "leave event " + eventSeq + " out of " + store.word() + " permanently");
         return order(instance, store.word(), "skip", eventSeq + " " + reason.strip());
     }
@@ -154,11 +135,8 @@ public final class SettlementCommand
         final List<String> wanted = null == topics || topics.isEmpty() ? all : topics;
         for (final String topic : wanted)
         {
-            if (!all.contains(topic))
-            {
-                throw new ParameterException(spec.commandLine(),
-                    topic + " cannot be rebuilt from events; expected one of " + String.join(", ", all));
-            }
+            require(all.contains(topic),
+                topic + " cannot be rebuilt from events; expected one of " + String.join(", ", all));
         }
         requireYes(confirmation, "delete " + String.join(", ", wanted) + " and rebuild them");
         return order(instance, KAFKA, "rebuild", String.join(" ", wanted));
@@ -177,15 +155,12 @@ public final class SettlementCommand
         {
             return;
         }
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         out.println("This will " + what + ". Type yes to continue:");
         out.flush();
         final Scanner in = new Scanner(System.in);
-        if (!in.hasNextLine() || !"yes".equals(in.nextLine().strip()))
-        {
-            throw new ParameterException(spec.commandLine(), "not confirmed, so nothing was done; --yes skips the " +
-                "prompt");
-        }
+        require(in.hasNextLine() && "yes".equals(in.nextLine().strip()),
+            "not confirmed, so nothing was done; --yes skips the prompt");
     }
 
     private int order(final Instance instance, final String sink, final String order, final String text)
@@ -203,7 +178,7 @@ public final class SettlementCommand
 
     private String report(final Instance instance, final String sink, final boolean done)
     {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final String note = done ? note(instance, sink) : "";
         out.println(done ? sink + ": " + note :
             "the request stays pending until the bridge carries it out (see: " + instance.command("status") + ")");

@@ -1,32 +1,21 @@
 package io.lockstep.deploy.command.operate;
 
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** The {@code snapshot} command: triggers a snapshot on every node and waits for it. */
 @Command(
     name = "snapshot",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Take a snapshot on each node in turn, and wait for it. A restart then replays only the later log. " +
         "snapshot.mode determines whether trading pauses.",
     footer = {"", "Exit codes: 0 every node has a new snapshot, 1 a node is down or timed out, 2 usage error."})
-public final class SnapshotCommand implements Callable<Integer>
+public final class SnapshotCommand extends InstanceCommand
 {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
         description = "Timeout for all nodes together. Default: ${DEFAULT-VALUE}")
     private int timeoutSeconds;
@@ -35,8 +24,8 @@ public final class SnapshotCommand implements Callable<Integer>
     public Integer call()
     {
         final long logPosition =
-            new SnapshotRequester(instanceOption.instance()).take(TimeUnit.SECONDS.toMillis(timeoutSeconds));
-        spec.commandLine().getOut().println("every node has a new snapshot, the oldest at log position " + logPosition);
+            new SnapshotRequester(instance()).take(TimeUnit.SECONDS.toMillis(timeoutSeconds));
+        out().println("every node has a new snapshot, the oldest at log position " + logPosition);
         return 0;
     }
 }

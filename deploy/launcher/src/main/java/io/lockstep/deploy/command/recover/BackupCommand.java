@@ -1,27 +1,21 @@
 package io.lockstep.deploy.command.recover;
 
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Foreground;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /** The {@code backup} command: copies the running nodes' data into a directory. */
 @Command(
     name = "backup",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Copy the running nodes' data into a new directory, without interrupting trading. Keys are not " +
         "included.",
@@ -30,11 +24,8 @@ import java.util.concurrent.Callable;
         "The command restore restores a backup, and the command drill tests one.",
         "",
         "Exit codes: 0 the backup is complete, 1 it is not, 2 usage error."})
-public final class BackupCommand implements Callable<Integer>
+public final class BackupCommand extends InstanceCommand
 {
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Option(names = "--keep", paramLabel = "N",
         description = "Write the backup to a timestamped subdirectory of FOLDER, and keep only the newest N.")
     private Integer kept;
@@ -46,13 +37,10 @@ public final class BackupCommand implements Callable<Integer>
     @Parameters(paramLabel = "FOLDER", description = "Target directory; must be new or empty.")
     private Path folder;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call()
     {
-        final Instance instance = instanceOption.instance();
+        final Instance instance = instance();
         instance.settings();
         final ExchangeParts parts = new ExchangeParts(SourceTree.find(), instance);
         return Foreground.attached("backup", command(parts));
@@ -62,10 +50,7 @@ public final class BackupCommand implements Callable<Integer>
     {
         if (null == kept)
         {
-            if (null != metricsFile)
-            {
-                throw new ParameterException(spec.commandLine(), "--metrics-file: requires --keep");
-            }
+            require(null == metricsFile, "--metrics-file: requires --keep");
             return parts.backupCommand(folder.toAbsolutePath());
         }
         final List<String> options = new ArrayList<>(List.of("--keep", kept.toString()));

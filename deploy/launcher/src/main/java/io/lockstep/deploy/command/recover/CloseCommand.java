@@ -1,28 +1,22 @@
 package io.lockstep.deploy.command.recover;
 
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.tools.BlockingClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.util.concurrent.Callable;
 
 /** The {@code close} command. It connects to the cluster directly, so it works without a gateway. */
 @Command(
     name = "close",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Close the exchange: new orders, withdrawals and transfers are rejected until the command open. " +
         "Cancels and deposits are still accepted, and each market keeps its status.",
     footer = {"", "Exit codes: 0 the exchange is closed, 1 it may not be, 2 usage error."})
-public final class CloseCommand implements Callable<Integer>
+public final class CloseCommand extends BaseCommand implements Callable<Integer>
 {
-    @Spec
-    private CommandSpec spec;
-
     @Mixin
     private ClusterAccess cluster;
 
@@ -32,13 +26,13 @@ public final class CloseCommand implements Callable<Integer>
         if (cluster.hasReasonOfCorrection())
         {
             // The core would end a restore's closure, without the checks of open.
-            throw new ParameterException(spec.commandLine(), "--reason: must not begin with restore:");
+            throw usageError("--reason: must not begin with restore:");
         }
         try (BlockingClient client = cluster.connect())
         {
             final boolean wasClosed =
                 cluster.send(client, (commands) -> commands.closeExchange(ClosureReason.OPERATOR, 0)).duplicate();
-            spec.commandLine().getOut().println("the exchange " + (wasClosed ? "was closed already" : "is closed"));
+            out().println("the exchange " + (wasClosed ? "was closed already" : "is closed"));
             return 0;
         }
     }

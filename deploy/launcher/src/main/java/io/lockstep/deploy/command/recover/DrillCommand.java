@@ -2,6 +2,7 @@ package io.lockstep.deploy.command.recover;
 
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.demo.CheckReporter;
 import io.lockstep.deploy.demo.LocalSmokeTarget;
@@ -16,10 +17,7 @@ import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.tools.BlockingClient;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,29 +28,22 @@ import java.util.concurrent.Callable;
 /** The {@code drill} command: proves that a backup is restorable by starting a temporary exchange from it. */
 @Command(
     name = "drill",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Test a backup: restore it into three temporary nodes and a gateway, on free ports, and " +
         "match two orders. The backup is not modified. Needs free disk space of four times its size.",
     footer = {"", "Exit codes: 0 the restored exchange trades, 1 it does not, 2 usage error."})
-public final class DrillCommand implements Callable<Integer>
+public final class DrillCommand extends BaseCommand implements Callable<Integer>
 {
     @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command.")
     private Path folder;
-
-    @Spec
-    private CommandSpec spec;
 
     @Override
     public Integer call()
     {
         for (final String part : NodeDataCopier.FOLDERS)
         {
-            if (!Files.isDirectory(folder.resolve(part)))
-            {
-                throw new ParameterException(
-                    spec.commandLine(), "FOLDER: " + folder + " is not a backup: missing subdirectory " + part);
-            }
+            require(Files.isDirectory(folder.resolve(part)),
+                "FOLDER: " + folder + " is not a backup: missing subdirectory " + part);
         }
         final SourceTree sources = SourceTree.find();
         final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("drill"));

@@ -1,14 +1,12 @@
 package io.lockstep.deploy.command.recover;
 
-import io.lockstep.deploy.command.BridgeToolCommand;
+import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.command.BridgeTools;
 import io.lockstep.deploy.command.InstanceOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,11 +17,10 @@ import java.util.stream.Stream;
 /** The {@code loss} command: runs the bridge's tool for the changes that a restore has lost. */
 @Command(
     name = "loss",
-    mixinStandardHelpOptions = true,
     description = "After a restore: record what the journal, the stores and the event archive know beyond the " +
         "backup, and correct the closed exchange.",
     footer = {"", "Exit codes: 3 while corrections are open, 4 when there is no record."})
-public final class LossCommand
+public final class LossCommand extends BaseCommand
 {
     /** The exit code while corrections are open. */
     public static final int OPEN = 3;
@@ -40,7 +37,7 @@ public final class LossCommand
 
         private Path file()
         {
-            return null == config ? Path.of(BridgeToolCommand.configuration(instanceOption.instance())) : config;
+            return null == config ? Path.of(BridgeTools.configuration(instanceOption.instance())) : config;
         }
     }
 
@@ -51,9 +48,6 @@ public final class LossCommand
             description = "Who is recorded as responsible. Default: your user name")
         private String name;
     }
-
-    @Spec
-    private CommandSpec spec;
 
     @Command(name = "record", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Record what the sources hold beyond the restored cluster. A second run adds only what is new.")
@@ -93,10 +87,7 @@ public final class LossCommand
             description = "With --config: the key of a principal with the roles ADMIN and CASHIER.") final Path keyFile,
         @Mixin final NameOption by)
     {
-        if (null != bridge.config && null == keyFile)
-        {
-            throw new ParameterException(spec.commandLine(), "--key-file: must be given with --config");
-        }
+        require(null == bridge.config || null != keyFile, "--key-file: must be given with --config");
         final Path key = null == keyFile ? bridge.instanceOption.instance().clusterKeyFile("admin") : keyFile;
         return run(bridge.file(), "apply", key.toString(), "--by", by.name);
     }
@@ -124,7 +115,7 @@ public final class LossCommand
     /** Runs the bridge's tool with this process's output, and returns its exit code. */
     public static int run(final Path bridgeProperties, final String verb, final String... more)
     {
-        return BridgeToolCommand.run("io.lockstep.settlement.loss.LossTool",
+        return BridgeTools.run("io.lockstep.settlement.loss.LossTool",
             Stream.concat(Stream.of(verb, bridgeProperties.toString()), Stream.of(more)).toArray(String[]::new));
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.recover;
 
 import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.sbe.IdFloor;
@@ -8,9 +9,7 @@ import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.tools.BlockingClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -18,17 +17,13 @@ import java.util.concurrent.Callable;
 /** The {@code open} command: ends a closure, unless a restore has left something to correct. */
 @Command(
     name = "open",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Open a closed exchange. After a restore, each correction must be applied or waived first.",
     footer = {"", "Exit codes: 0 the exchange is open, 1 it may not be, 2 usage error."})
-public final class OpenCommand implements Callable<Integer>
+public final class OpenCommand extends BaseCommand implements Callable<Integer>
 {
     private static final String OR_FORCE = ". The exchange stays closed; --force opens it anyway";
     private static final String OUTSTANDING = "corrections are outstanding; run the command loss apply, or loss waive";
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ClusterAccess cluster;
@@ -79,11 +74,11 @@ public final class OpenCommand implements Callable<Integer>
             if (isWithoutTrading)
             {
                 cluster.correct(client, (commands) -> commands.closeExchange(ClosureReason.OPERATOR, 0));
-                spec.commandLine().getOut().println("API keys work again; orders and withdrawals wait for open");
+                out().println("API keys work again; orders and withdrawals wait for open");
                 return 0;
             }
             final boolean wasOpen = cluster.send(client, ExchangeCommands::openExchange).duplicate();
-            spec.commandLine().getOut().println("the exchange " + (wasOpen ? "was open already" : "is open"));
+            out().println("the exchange " + (wasOpen ? "was open already" : "is open"));
             return 0;
         }
     }

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.ExchangeParts;
@@ -15,21 +15,15 @@ import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.ShellQuoter;
 import io.lockstep.restore.DurableFiles;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** The {@code promote} command: turns a standby's copy into an exchange, by way of a restore. */
 @Command(
     name = "promote",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Make the standby's copy the exchange. The standby closes the old cluster if that answers, and " +
         "stops following for good. The new exchange starts closed, as after a restore.",
@@ -40,14 +34,8 @@ import java.util.stream.Stream;
         "and then the steps of the command restore with PREPARED.",
         "",
         "Exit codes: 0 done, 1 failure, 2 usage error."})
-public final class PromoteCommand implements Callable<Integer>
+public final class PromoteCommand extends InstanceCommand
 {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Option(names = "--standby", paramLabel = "FILE", description = "Promote the standby with this properties file.")
     private Path standby;
 
@@ -58,19 +46,16 @@ public final class PromoteCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        if ((null == standby) != (null == into))
-        {
-            throw new ParameterException(
-                spec.commandLine(), null == into ? "--standby: requires --into" : "--into: requires --standby");
-        }
+        require((null == standby) == (null == into),
+            null == into ? "--standby: requires --into" : "--into: requires --standby");
         if (null != standby && spec.commandLine().getParseResult().hasMatchedOption("--dir"))
         {
-            throw new ParameterException(spec.commandLine(), "--dir: cannot be used with --standby");
+            throw usageError("--dir: cannot be used with --standby");
         }
         final Progress progress = new Progress(System.out);
         if (null == standby)
         {
-            promoteLocal(instanceOption.instance(), progress);
+            promoteLocal(instance(), progress);
         }
         else
         {

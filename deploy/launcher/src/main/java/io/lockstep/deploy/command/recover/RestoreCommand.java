@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.recover;
 
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.CommandFailure;
@@ -15,23 +15,17 @@ import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.settings.Rule;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** The {@code restore} command: all steps for a local instance, or one step for an exchange on several machines. */
 @Command(
     name = "restore",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Replace the exchange's data with a backup, start it closed, and list the changes that the backup " +
         "lacks. The earlier data is set aside, not deleted. After a crash, run the same command again.",
@@ -47,16 +41,10 @@ import java.util.stream.Stream;
         "Afterwards: loss apply, start the gateways and feeds, and open.",
         "",
         "Exit codes: 0 done, 1 failure, 2 usage error."})
-public final class RestoreCommand implements Callable<Integer>
+public final class RestoreCommand extends InstanceCommand
 {
     private static final long GATEWAY_PORT = 3001;
     private static final long BRIDGE_PORT = 3011;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
 
     @Option(names = "--into", paramLabel = "PREPARED",
         description = "Only write a closed copy of the backup into this new directory.")
@@ -97,12 +85,9 @@ public final class RestoreCommand implements Callable<Integer>
             .filter(spec.commandLine().getParseResult()::hasMatchedOption).toList();
         if (given.size() > 1)
         {
-            throw new ParameterException(spec.commandLine(), given.get(0) + ": cannot be used with " + given.get(1));
+            throw usageError(given.get(0) + ": cannot be used with " + given.get(1));
         }
-        if (!Files.isDirectory(folder))
-        {
-            throw new ParameterException(spec.commandLine(), "FOLDER: " + folder + " is not a directory");
-        }
+        require(Files.isDirectory(folder), "FOLDER: " + folder + " is not a directory");
         final Progress progress = new Progress(System.out);
         if (null != into)
         {
@@ -124,7 +109,7 @@ public final class RestoreCommand implements Callable<Integer>
         }
         else
         {
-            new LocalRestore(SourceTree.find(), instanceOption.instance(), progress).run(folder);
+            new LocalRestore(SourceTree.find(), instance(), progress).run(folder);
         }
         return 0;
     }
@@ -133,7 +118,7 @@ public final class RestoreCommand implements Callable<Integer>
     {
         if (!PreparedBackup.isPrepared(folder))
         {
-            throw new ParameterException(spec.commandLine(), "FOLDER: " + folder + " is not prepared; do that once " +
+            throw usageError("FOLDER: " + folder + " is not prepared; do that once " +
                 "for all machines with: " + LauncherScript.command() + " restore BACKUP --into PREPARED");
         }
         return PreparedBackup.open(folder);

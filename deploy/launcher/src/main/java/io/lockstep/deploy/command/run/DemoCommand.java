@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.run;
 
-import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.PortOptions;
 import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.demo.CheckReporter;
@@ -14,12 +14,9 @@ import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
-import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -27,11 +24,10 @@ import java.util.concurrent.Callable;
 /** The {@code demo} command: runs a scripted tour of a temporary exchange and asserts every result. */
 @Command(
     name = "demo",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Start a temporary exchange, trade, kill the leader, restart all processes, and check every " +
         "balance, row and record. Cleans up on success. Exit code 0 if all checks passed.")
-public final class DemoCommand implements Callable<Integer>
+public final class DemoCommand extends BaseCommand implements Callable<Integer>
 {
     @Option(names = "--dir", paramLabel = "DIR",
         description = "Instance directory; must be new or empty. Default: deploy/target/demo")
@@ -40,9 +36,6 @@ public final class DemoCommand implements Callable<Integer>
     @Option(names = "--profile", paramLabel = "durable|fast", defaultValue = "durable",
         description = "Whether the nodes fsync their log; see up. Default: ${DEFAULT-VALUE}")
     private Profile profile;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private PortOptions ports;
@@ -62,8 +55,7 @@ public final class DemoCommand implements Callable<Integer>
         final CheckReporter checks = new CheckReporter(System.out);
         InstanceLock.whileHeld(instance, () ->
         {
-            final LocalExchange exchange =
-                new LocalExchange(sources, instance, new Progress(System.out), new SbeGenesis());
+            final LocalExchange exchange = exchange(instance);
             requireUnused(instance, exchange);
             final Runnable undo = () ->
             {

@@ -1,45 +1,31 @@
 package io.lockstep.deploy.command.run;
 
-import io.lockstep.deploy.cluster.SbeGenesis;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 
 /**
  * The {@code down} command: stops all processes. A process that exceeds its shutdown timeout is killed and reported.
  */
 @Command(
     name = "down",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Stop all processes of an instance: gateway, bridge, followers, leader, Kafka, Cassandra.")
-public final class DownCommand implements Callable<Integer>
+public final class DownCommand extends InstanceCommand
 {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Option(names = "--purge", description = "Also delete the instance's data, keys and logs.")
     private boolean purge;
 
     @Override
     public Integer call()
     {
-        final Instance instance = instanceOption.instance();
-        final PrintWriter out = spec.commandLine().getOut();
+        final Instance instance = instance();
+        final PrintWriter out = out();
         if (!instance.exists())
         {
             out.println("nothing was set up in " + instance.dir());
@@ -47,8 +33,7 @@ public final class DownCommand implements Callable<Integer>
         }
         final boolean clean = InstanceLock.whileHeld(instance, () ->
         {
-            final LocalExchange exchange =
-                new LocalExchange(SourceTree.find(), instance, new Progress(System.out), new SbeGenesis());
+            final LocalExchange exchange = exchange(instance);
             if (exchange.runningNames().isEmpty())
             {
                 out.println("nothing is running in " + instance.dir());

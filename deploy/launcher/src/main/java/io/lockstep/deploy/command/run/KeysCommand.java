@@ -1,19 +1,13 @@
 package io.lockstep.deploy.command.run;
 
-import io.lockstep.deploy.cluster.SbeGenesis;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.hosts.ClusterDescription;
 import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -27,29 +21,21 @@ import java.util.stream.Stream;
  */
 @Command(
     name = "keys",
-    mixinStandardHelpOptions = true,
     description = "List the key files by principal. Only their owner can read them.")
-public final class KeysCommand implements Runnable
+public final class KeysCommand extends InstanceCommand
 {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Option(names = "--create",
         description = "Create missing keys and a chain id without starting a process, as deploy/compose needs. They " +
             "include no example trader.")
     private boolean create;
 
     @Override
-    public void run()
+    public Integer call()
     {
-        final Instance instance = instanceOption.instance();
+        final Instance instance = instance();
         if (create)
         {
-            final LocalExchange exchange =
-                new LocalExchange(SourceTree.find(), instance, new Progress(System.out), new SbeGenesis());
+            final LocalExchange exchange = exchange(instance);
             InstanceLock.whileHeld(instance, () ->
             {
                 new Credentials().createForProduction(instance);
@@ -62,7 +48,7 @@ public final class KeysCommand implements Runnable
         {
             instance.settings();
         }
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         out.println("HTTP, one line apiKey:secret");
         for (final String permission : List.of("ADMIN", "CASHIER"))
         {
@@ -77,6 +63,7 @@ public final class KeysCommand implements Runnable
         Stream.of("cashier", "trader-1001", "trader-1002").filter((id) -> Files.exists(instance.clusterKeyFile(id)))
             .forEach((id) -> line(out, id, instance.clusterKeyFile(id)));
         out.flush();
+        return 0;
     }
 
     private static void line(final PrintWriter out, final String who, final Path file)

@@ -1,16 +1,12 @@
 package io.lockstep.deploy.command.run;
 
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.LogTail;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,23 +17,15 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 /** The {@code logs} command: prints the last lines of process logs, and optionally follows them. */
 @Command(
     name = "logs",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Print the last lines of one process's log, or of all.")
-public final class LogsCommand implements Callable<Integer>
+public final class LogsCommand extends InstanceCommand
 {
     private static final int MAX_CHUNK_LENGTH = 64 * 1024;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
 
     @Parameters(arity = "0..1", paramLabel = "PROCESS",
         description = "cassandra, kafka, node0, node1, node2, bridge, gateway, market, feed-a, feed-b or standby. " +
@@ -54,15 +42,12 @@ public final class LogsCommand implements Callable<Integer>
     @Override
     public Integer call() throws IOException
     {
-        final Instance instance = instanceOption.instance();
+        final Instance instance = instance();
         final List<String> all = instance.processNames();
-        if (null != process && !all.contains(process))
-        {
-            throw new ParameterException(spec.commandLine(), "unknown process " + process + "; expected one of " +
-                String.join(", ", all));
-        }
+        require(null == process || all.contains(process),
+            "unknown process " + process + "; expected one of " + String.join(", ", all));
         final List<String> names = null == process ? all : List.of(process);
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final Map<String, Long> offsets = new LinkedHashMap<>();
         for (final String name : names)
         {

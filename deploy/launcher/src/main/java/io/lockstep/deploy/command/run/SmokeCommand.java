@@ -1,7 +1,6 @@
 package io.lockstep.deploy.command.run;
 
-import io.lockstep.deploy.cluster.SbeGenesis;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.demo.CheckReporter;
 import io.lockstep.deploy.demo.LocalSmokeTarget;
 import io.lockstep.deploy.demo.RemoteSmokeTarget;
@@ -12,36 +11,28 @@ import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.CommandFailure;
-import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** The {@code smoke} command: post-deployment checks of a running exchange. */
 @Command(
     name = "smoke",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Smoke-test a running exchange in seconds: all processes are ready, two orders match, the trade " +
         "reaches the database, and the nodes agree. It creates a market and two accounts, and leaves them closed and " +
         "empty. For a cluster, give the --dir of cluster init.",
     footer = {"", "Exit codes: 0 all checks passed, 1 a check failed, 2 usage error."})
-public final class SmokeCommand implements Callable<Integer>
+public final class SmokeCommand extends InstanceCommand
 {
     /** Shorter than the default: after a deployment the operator wants a prompt failure report. */
     private static final long TIMEOUT_MS = TimeUnit.MINUTES.toMillis(2);
-
-    @Mixin
-    private InstanceOption instanceOption;
 
     @ArgGroup(exclusive = false, heading = "For an exchange that cluster init has not described:%n")
     private Elsewhere elsewhere;
@@ -73,7 +64,7 @@ public final class SmokeCommand implements Callable<Integer>
 
     private SmokeTarget here()
     {
-        final Instance instance = instanceOption.instance();
+        final Instance instance = instance();
         final List<ClusterProcess> cluster = ClusterProcess.in(instance.dir());
         if (!cluster.isEmpty())
         {
@@ -84,8 +75,7 @@ public final class SmokeCommand implements Callable<Integer>
                     .map((process) -> process.uri().getAuthority()).toList(),
                 instance.apiKeysFile().getParent());
         }
-        final LocalExchange exchange =
-            new LocalExchange(SourceTree.find(), instance, new Progress(System.out), new SbeGenesis());
+        final LocalExchange exchange = exchange(instance);
         if (!instance.exists() || exchange.runningNames().isEmpty())
         {
             throw new CommandFailure(

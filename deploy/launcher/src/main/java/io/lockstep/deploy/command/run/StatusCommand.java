@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.run;
 
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.TextTable;
 import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
@@ -9,45 +9,34 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.json.Json;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** The {@code status} command: shows the state of every process and the lag of each store. */
 @Command(
     name = "status",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Show each process's state and each store's lag. Exit code 0 if all are ready, otherwise 1. On " +
         "an installed host, or with the --dir of cluster init, it shows the whole cluster.")
-public final class StatusCommand implements Callable<Integer>
+public final class StatusCommand extends InstanceCommand
 {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
-
     @Option(names = "--json", description = "Print JSON, including each process's full status page.")
     private boolean json;
 
     @Override
     public Integer call()
     {
-        final Instance instance = instanceOption.instance();
+        final Instance instance = instance();
         final InstalledHost host = instance.isOnInstalledHost() ? new InstalledHost(Path.of("/")) : null;
         final List<ClusterProcess> cluster = null != host ? host.processes() : ClusterProcess.in(instance.dir());
         final SystemStatus status = ClusterPoller.poll(cluster, instance);
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         if (json)
         {
             final Map<String, Object> all = new LinkedHashMap<>();

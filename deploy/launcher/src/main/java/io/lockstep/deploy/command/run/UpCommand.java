@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command.run;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.PortOptions;
 import io.lockstep.deploy.command.recover.LocalRestore;
 import io.lockstep.deploy.instance.EventArchiveLink;
@@ -21,22 +21,17 @@ import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.restore.HandCopyDetector;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 
 /** The {@code up} command: starts missing processes and waits until they are ready. They outlive the command. */
 @Command(
     name = "up",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Start three nodes, the gateway, the bridge, Kafka and Cassandra, and wait until all are ready. " +
         "Orders are accepted before the stores are up.",
@@ -44,15 +39,9 @@ import java.util.concurrent.Callable;
         "",
         "The first start creates configuration and keys in DIR. Later starts keep the data and start only missing " +
             "processes. Ctrl-C stops the processes started so far."})
-public final class UpCommand implements Callable<Integer>
+public final class UpCommand extends InstanceCommand
 {
     public static final long DEFAULT_SEED = 1;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private InstanceOption instanceOption;
 
     @Option(names = "--profile", paramLabel = "durable|fast",
         description = "durable (default): nodes fsync their log before they acknowledge. fast: no fsync, so a power " +
@@ -125,12 +114,9 @@ public final class UpCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        if (null != gateways && (gateways < 1 || gateways > PortLayout.MAX_GATEWAYS))
-        {
-            throw new ParameterException(
-                spec.commandLine(), "--gateways must be 1 to " + PortLayout.MAX_GATEWAYS + ", not " + gateways);
-        }
-        final Instance instance = instanceOption.instance();
+        require(null == gateways || gateways >= 1 && gateways <= PortLayout.MAX_GATEWAYS,
+            "--gateways must be 1 to " + PortLayout.MAX_GATEWAYS + ", not " + gateways);
+        final Instance instance = instance();
         final Progress progress = new Progress(System.out);
         final LocalExchange exchange = new LocalExchange(SourceTree.find(), instance, progress, new SbeGenesis());
         if (!withoutWarmUp)
@@ -244,11 +230,7 @@ public final class UpCommand implements Callable<Integer>
         final List<String> all = instance.processNames();
         for (final String name : only)
         {
-            if (!all.contains(name))
-            {
-                throw new ParameterException(spec.commandLine(), "unknown process " + name + "; expected one of " +
-                    String.join(", ", all));
-            }
+            require(all.contains(name), "unknown process " + name + "; expected one of " + String.join(", ", all));
         }
         final Set<String> names = new LinkedHashSet<>(only.isEmpty() ? all : only);
         if (withoutStores)
@@ -261,7 +243,7 @@ public final class UpCommand implements Callable<Integer>
 
     private void report(final Instance instance, final LocalExchange exchange, final List<String> started)
     {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         if (started.isEmpty())
         {
             out.println("already running: " + String.join(", ", exchange.runningNames()) + " (" + instance.dir() + ")");

@@ -8,11 +8,14 @@ import io.lockstep.deploy.process.Foreground;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 
-/** Base class of commands that run one of the settlement bridge's tools in a child JVM. */
-public abstract class BridgeToolCommand implements Callable<Integer>
+/** Runs the settlement bridge's tools in a child JVM. Stateless. */
+public final class BridgeTools
 {
+    private BridgeTools()
+    {
+    }
+
     /** Path of the bridge's properties file, which names the nodes and the cluster key. */
     public static String configuration(final Instance instance)
     {
