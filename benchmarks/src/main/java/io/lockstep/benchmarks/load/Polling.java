@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for the load's other threads, outside the measured path. */
-final class Polling
+/** Waits for a benchmark's other threads, outside the measured path. */
+public final class Polling
 {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -14,7 +14,7 @@ final class Polling
     }
 
     /** Returns whether the condition held before the timeout. */
-    static boolean until(final long timeoutNs, final BooleanSupplier condition)
+    public static boolean until(final long timeoutNs, final BooleanSupplier condition)
     {
         final long deadlineNs = System.nanoTime() + timeoutNs;
         while (!condition.getAsBoolean())

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * <p>
  * Thread-safe. An order may be registered before or after the sample that covers it; {@link #onOrder} never blocks.
  */
-final class StoreLatencyTracker implements OrderEventListener
+public final class StoreLatencyTracker implements OrderEventListener
 {
     private record Order(long eventSeq, long intendedNs) implements Comparable<Order>
     {
@@ -32,7 +32,7 @@ final class StoreLatencyTracker implements OrderEventListener
     private long[] progressNs = new long[1024];
     private int progressCount;
 
-    StoreLatencyTracker(final long startNs)
+    public StoreLatencyTracker(final long startNs)
     {
         rows = new MinuteHistograms(startNs);
     }
@@ -44,7 +44,7 @@ final class StoreLatencyTracker implements OrderEventListener
     }
 
     /** Records a sample: at {@code nowNs} the store held all rows up to {@code eventSeq}. */
-    synchronized void onProgress(final long eventSeq, final long nowNs)
+    public synchronized void onProgress(final long eventSeq, final long nowNs)
     {
         if (0 == progressCount || eventSeq > progressSeqs[progressCount - 1])
         {
@@ -91,13 +91,13 @@ final class StoreLatencyTracker implements OrderEventListener
     }
 
     /** The number of orders that no sample has covered yet. */
-    synchronized long missing()
+    public synchronized long missing()
     {
         return inbox.size() + waiting.size();
     }
 
     /** Returns a copy of the latencies from scheduled time to stored rows, in nanoseconds. */
-    synchronized Histogram rows()
+    public synchronized Histogram rows()
     {
         return rows.between(0, Integer.MAX_VALUE);
     }

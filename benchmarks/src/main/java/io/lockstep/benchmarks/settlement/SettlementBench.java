@@ -1,10 +1,13 @@
 package io.lockstep.benchmarks.settlement;
 
+import io.lockstep.benchmarks.load.Polling;
+import io.lockstep.benchmarks.load.StoreLatencyTracker;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.kafka.KafkaSink;
 import io.lockstep.settlement.sink.EventSink;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkStatus;
+import org.HdrHistogram.Histogram;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -254,9 +257,10 @@ public final class SettlementBench implements Callable<Integer>
     {
         eraser.emptyKafka();
         eraser.emptyCql();
-        final TradeLatencyTracker kafkaAges = new TradeLatencyTracker(rate * durationS);
-        final TradeLatencyTracker tradeAges = new TradeLatencyTracker(rate * durationS);
-        final TradeLatencyTracker cqlAges = new TradeLatencyTracker(rate * durationS);
+        final long startNs = System.nanoTime();
+        final StoreLatencyTracker kafkaAges = new StoreLatencyTracker(startNs);
+        final StoreLatencyTracker tradeAges = new StoreLatencyTracker(startNs);
+        final StoreLatencyTracker cqlAges = new StoreLatencyTracker(startNs);
         try (TradeGenerator made = new TradeGenerator(configuration.journalDir().resolve("rate-" + rate));
             SinkDriver kafka = kafka(made);
             SinkDriver cql = cql(made))
@@ -270,18 +274,14 @@ public final class SettlementBench implements Callable<Integer>
                 while (!isOver.get())
                 {
                     final long nowNs = System.nanoTime();
-                    kafkaAges.stored(kafka.storedSeq(), nowNs);
-                    tradeAges.stored(cql.tradesSeq(), nowNs);
-                    cqlAges.stored(cql.storedSeq(), nowNs);
+                    kafkaAges.onProgress(kafka.storedSeq(), nowNs);
+                    tradeAges.onProgress(cql.tradesSeq(), nowNs);
+                    cqlAges.onProgress(cql.storedSeq(), nowNs);
                     LockSupport.parkNanos(LOOK_NS);
                 }
             });
             feed(made, rate, List.of(kafkaAges, tradeAges, cqlAges));
-            final long deadlineNs = System.nanoTime() + CATCH_UP_NS;
-            while (kafkaAges.missing() + cqlAges.missing() > 0 && System.nanoTime() - deadlineNs < 0)
-            {
-                LockSupport.parkNanos(LOOK_NS);
-            }
+            Polling.until(CATCH_UP_NS, () -> 0 == kafkaAges.missing() + cqlAges.missing());
             isOver.set(true);
             looks.join();
             final boolean isSustained = 0 == kafkaAges.missing() && 0 == cqlAges.missing();
@@ -291,13 +291,15 @@ public final class SettlementBench implements Callable<Integer>
         }
     }
 
-    private static String inMs(final TradeLatencyTracker ages)
+    private static String inMs(final StoreLatencyTracker ages)
     {
+        final Histogram agesNs = ages.rows();
         return String.format(Locale.ROOT, "%,d / %,d ms",
-            TimeUnit.NANOSECONDS.toMillis(ages.at(50)), TimeUnit.NANOSECONDS.toMillis(ages.at(99)));
+            TimeUnit.NANOSECONDS.toMillis(agesNs.getValueAtPercentile(50)),
+            TimeUnit.NANOSECONDS.toMillis(agesNs.getValueAtPercentile(99)));
     }
 
-    private void feed(final TradeGenerator made, final int rate, final List<TradeLatencyTracker> stores)
+    private void feed(final TradeGenerator made, final int rate, final List<StoreLatencyTracker> stores)
     {
         final long intervalNs = TimeUnit.SECONDS.toNanos(1) / rate;
         long dueNs = System.nanoTime();
@@ -308,9 +310,9 @@ public final class SettlementBench implements Callable<Integer>
                 LockSupport.parkNanos(LOOK_NS);
             }
             made.add();
-            for (final TradeLatencyTracker ages : stores)
+            for (final StoreLatencyTracker ages : stores)
             {
-                ages.made(made.journal().lastEventSeq(), dueNs);
+                ages.onOrder(made.journal().lastEventSeq(), dueNs);
             }
             dueNs += intervalNs;
         }

@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.settlement;
 
+import io.lockstep.benchmarks.load.Polling;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.EventSink;
 import io.lockstep.settlement.sink.SinkCommands;
@@ -8,7 +9,6 @@ import io.lockstep.settlement.sink.SinkStatus;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Drives a sink from a journal with the bridge's own {@link SinkRunner}, for benchmarks. Any thread may read its
@@ -19,7 +19,6 @@ public final class SinkDriver implements AutoCloseable
     /** The position of a sink that has not opened its store yet. */
     public static final long NOT_OPEN = -1;
 
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(30);
 
     private final SinkStatus status;
@@ -69,15 +68,10 @@ public final class SinkDriver implements AutoCloseable
     /** Waits until the store holds this event; with 0, until the store is open. */
     public void await(final long eventSeq)
     {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
-        while (storedSeq() < eventSeq)
+        if (!Polling.until(PATIENCE_NS, () -> storedSeq() >= eventSeq))
         {
-            if (System.nanoTime() - deadlineNs > 0)
-            {
-                throw new IllegalStateException(runner.name() + " stays at event " + storedSeq() + " of " + eventSeq +
-                    ": " + status.error());
-            }
-            LockSupport.parkNanos(LOOK_NS);
+            throw new IllegalStateException(runner.name() + " stays at event " + storedSeq() + " of " + eventSeq +
+                ": " + status.error());
         }
     }
 
