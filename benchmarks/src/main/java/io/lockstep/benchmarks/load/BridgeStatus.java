@@ -1,10 +1,10 @@
 package io.lockstep.benchmarks.load;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.json.Json;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /**
  * The settlement bridge's positions, from its status page. Immutable.
@@ -16,48 +16,31 @@ import java.io.IOException;
  */
 record BridgeStatus(long tailEventSeq, long kafkaEventSeq, long cqlEventSeq, long tradesEventSeq)
 {
-    private static final JsonFactory JSON = new JsonFactory();
-
     /** Parses the bridge's status page, and throws if a position is missing. */
     static BridgeStatus parse(final byte[] json) throws IOException
     {
-        long tail = -1;
-        long kafka = -1;
-        long cql = -1;
-        long trades = -1;
-        try (JsonParser parser = JSON.createParser(json))
+        final Map<String, Object> page;
+        try
         {
-            String part = "";
-            int depth = 0;
-            for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
-            {
-                if (token.isStructStart())
-                {
-                    part = 1 == depth ? parser.currentName() : part;
-                    depth++;
-                }
-                else if (token.isStructEnd())
-                {
-                    depth--;
-                }
-                else if (2 == depth && JsonToken.VALUE_NUMBER_INT == token && "eventSeq".equals(parser.currentName()))
-                {
-                    tail = "tail".equals(part) ? parser.getLongValue() : tail;
-                    kafka = "kafka".equals(part) ? parser.getLongValue() : kafka;
-                    cql = "cql".equals(part) ? parser.getLongValue() : cql;
-                }
-                else if ("cql".equals(part) && JsonToken.VALUE_NUMBER_INT == token &&
-                    "tradesEventSeq".equals(parser.currentName()))
-                {
-                    trades = parser.getLongValue();
-                }
-            }
+            page = Json.asObject(Json.parse(new String(json, StandardCharsets.UTF_8)));
         }
+        catch (final IllegalArgumentException ex)
+        {
+            throw new IOException("status page is not JSON: " + ex.getMessage(), ex);
+        }
+        final long tail = position(page, "tail", "eventSeq");
+        final long kafka = position(page, "kafka", "eventSeq");
+        final long cql = position(page, "cql", "eventSeq");
         if (tail < 0 || kafka < 0 || cql < 0)
         {
             throw new IOException("status page has no eventSeq of tail, kafka and cql");
         }
-        return new BridgeStatus(tail, kafka, cql, Math.max(trades, cql));
+        return new BridgeStatus(tail, kafka, cql, Math.max(position(page, "cql", "tradesEventSeq"), cql));
+    }
+
+    private static long position(final Map<String, Object> page, final String part, final String name)
+    {
+        return Json.number(Json.asObject(page.get(part)).get(name));
     }
 
     /** Returns true if both sinks hold this event. */

@@ -12,7 +12,12 @@ final class SvgWriter
     private static final int TEXT_DROP = 4;
 
     private final StringWriter out = new StringWriter();
-    private final XMLStreamWriter xml;
+    private XMLStreamWriter xml;
+
+    private interface Step
+    {
+        void run() throws XMLStreamException;
+    }
 
     /** Begins a document with a white background. Sizes are in pixels. */
     SvgWriter(final int width, final int height, final int fontSize)

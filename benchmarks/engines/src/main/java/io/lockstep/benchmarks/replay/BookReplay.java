@@ -49,18 +49,8 @@ final class BookReplay
             return;
         }
         result.checked(1);
-        final List<String> expected = ExpectedValues.readLines(expectedFile);
         final BookOutputFormatter lines = translation.lines();
-        for (int i = 0; i < Math.max(expected.size(), lines.count()); i++)
-        {
-            final String expectedLine = i < expected.size() ? expected.get(i) : "nothing";
-            final String line = i < lines.count() ? lines.line(i) : "nothing";
-            if (!line.equals(expectedLine))
-            {
-                result.differs(expectedFile + ": line " + (i + 1) + ": expected " + expectedLine + ", is " + line);
-                return;
-            }
-        }
+        result.differs(ExpectedValues.firstDifferentLine(expectedFile, lines.count(), lines::line));
     }
 
     private void compareWithHash(final Path hashesFile) throws IOException

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -51,14 +52,7 @@ final class CommandReplay
 
     private boolean hasTables()
     {
-        for (final String table : TABLES)
-        {
-            if (Files.exists(file.resolveSibling(table)))
-            {
-                return true;
-            }
-        }
-        return false;
+        return Arrays.stream(TABLES).map(file::resolveSibling).anyMatch(Files::exists);
     }
 
     private void addHeader(final Map<String, String> values)
@@ -85,7 +79,8 @@ final class CommandReplay
             if (Files.exists(tableFile))
             {
                 result.checked(1);
-                result.differs(firstDifference(tableFile, table.getValue()));
+                final List<String> rows = table.getValue();
+                result.differs(ExpectedValues.firstDifferentLine(tableFile, rows.size(), rows::get));
             }
         }
         if (null != values)
@@ -99,21 +94,6 @@ final class CommandReplay
             result.checked(count);
             result.differs(values.firstDifference(result.values()));
         }
-    }
-
-    private static String firstDifference(final Path tableFile, final List<String> rows) throws IOException
-    {
-        final List<String> expected = ExpectedValues.readLines(tableFile);
-        for (int i = 0; i < Math.max(rows.size(), expected.size()); i++)
-        {
-            final String expectedRow = i < expected.size() ? expected.get(i) : "nothing";
-            final String row = i < rows.size() ? rows.get(i) : "nothing";
-            if (!row.equals(expectedRow))
-            {
-                return tableFile + ": line " + (i + 1) + ": expected " + expectedRow + ", is " + row;
-            }
-        }
-        return null;
     }
 
     /** Also compares Lockstep's own balances with those of exchange-core after the same commands without fees. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 
 /**
  * The {@code name=value} lines of an {@code expected.txt}.
@@ -53,6 +54,23 @@ final class ExpectedValues
         {
             throw BadInputException.of(file, "must be text in UTF-8");
         }
+    }
+
+    /** Compares {@code count} lines with a text file's, and returns the first difference, or null. */
+    static String firstDifferentLine(final Path file, final int count, final IntFunction<String> lines)
+        throws IOException
+    {
+        final List<String> expected = readLines(file);
+        for (int i = 0; i < Math.max(count, expected.size()); i++)
+        {
+            final String expectedLine = i < expected.size() ? expected.get(i) : "nothing";
+            final String line = i < count ? lines.apply(i) : "nothing";
+            if (!line.equals(expectedLine))
+            {
+                return file + ": line " + (i + 1) + ": expected " + expectedLine + ", is " + line;
+            }
+        }
+        return null;
     }
 
     String get(final String name)
