@@ -163,12 +163,6 @@ public final class SettlementBench implements Callable<Integer>
             sink, status, made.journal(), configuration.journalDir(), configuration.batchMaxEvents());
     }
 
-    /** Empties a store, and starts its sink. */
-    private interface Start
-    {
-        SinkDriver get() throws Exception;
-    }
-
     private void throughput() throws Exception
     {
         System.out.println("| store | trades/s | rows or records a trade | requests a trade | bytes sent a trade |");
@@ -200,14 +194,16 @@ public final class SettlementBench implements Callable<Integer>
         });
     }
 
-    private void measure(final String name, final long events, final Supplier<StoreTraffic> totals, final Start start)
+    /** @param start empties a store, and starts its sink. */
+    private void measure(
+        final String name, final long events, final Supplier<StoreTraffic> totals, final Callable<SinkDriver> start)
         throws Exception
     {
         final List<Double> perSecond = new ArrayList<>();
         StoreTraffic sent = StoreTraffic.NONE;
         for (int round = 1 - WARM_UP_ROUNDS; round <= rounds; round++)
         {
-            try (SinkDriver sink = start.get())
+            try (SinkDriver sink = start.call())
             {
                 StatementCounter.count(0 == round);
                 sink.await(0);

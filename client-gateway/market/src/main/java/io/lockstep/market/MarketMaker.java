@@ -10,6 +10,7 @@ import io.lockstep.net.MediaDrivers;
 import io.lockstep.net.StatusServer;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.ToolException;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -158,13 +159,8 @@ final class MarketMaker implements AutoCloseable
         waitingFor = null;
     }
 
-    /** A gateway request that is retried after an {@link IOException}. */
-    private interface GatewayRequest<T>
-    {
-        T ask() throws IOException;
-    }
-
-    private <T> T untilAnswered(final GatewayRequest<T> request)
+    /** Retries a gateway request after an {@link IOException}. */
+    private <T> T untilAnswered(final UncheckedIo.Query<T> request)
     {
         while (true)
         {
@@ -172,7 +168,7 @@ final class MarketMaker implements AutoCloseable
             {
                 if (gateway.isReady())
                 {
-                    return request.ask();
+                    return request.get();
                 }
             }
             catch (final IOException ex)

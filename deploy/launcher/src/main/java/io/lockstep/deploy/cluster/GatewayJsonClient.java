@@ -3,6 +3,7 @@ package io.lockstep.deploy.cluster;
 import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.SignedHttpClient;
+import io.lockstep.util.UncheckedIo;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -51,11 +52,6 @@ public final class GatewayJsonClient
         }
     }
 
-    private interface Call
-    {
-        SignedHttpClient.Response run() throws IOException;
-    }
-
     /** Calls the gateway at this port of 127.0.0.1. */
     public GatewayJsonClient(final int port)
     {
@@ -95,11 +91,11 @@ public final class GatewayJsonClient
         return query;
     }
 
-    private static Reply reply(final Call call)
+    private static Reply reply(final UncheckedIo.Query<SignedHttpClient.Response> call)
     {
         try
         {
-            final SignedHttpClient.Response response = call.run();
+            final SignedHttpClient.Response response = call.get();
             return new Reply(response.status(), parse(response.body()));
         }
         catch (final IOException ex)

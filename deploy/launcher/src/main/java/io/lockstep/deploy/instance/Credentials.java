@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -184,12 +185,7 @@ public final class Credentials
     /** Hex is safe in property names and HTTP headers, where API keys appear. */
     private String hex(final int lengthBytes)
     {
-        final StringBuilder text = new StringBuilder();
-        for (final byte value : bytes(lengthBytes))
-        {
-            text.append(String.format("%02x", value));
-        }
-        return text.toString();
+        return HexFormat.of().formatHex(bytes(lengthBytes));
     }
 
     private byte[] bytes(final int length)

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * All ports of an instance, on 127.0.0.1 unless the nodes have a subnet. A node's ports are offsets from its base port,
@@ -67,12 +69,7 @@ public record PortLayout(
     /** The base ports of all nodes, starting with {@code first} for node 0. */
     public static List<Integer> nodesFrom(final int first, final int distance)
     {
-        final List<Integer> bases = new ArrayList<>();
-        for (int i = 0; i < NODE_COUNT; i++)
-        {
-            bases.add(first + i * distance);
-        }
-        return List.copyOf(bases);
+        return IntStream.range(0, NODE_COUNT).mapToObj((node) -> first + node * distance).toList();
     }
 
     /** A copy in which the nodes' base ports start at {@code first} and are 100 apart. */
@@ -183,13 +180,9 @@ public record PortLayout(
 
     private String join(final int offset, final boolean withId)
     {
-        final StringBuilder text = new StringBuilder();
-        for (int i = 0; i < nodes.size(); i++)
-        {
-            text.append(0 == i ? "" : ",").append(withId ? i + "=" : "")
-                .append(nodeHost(i)).append(':').append(nodes.get(i) + offset);
-        }
-        return text.toString();
+        return IntStream.range(0, nodes.size())
+            .mapToObj((node) -> (withId ? node + "=" : "") + nodeHost(node) + ':' + (nodes.get(node) + offset))
+            .collect(Collectors.joining(","));
     }
 
     /** All ports, by process name. */
@@ -200,12 +193,8 @@ public record PortLayout(
         ports.put(Instance.KAFKA, List.of(kafka, kafkaController));
         for (int i = 0; i < nodes.size(); i++)
         {
-            final List<Integer> ofNode = new ArrayList<>();
-            for (int offset = 0; offset <= HTTP_OFFSET; offset++)
-            {
-                ofNode.add(nodes.get(i) + offset);
-            }
-            ports.put(Instance.node(i), List.copyOf(ofNode));
+            final int base = nodes.get(i);
+            ports.put(Instance.node(i), IntStream.rangeClosed(base, base + HTTP_OFFSET).boxed().toList());
         }
         ports.put(Instance.BRIDGE, List.of(bridge));
         ports.put(Instance.GATEWAY, List.of(gateway));

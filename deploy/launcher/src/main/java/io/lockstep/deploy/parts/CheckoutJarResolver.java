@@ -3,16 +3,16 @@ package io.lockstep.deploy.parts;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.util.UncheckedIo;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -69,27 +69,11 @@ final class CheckoutJarResolver implements ClassPathResolver
     private Optional<Path> ownJar(final String module)
     {
         final Path target = root.resolve(module).resolve("target");
-        final String artifactId = Path.of(module).getFileName().toString();
-        Path newest = null;
-        if (Files.isDirectory(target))
-        {
-            try (var jars = Files.newDirectoryStream(target, artifactId + "-[0-9]*.jar"))
-            {
-                for (final Path jar : jars)
-                {
-                    final boolean isMain = !jar.toString().matches(".*-(tests|sources|javadoc)\\.jar");
-                    if (isMain && (null == newest || 0 > lastModified(newest).compareTo(lastModified(jar))))
-                    {
-                        newest = jar;
-                    }
-                }
-            }
-            catch (final IOException ex)
-            {
-                throw new UncheckedIOException(ex);
-            }
-        }
-        return Optional.ofNullable(newest);
+        final String mainJar = Pattern.quote(Path.of(module).getFileName() + "-") +
+            "[0-9].*(?<!-tests|-sources|-javadoc)\\.jar";
+        return !Files.isDirectory(target) ? Optional.empty() : UncheckedIo.list(target).stream()
+            .filter((jar) -> jar.getFileName().toString().matches(mainJar))
+            .max(Comparator.comparing(CheckoutJarResolver::lastModified));
     }
 
     private static FileTime lastModified(final Path jar)

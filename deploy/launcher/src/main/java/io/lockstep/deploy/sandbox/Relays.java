@@ -3,6 +3,7 @@ package io.lockstep.deploy.sandbox;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.ProcessIdentity;
 import io.lockstep.util.Threads;
+import io.lockstep.util.UncheckedIo;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
@@ -66,13 +67,7 @@ final class Relays
         }
     }
 
-    @FunctionalInterface
-    private interface Transfer
-    {
-        void run() throws IOException;
-    }
-
-    private static void copy(final Transfer transfer, final Closeable output)
+    private static void copy(final UncheckedIo.Action transfer, final Closeable output)
     {
         try (output)
         {

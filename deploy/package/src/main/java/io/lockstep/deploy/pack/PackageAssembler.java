@@ -1,11 +1,12 @@
 package io.lockstep.deploy.pack;
 
+import io.lockstep.deploy.instance.DirectoryTree;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,16 +25,7 @@ final class PackageAssembler
     PackageAssembler(final Path root) throws IOException
     {
         this.root = root;
-        if (Files.exists(root))
-        {
-            try (Stream<Path> old = Files.walk(root))
-            {
-                for (final Path file : old.sorted(Comparator.reverseOrder()).toList())
-                {
-                    Files.delete(file);
-                }
-            }
-        }
+        DirectoryTree.delete(root);
         Files.createDirectories(root.resolve("classpath"));
     }
 

@@ -2,11 +2,11 @@ package io.lockstep.deploy.pack;
 
 import io.lockstep.deploy.pack.Library.Licence;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import io.lockstep.util.UncheckedIo;
 import org.w3c.dom.Element;
 
 /** Reads each jar's coordinates and licences from the poms in the local Maven repository. Stateless. */
@@ -32,15 +32,10 @@ final class PomReader
         final Path version = jar.getParent();
         final Path artifact = version.getParent();
         final String group = repository.relativize(artifact.getParent()).toString().replace('/', '.');
-        try
-        {
-            return new Library(name, jar, group, artifact.getFileName().toString(), version.getFileName().toString(),
-                licences(pom(group, artifact.getFileName().toString(), version.getFileName().toString())));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        final String artifactId = artifact.getFileName().toString();
+        final String number = version.getFileName().toString();
+        return new Library(
+            name, jar, group, artifactId, number, UncheckedIo.get(() -> licences(pom(group, artifactId, number))));
     }
 
     private Path pom(final String group, final String artifact, final String version)

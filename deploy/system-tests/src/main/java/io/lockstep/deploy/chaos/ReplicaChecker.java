@@ -122,16 +122,13 @@ final class ReplicaChecker
         final String hash = Long.toUnsignedString(reply.stateHash());
         for (final int node : Topology.NODES)
         {
-            if (!Await.until(AGREED_WITHIN_MS, () ->
+            Await.require(AGREED_WITHIN_MS, () ->
             {
                 final Map<String, Object> status = topology.status(node);
                 return reply.logPosition() == Json.number(status.get("stateHashLogPosition")) &&
                     hash.equals(status.get("stateHash"));
-            }))
-            {
-                throw new CommandFailure("the state hash of " + Instance.node(node) + " is not " + hash +
-                    " at log position " + reply.logPosition() + ": " + topology.status(node));
-            }
+            }, () -> "the state hash of " + Instance.node(node) + " is not " + hash + " at log position " +
+                reply.logPosition() + ": " + topology.status(node));
         }
         return reply.eventSeq();
     }

@@ -25,18 +25,8 @@ record VerifierFindings(long events, long lost, long doubled, long differ)
 
     static VerifierFindings in(final List<String> verifierLines)
     {
-        long events = 0;
-        long lost = 0;
-        long doubled = 0;
-        long differ = 0;
-        for (final String line : verifierLines)
-        {
-            events += number(EVENTS, line);
-            lost += number(MISSING, line);
-            doubled += number(REPEATS, line);
-            differ += number(WRONG, line);
-        }
-        return new VerifierFindings(events, lost, doubled, differ);
+        return new VerifierFindings(sum(EVENTS, verifierLines), sum(MISSING, verifierLines),
+            sum(REPEATS, verifierLines), sum(WRONG, verifierLines));
     }
 
     /** Whether the verifier could not read a store, which makes its result inconclusive. */
@@ -45,10 +35,10 @@ record VerifierFindings(long events, long lost, long doubled, long differ)
         return verifierLines.stream().anyMatch((line) -> UNREAD.matcher(line).find());
     }
 
-    private static long number(final Pattern pattern, final String line)
+    private static long sum(final Pattern pattern, final List<String> lines)
     {
-        final Matcher matcher = pattern.matcher(line);
-        return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
+        return lines.stream().map(pattern::matcher).filter(Matcher::find)
+            .mapToLong((match) -> Long.parseLong(match.group(1))).sum();
     }
 
     boolean isNone()

@@ -214,15 +214,12 @@ public final class InstalledTopology extends Topology
         final WaitReporter waiting = new WaitReporter(progress::say);
         for (final String process : processes)
         {
-            if (!Await.until(Await.TIMEOUT_MS, () ->
+            Await.require(Await.TIMEOUT_MS, () ->
             {
                 final StatusPageClient.Answer answer = StatusPageClient.get(statusPages().get(process), "/readyz");
                 waiting.on(() -> process + ": " + answer.body().strip());
                 return HttpURLConnection.HTTP_OK == answer.code();
-            }))
-            {
-                throw new CommandFailure(process + " is not ready; see " + instance.log(host(process).name()));
-            }
+            }, () -> process + " is not ready; see " + instance.log(host(process).name()));
         }
     }
 

@@ -6,7 +6,9 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Programs;
+import io.lockstep.util.Threads;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,22 +106,17 @@ public final class NamespaceIsolation
     /** Makes the isolated process exit when its standard input closes, which happens even if the caller is killed. */
     public static void endWithCaller()
     {
-        final Thread thread = new Thread(() ->
+        Threads.daemon("caller-watch", () ->
         {
             try
             {
-                while (-1 != System.in.read())
-                {
-                    Thread.onSpinWait();
-                }
+                System.in.transferTo(OutputStream.nullOutputStream());
             }
             catch (final IOException ex)
             {
                 System.err.println("lockstep: the parent process is gone: " + ex.getMessage());
             }
             System.exit(INTERRUPTED);
-        }, "caller-watch");
-        thread.setDaemon(true);
-        thread.start();
+        }).start();
     }
 }
