@@ -42,24 +42,13 @@ record HttpReply(boolean isAccepted, int fills, int code, String reject)
                     final String name = null == parser.currentName() ? "" : parser.currentName();
                     switch (name)
                     {
-                        case "tradeId":
-                            fills++;
-                            break;
-
-                        case "orderId":
-                            hasOrder = true;
-                            break;
-
-                        case "code":
-                            code = parser.getIntValue();
-                            break;
-
-                        case "reject":
-                            reject = parser.getText();
-                            break;
-
-                        default:
-                            break;
+                        case "tradeId" -> fills++;
+                        case "orderId" -> hasOrder = true;
+                        case "code" -> code = parser.getIntValue();
+                        case "reject" -> reject = parser.getText();
+                        default ->
+                        {
+                        }
                     }
                 }
             }

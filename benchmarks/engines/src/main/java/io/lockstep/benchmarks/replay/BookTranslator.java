@@ -78,42 +78,29 @@ final class BookTranslator extends NoEvents
     {
         final long theirId = messages.orderId(message);
         final Long ourId = ourIdByTheirs.get(theirId);
-        switch (messages.type(message))
+        final int type = messages.type(message);
+        if (BookMessages.NEW == type)
         {
-            case BookMessages.NEW:
-                if (null != ourId)
-                {
-                    throw messages.bad(message, "orderId", "must not be the id of a resting order", theirId);
-                }
-                lines.add(NEW_ACK, messages.seq(message), messages.side(message), theirId, messages.price(message),
-                    messages.quantity(message));
-                apply(PreparedCommands.PLACE, NULL_VALUE,
-                    messages.isIoc(message) ? TimeInForce.IOC : TimeInForce.GTC);
-                break;
-
-            case BookMessages.CANCEL:
-                if (null == ourId)
-                {
-                    checkUnknown(theirId);
-                    lines.add(CANCEL_REJECT, messages.seq(message), theirId);
-                }
-                else
-                {
-                    apply(PreparedCommands.CANCEL, ourId, TimeInForce.GTC);
-                }
-                break;
-
-            default:
-                if (null == ourId)
-                {
-                    checkUnknown(theirId);
-                    lines.add(MODIFY_REJECT, messages.seq(message), theirId);
-                }
-                else
-                {
-                    modify(ourId);
-                }
-                break;
+            if (null != ourId)
+            {
+                throw messages.bad(message, "orderId", "must not be the id of a resting order", theirId);
+            }
+            lines.add(NEW_ACK, messages.seq(message), messages.side(message), theirId, messages.price(message),
+                messages.quantity(message));
+            apply(PreparedCommands.PLACE, NULL_VALUE, messages.isIoc(message) ? TimeInForce.IOC : TimeInForce.GTC);
+        }
+        else if (null == ourId)
+        {
+            checkUnknown(theirId);
+            lines.add(BookMessages.CANCEL == type ? CANCEL_REJECT : MODIFY_REJECT, messages.seq(message), theirId);
+        }
+        else if (BookMessages.CANCEL == type)
+        {
+            apply(PreparedCommands.CANCEL, ourId, TimeInForce.GTC);
+        }
+        else
+        {
+            modify(ourId);
         }
     }
 

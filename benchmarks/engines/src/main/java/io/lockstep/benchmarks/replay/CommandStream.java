@@ -36,6 +36,8 @@ public final class CommandStream
     public static final int RECORD_LENGTH = 64;
 
     private static final int HIGHEST_PHASE = 2;
+    private static final Set<Integer> TYPES =
+        Set.of(PLACE, CANCEL, MOVE, REDUCE, ADD_USER, BALANCE_ADJUSTMENT, SUSPEND_USER, RESUME_USER);
 
     /**
      * A command record.
@@ -194,30 +196,20 @@ public final class CommandStream
 
     private void check(final int command)
     {
-        switch (type(command))
+        if (!TYPES.contains(type(command)))
         {
-            case PLACE:
-                if (GTC != orderType(command) && IOC != orderType(command) && FOK_BUDGET != orderType(command))
-                {
-                    throw bad(command, "order type", "must be 0 GTC, 1 IOC or 4 FOK_BUDGET", orderType(command));
-                }
-                if (side(command) > 1)
-                {
-                    throw bad(command, "side", "must be 0 ASK or 1 BID", side(command));
-                }
-                break;
-
-            case CANCEL:
-            case MOVE:
-            case REDUCE:
-            case ADD_USER:
-            case BALANCE_ADJUSTMENT:
-            case SUSPEND_USER:
-            case RESUME_USER:
-                break;
-
-            default:
-                throw bad(command, "command", "must be 1 to 4 or 10 to 13", type(command));
+            throw bad(command, "command", "must be 1 to 4 or 10 to 13", type(command));
+        }
+        if (PLACE == type(command))
+        {
+            if (GTC != orderType(command) && IOC != orderType(command) && FOK_BUDGET != orderType(command))
+            {
+                throw bad(command, "order type", "must be 0 GTC, 1 IOC or 4 FOK_BUDGET", orderType(command));
+            }
+            if (side(command) > 1)
+            {
+                throw bad(command, "side", "must be 0 ASK or 1 BID", side(command));
+            }
         }
         if (unsignedByte(command, 3) > HIGHEST_PHASE)
         {

@@ -83,33 +83,19 @@ final class StreamTranslator
     private int translate(final int command)
     {
         final long uid = stream.uid(command);
-        final int code;
-        switch (stream.type(command))
+        final int type = stream.type(command);
+        if (CommandStream.ADD_USER == type || CommandStream.RESUME_USER == type)
         {
-            case CommandStream.ADD_USER:
-                code = ledger.addUser(uid);
-                openAccount(uid);
-                break;
-
-            case CommandStream.BALANCE_ADJUSTMENT:
-                code = adjust(command, uid);
-                break;
-
-            case CommandStream.SUSPEND_USER:
-                code = ledger.suspend(uid);
-                break;
-
-            case CommandStream.RESUME_USER:
-                code = ledger.resume(uid);
-                openAccount(uid);
-                break;
-
-            default:
-                final int symbol = market.symbol(stream.symbolOrCurrency(command));
-                code = symbol < 0 ? ExchangeCoreResult.UNKNOWN_SYMBOL : translateOrder(command, symbol);
-                break;
+            openAccount(uid);
         }
-        return code;
+        return switch (type)
+        {
+            case CommandStream.ADD_USER -> ledger.addUser(uid);
+            case CommandStream.BALANCE_ADJUSTMENT -> adjust(command, uid);
+            case CommandStream.SUSPEND_USER -> ledger.suspend(uid);
+            case CommandStream.RESUME_USER -> ledger.resume(uid);
+            default -> translateOrder(command, market.symbol(stream.symbolOrCurrency(command)));
+        };
     }
 
     private void openAccount(final long uid)
@@ -141,6 +127,10 @@ final class StreamTranslator
 
     private int translateOrder(final int command, final int symbol)
     {
+        if (symbol < 0)
+        {
+            return ExchangeCoreResult.UNKNOWN_SYMBOL;
+        }
         if (CommandStream.PLACE == stream.type(command))
         {
             return place(command, symbol);
