@@ -10,21 +10,12 @@ import java.net.Socket;
  * Probes a CQL store with an OPTIONS frame and expects SUPPORTED. That costs nine bytes, whereas opening a driver
  * session takes a second.
  */
-final class CqlReadinessProbe implements Readiness
+record CqlReadinessProbe(String host, int port) implements Readiness
 {
     private static final int TIMEOUT_MS = 1_500;
     private static final byte[] OPTIONS_V4 = {0x04, 0, 0, 0, 0x05, 0, 0, 0, 0};
     private static final int OPCODE_OFFSET = 4;
     private static final int SUPPORTED = 0x06;
-
-    private final String host;
-    private final int port;
-
-    CqlReadinessProbe(final String host, final int port)
-    {
-        this.host = host;
-        this.port = port;
-    }
 
     @Override
     public String reasonNotReady()

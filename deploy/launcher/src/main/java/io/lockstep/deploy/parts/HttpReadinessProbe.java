@@ -3,17 +3,8 @@ package io.lockstep.deploy.parts;
 import io.lockstep.deploy.process.Readiness;
 
 /** Probes the {@code /readyz} endpoint of a Lockstep process. */
-final class HttpReadinessProbe implements Readiness
+record HttpReadinessProbe(String host, int port) implements Readiness
 {
-    private final String host;
-    private final int port;
-
-    HttpReadinessProbe(final String host, final int port)
-    {
-        this.host = host;
-        this.port = port;
-    }
-
     @Override
     public String reasonNotReady()
     {

@@ -7,19 +7,8 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Probes a broker with a metadata request, because its port accepts connections before it can serve clients. */
-final class KafkaReadinessProbe implements Readiness
+record KafkaReadinessProbe(Instance instance, String host, int port) implements Readiness
 {
-    private final Instance instance;
-    private final String host;
-    private final int port;
-
-    KafkaReadinessProbe(final Instance instance, final String host, final int port)
-    {
-        this.instance = instance;
-        this.host = host;
-        this.port = port;
-    }
-
     @Override
     public String reasonNotReady()
     {
