@@ -11,6 +11,7 @@ import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.sbe.IdFloor;
 import io.lockstep.service.status.LogCheckpoint;
+import io.lockstep.settings.SettingsException;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -61,7 +62,7 @@ public final class BackupPreparer implements Runnable
      *
      * @param backup a backup, or the data directory of a stopped node; it is only read.
      * @param target must not exist.
-     * @throws ConfigurationException if a folder is unfit.
+     * @throws SettingsException if a folder is unfit.
      * @throws IllegalStateException if no node can start from the backup.
      */
     public static RestoreManifest prepare(final Path backup, final Path target, final Consumer<String> progress)
@@ -71,7 +72,7 @@ public final class BackupPreparer implements Runnable
         requireBackup(source);
         if (Files.exists(target) || Files.exists(work) && !Files.exists(work.resolve(WORK_MARK)))
         {
-            throw new ConfigurationException((Files.exists(target) ? target : work) + " exists already");
+            throw new SettingsException((Files.exists(target) ? target : work) + " exists already");
         }
         clear(work);
         try
@@ -105,17 +106,17 @@ public final class BackupPreparer implements Runnable
         {
             if (!Files.isDirectory(backup.resolve(folder)))
             {
-                throw new ConfigurationException(backup + " is not a backup: missing subdirectory " + folder);
+                throw new SettingsException(backup + " is not a backup: missing subdirectory " + folder);
             }
         }
         if (!RecordingLogFile.exists(backup.resolve(StorageContext.CLUSTER_FOLDER).toFile()) ||
             NodeRebuilder.isIncomplete(backup))
         {
-            throw new ConfigurationException(backup + " is incomplete: the backup did not finish");
+            throw new SettingsException(backup + " is incomplete: the backup did not finish");
         }
         if (DataDirLock.isHeld(backup))
         {
-            throw new ConfigurationException("a node is running on " + backup + "; stop it, or take a backup");
+            throw new SettingsException("a node is running on " + backup + "; stop it, or take a backup");
         }
         QuarantineMarker.check(backup);
     }

@@ -1,5 +1,7 @@
 package io.lockstep.node;
 
+import io.lockstep.settings.SettingsException;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -39,7 +41,7 @@ public record CpuPins(Map<String, Integer> cpuByThread)
     /**
      * Tries each CPU with a short-lived process, so that a wrong setting stops the start and not a running node.
      *
-     * @throws ConfigurationException if this process may not use a CPU.
+     * @throws SettingsException if this process may not use a CPU.
      */
     void requireUsable()
     {
@@ -62,12 +64,12 @@ public record CpuPins(Map<String, Integer> cpuByThread)
             final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (0 != process.onExit().join().exitValue())
             {
-                throw new ConfigurationException(failure + output.strip());
+                throw new SettingsException(failure + output.strip());
             }
         }
         catch (final IOException ex)
         {
-            throw new ConfigurationException(failure + ex.getMessage() + "; taskset is part of util-linux");
+            throw new SettingsException(failure + ex.getMessage() + "; taskset is part of util-linux");
         }
     }
 

@@ -4,6 +4,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.aeronpatch.DriverConnector;
+import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.StorageContext;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -23,7 +24,7 @@ public final class DetachedArchive implements AutoCloseable
      */
     public DetachedArchive(final NodeConfiguration member, final ErrorHandler errorHandler)
     {
-        contexts = new NodeContexts(member, member.readPrincipals(), threads, errorHandler, () ->
+        contexts = new NodeContexts(member, Principals.read(member.principalsFile()), threads, errorHandler, () ->
         {
         });
         mediaDriver = MediaDriver.launch(contexts.mediaDriver());

@@ -40,6 +40,7 @@ import io.lockstep.service.ExchangeClusteredService;
 import io.lockstep.service.ScratchExchange;
 import io.lockstep.service.events.EventFsyncWorker;
 import io.lockstep.service.status.ServiceStatus;
+import io.lockstep.settings.SettingsException;
 import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
 
@@ -98,7 +99,7 @@ public final class ExchangeNode implements AutoCloseable
     {
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
-        final Principals principals = configuration.readPrincipals();
+        final Principals principals = Principals.read(configuration.principalsFile());
         configuration.tuning().cpuPins().requireUsable();
         lock = new DataDirLock(configuration.dataDir());
         divergenceMonitor =
@@ -146,7 +147,7 @@ public final class ExchangeNode implements AutoCloseable
     /**
      * Starts a node, which joins the cluster in the background: see {@link #isReady()}.
      *
-     * @throws ConfigurationException if the principals file cannot be read.
+     * @throws SettingsException if the principals file cannot be read.
      */
     public static ExchangeNode launch(final NodeConfiguration configuration)
     {
@@ -328,7 +329,7 @@ public final class ExchangeNode implements AutoCloseable
         {
             pins.apply(watch::kernelId);
         }
-        catch (final ConfigurationException ex)
+        catch (final SettingsException ex)
         {
             NodeLog.LOG.error("{}; the node continues unpinned", ex.getMessage());
         }

@@ -2,6 +2,7 @@ package io.lockstep.node;
 
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.settings.SettingsException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -56,7 +57,7 @@ public final class NodeBackup implements Callable<Integer>
      *
      * @param node the configuration of any cluster node on this machine.
      * @param folder the target directory, created if missing.
-     * @throws ConfigurationException if the directory is not empty.
+     * @throws SettingsException if the directory is not empty.
      */
     public static void run(final NodeConfiguration node, final Path folder) throws IOException
     {
@@ -65,7 +66,7 @@ public final class NodeBackup implements Callable<Integer>
         {
             if (files.findAny().isPresent())
             {
-                throw new ConfigurationException("folder must be empty: " + folder);
+                throw new SettingsException("folder must be empty: " + folder);
             }
         }
         try (BackupPorts ports = new BackupPorts(node.self().host(), node.udp());

@@ -2,7 +2,6 @@ package io.lockstep.node;
 
 import io.aeron.CommonContext;
 import io.lockstep.net.UdpSettings;
-import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.EventPurger;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.function.Supplier;
 
 /**
  * The validated configuration of one node. Each member has a block of ports above its base port: +1 archive, +2
@@ -255,35 +253,22 @@ public record NodeConfiguration(
     /**
      * Reads a Java properties file.
      *
-     * @throws ConfigurationException if a key is unknown, missing or invalid.
+     * @throws SettingsException if a key is unknown, missing or invalid.
      */
     public static NodeConfiguration read(final Path file)
     {
-        return of(() -> KEYS.read(file));
+        return of(KEYS.read(file));
     }
 
-    /** @throws ConfigurationException if a key is unknown, missing or invalid. */
+    /** @throws SettingsException if a key is unknown, missing or invalid. */
     public static NodeConfiguration of(final Properties properties)
     {
-        return of(() -> KEYS.of(properties));
-    }
-
-    private static NodeConfiguration of(final Supplier<SettingValues> source)
-    {
-        try
-        {
-            final SettingValues values = source.get();
-            values.warnings().forEach(NodeLog.LOG::warn);
-            return of(values);
-        }
-        catch (final SettingsException ex)
-        {
-            throw new ConfigurationException(ex.getMessage());
-        }
+        return of(KEYS.of(properties));
     }
 
     private static NodeConfiguration of(final SettingValues values)
     {
+        values.warnings().forEach(NodeLog.LOG::warn);
         final List<Member> members = members(values);
         final int nodeId = values.getInt(NODE_ID);
         if (nodeId >= members.size())
@@ -344,19 +329,6 @@ public record NodeConfiguration(
             members.add(new Member(endpoint.host(), endpoint.port()));
         }
         return List.copyOf(members);
-    }
-
-    /** @throws ConfigurationException if the principals file is invalid. */
-    Principals readPrincipals()
-    {
-        try
-        {
-            return Principals.read(principalsFile);
-        }
-        catch (final SettingsException ex)
-        {
-            throw new ConfigurationException(ex.getMessage());
-        }
     }
 
     /** This node's entry in the member list. */

@@ -57,7 +57,7 @@ final class NodeProcess
             ExchangeNode.warmUp(configuration);
             return ElectionJoinGate.pass(configuration, isStopping::get) ? runNode(configuration, barrier) : CLEAN;
         }
-        catch (final ConfigurationException | SettingsException ex)
+        catch (final SettingsException ex)
         {
             System.err.println(ex.getMessage());
             return UNUSABLE_CONFIGURATION;

@@ -1,5 +1,6 @@
 package io.lockstep.node;
 
+import io.lockstep.settings.SettingsException;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
 
@@ -14,7 +15,7 @@ public final class NodeTool
 
     /**
      * @param tool a picocli command.
-     * @param reporter prints any failure but a {@link ConfigurationException}, which is a usage error.
+     * @param reporter prints any failure but a {@link SettingsException}, which is a usage error.
      */
     public static CommandLine of(final Object tool, final Consumer<Exception> reporter)
     {
@@ -23,7 +24,7 @@ public final class NodeTool
             .setOverwrittenOptionsAllowed(true)
             .setExecutionExceptionHandler((failure, line, parsed) ->
             {
-                if (failure instanceof ConfigurationException)
+                if (failure instanceof SettingsException)
                 {
                     line.getErr().println(failure.getMessage());
                     return ExitCode.USAGE;

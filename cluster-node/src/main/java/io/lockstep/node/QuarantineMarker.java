@@ -1,5 +1,7 @@
 package io.lockstep.node;
 
+import io.lockstep.settings.SettingsException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +30,12 @@ final class QuarantineMarker
         }
     }
 
-    /** @throws ConfigurationException if the data directory is quarantined. */
+    /** @throws SettingsException if the data directory is quarantined. */
     static void check(final Path dataDir)
     {
         if (Files.exists(dataDir.resolve(FILE)))
         {
-            throw new ConfigurationException("data.dir: this node's events diverged from the majority. Keep " +
+            throw new SettingsException("data.dir: this node's events diverged from the majority. Keep " +
                 dataDir + " for analysis, and restart the node with an empty directory");
         }
     }

@@ -4,6 +4,7 @@ import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.settings.SettingsException;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,7 +61,7 @@ public final class ScheduledBackup
         {
             if (kept < 1)
             {
-                throw new ConfigurationException("--keep: must be 1 or more, not " + kept);
+                throw new SettingsException("--keep: must be 1 or more, not " + kept);
             }
             final ScheduledBackup backups = new ScheduledBackup(NodeConfiguration.read(config),
                 folder.toAbsolutePath(), kept, null == metricsFile ? null : metricsFile.toAbsolutePath());

@@ -1,5 +1,6 @@
 package io.lockstep.node;
 
+import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.testing.ConfigurationPage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +80,7 @@ class NodeConfigurationTest
         assertEquals(2, NodeConfiguration.of(properties).peers().required());
         properties.setProperty("http.port", "9000");
         final String message =
-            assertThrows(ConfigurationException.class, () -> NodeConfiguration.of(properties)).getMessage();
+            assertThrows(SettingsException.class, () -> NodeConfiguration.of(properties)).getMessage();
         assertTrue(message.startsWith("start.requires.peers:"), message);
     }
 
@@ -97,7 +98,7 @@ class NodeConfigurationTest
         final Properties properties = minimal();
         properties.setProperty(key, value);
         final String message =
-            assertThrows(ConfigurationException.class, () -> NodeConfiguration.of(properties)).getMessage();
+            assertThrows(SettingsException.class, () -> NodeConfiguration.of(properties)).getMessage();
         assertTrue(message.startsWith(key + ":"), message);
     }
 }

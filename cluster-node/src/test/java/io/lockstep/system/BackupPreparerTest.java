@@ -1,7 +1,6 @@
 package io.lockstep.system;
 
 import io.lockstep.node.BackupPreparer;
-import io.lockstep.node.ConfigurationException;
 import io.lockstep.node.NodeBackup;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
@@ -10,6 +9,7 @@ import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.service.status.ServiceStatus;
+import io.lockstep.settings.SettingsException;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
@@ -121,7 +121,7 @@ class BackupPreparerTest
             cluster.awaitReady();
             assertEquals(Optional.of(manifest("first")), RestoreManifest.read(cluster.dataDir(2)));
             assertFalse(PreparedBackup.isPrepared(cluster.dataDir(2)));
-            assertTrue(assertThrows(ConfigurationException.class, () -> prepare(cluster.dataDir(2), dir.resolve("no")))
+            assertTrue(assertThrows(SettingsException.class, () -> prepare(cluster.dataDir(2), dir.resolve("no")))
                 .getMessage().startsWith("a node is running"));
         }
     }
@@ -142,9 +142,9 @@ class BackupPreparerTest
         assertFalse(Files.exists(target) || Files.exists(dir.resolve("target.part")));
 
         Files.createFile(damaged.resolve("copying"));
-        assertTrue(assertThrows(ConfigurationException.class, () -> prepare(damaged, target))
+        assertTrue(assertThrows(SettingsException.class, () -> prepare(damaged, target))
             .getMessage().contains("is incomplete"));
-        assertTrue(assertThrows(ConfigurationException.class, () -> prepare(dir.resolve("backup"), damaged))
+        assertTrue(assertThrows(SettingsException.class, () -> prepare(dir.resolve("backup"), damaged))
             .getMessage().contains("exists already"));
     }
 

@@ -1,10 +1,10 @@
 package io.lockstep.system;
 
-import io.lockstep.node.ConfigurationException;
 import io.lockstep.node.NodeBackup;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.settings.SettingsException;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
@@ -54,7 +54,7 @@ class BackupTest
 
             final NodeConfiguration node = cluster.node(0).configuration();
             NodeBackup.run(node, folder);
-            assertThrows(ConfigurationException.class, () -> NodeBackup.run(node, folder), "the folder is not empty");
+            assertThrows(SettingsException.class, () -> NodeBackup.run(node, folder), "the folder is not empty");
 
             for (int i = 0; i < NODES; i++)
             {

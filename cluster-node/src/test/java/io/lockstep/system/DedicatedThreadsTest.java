@@ -1,8 +1,8 @@
 package io.lockstep.system;
 
-import io.lockstep.node.ConfigurationException;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.settings.SettingsException;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
@@ -81,7 +81,7 @@ class DedicatedThreadsTest
         try (TestCluster cluster = TestCluster.prepare(1))
         {
             cluster.configure(Map.of("cpu.pins", "archive:9999"));
-            final String message = assertThrows(ConfigurationException.class, () -> cluster.start(0)).getMessage();
+            final String message = assertThrows(SettingsException.class, () -> cluster.start(0)).getMessage();
             assertTrue(message.startsWith("cpu.pins: cannot pin archive to CPU 9999: "), message);
         }
     }

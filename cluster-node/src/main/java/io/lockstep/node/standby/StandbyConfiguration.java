@@ -2,7 +2,6 @@ package io.lockstep.node.standby;
 
 import io.aeron.CommonContext;
 import io.lockstep.net.UdpSettings;
-import io.lockstep.node.ConfigurationException;
 import io.lockstep.node.NodeConfiguration.Member;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.security.ChallengeResponse;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,49 +71,41 @@ public record StandbyConfiguration(
     /**
      * Reads a Java properties file.
      *
-     * @throws ConfigurationException if a key is unknown, missing or invalid.
+     * @throws SettingsException if a key is unknown, missing or invalid.
      */
     public static StandbyConfiguration read(final Path file)
     {
-        return of(() -> KEYS.read(file));
+        return of(KEYS.read(file));
     }
 
-    /** @throws ConfigurationException if a key is unknown, missing or invalid. */
+    /** @throws SettingsException if a key is unknown, missing or invalid. */
     public static StandbyConfiguration of(final Properties properties)
     {
-        return of(() -> KEYS.of(properties));
+        return of(KEYS.of(properties));
     }
 
-    private static StandbyConfiguration of(final Supplier<SettingValues> source)
+    private static StandbyConfiguration of(final SettingValues values)
     {
-        try
+        values.warnings().forEach(LoggerFactory.getLogger(StandbyConfiguration.class)::warn);
+        final int port = values.getInt(PORT);
+        final StandbyConfiguration configuration = new StandbyConfiguration(
+            values.get(MEMBERS).stream().map((node) -> new Member(node.host(), node.port())).toList(),
+            new Member(values.get(HOST), port),
+            values.get(DATA_DIR).toAbsolutePath(),
+            Objects.toString(values.get(AERON_DIR), CommonContext.getAeronDirectoryName() + "-lockstep-" + port),
+            values.get(PRINCIPALS_FILE).toAbsolutePath(),
+            values.get(FENCE_PRINCIPAL),
+            Objects.toString(values.get(HTTP_HOST), "127.0.0.1"),
+            null == values.get(HTTP_PORT) ? port + HTTP_OFFSET : values.getInt(HTTP_PORT),
+            UDP.of(values));
+        // Both would otherwise fail only later, and the second not before the day of the promotion.
+        configuration.asMember(configuration.dataDir);
+        if (null == configuration.fenceCredentials())
         {
-            final SettingValues values = source.get();
-            values.warnings().forEach(LoggerFactory.getLogger(StandbyConfiguration.class)::warn);
-            final int port = values.getInt(PORT);
-            final StandbyConfiguration configuration = new StandbyConfiguration(
-                values.get(MEMBERS).stream().map((node) -> new Member(node.host(), node.port())).toList(),
-                new Member(values.get(HOST), port),
-                values.get(DATA_DIR).toAbsolutePath(),
-                Objects.toString(values.get(AERON_DIR), CommonContext.getAeronDirectoryName() + "-lockstep-" + port),
-                values.get(PRINCIPALS_FILE).toAbsolutePath(),
-                values.get(FENCE_PRINCIPAL),
-                Objects.toString(values.get(HTTP_HOST), "127.0.0.1"),
-                null == values.get(HTTP_PORT) ? port + HTTP_OFFSET : values.getInt(HTTP_PORT),
-                UDP.of(values));
-            // Both would otherwise fail only later, and the second not before the day of the promotion.
-            configuration.asMember(configuration.dataDir);
-            if (null == configuration.fenceCredentials())
-            {
-                throw values.error(FENCE_PRINCIPAL, "must name a principal with the role ADMIN in " +
-                    configuration.principalsFile + ", not " + configuration.fencePrincipal);
-            }
-            return configuration;
+            throw values.error(FENCE_PRINCIPAL, "must name a principal with the role ADMIN in " +
+                configuration.principalsFile + ", not " + configuration.fencePrincipal);
         }
-        catch (final SettingsException ex)
-        {
-            throw new ConfigurationException(ex.getMessage());
-        }
+        return configuration;
     }
 
     ProcessPlan plan()

@@ -1,6 +1,5 @@
 package io.lockstep.node.standby;
 
-import io.lockstep.node.ConfigurationException;
 import io.lockstep.node.ProcessBootstrap;
 import io.lockstep.preflight.Preflight;
 import io.lockstep.settings.SettingsException;
@@ -60,7 +59,7 @@ public final class StandbyProcess
             }
             return standby.hasFailed() ? 1 : 0;
         }
-        catch (final ConfigurationException | SettingsException ex)
+        catch (final SettingsException ex)
         {
             System.err.println(ex.getMessage());
             return 2;

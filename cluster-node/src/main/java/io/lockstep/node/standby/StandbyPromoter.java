@@ -1,9 +1,9 @@
 package io.lockstep.node.standby;
 
 import io.lockstep.node.BackupPreparer;
-import io.lockstep.node.ConfigurationException;
 import io.lockstep.node.NodeTool;
 import io.lockstep.restore.PreparedBackup;
+import io.lockstep.settings.SettingsException;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -76,7 +76,7 @@ public final class StandbyPromoter implements Callable<Integer>
         // A promotion cannot be undone, so a mistaken target must stop it first.
         if (Files.exists(target) || !Files.isWritable(target.toAbsolutePath().getParent()))
         {
-            throw new ConfigurationException(target + " must be new, and in a writable directory");
+            throw new SettingsException(target + " must be new, and in a writable directory");
         }
         folder.markSuccessor(BackupPreparer.prepare(promote(configuration, progress), target, progress).id());
     }
@@ -85,7 +85,7 @@ public final class StandbyPromoter implements Callable<Integer>
      * Promotes the standby, unless it is promoted.
      *
      * @return the folder of the final copy, which is a node's data directory.
-     * @throws ConfigurationException if the standby has no complete copy; nothing has changed then.
+     * @throws SettingsException if the standby has no complete copy; nothing has changed then.
      */
     public static Path promote(final StandbyConfiguration configuration, final Consumer<String> progress)
         throws IOException
@@ -93,7 +93,7 @@ public final class StandbyPromoter implements Callable<Integer>
         final StandbyFolder folder = new StandbyFolder(configuration.dataDir());
         if (!folder.hasReplica())
         {
-            throw new ConfigurationException(
+            throw new SettingsException(
                 "data.dir: the standby has no complete copy in " + folder.dir() + ", so it cannot be promoted");
         }
         folder.requestPromotion();

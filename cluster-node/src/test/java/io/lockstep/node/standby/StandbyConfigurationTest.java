@@ -1,7 +1,7 @@
 package io.lockstep.node.standby;
 
 import io.lockstep.metrics.testing.Scraped;
-import io.lockstep.node.ConfigurationException;
+import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.testing.ConfigurationPage;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestStandby;
@@ -36,7 +36,7 @@ class StandbyConfigurationTest
                 final String key = line.split("=")[0];
                 properties.setProperty(key, line.split("=")[1]);
                 final String message =
-                    assertThrows(ConfigurationException.class, () -> StandbyConfiguration.of(properties)).getMessage();
+                    assertThrows(SettingsException.class, () -> StandbyConfiguration.of(properties)).getMessage();
                 assertTrue(message.startsWith(key + ":"), message);
             }
         }
@@ -49,7 +49,7 @@ class StandbyConfigurationTest
         {
             final StandbyConfiguration configuration = StandbyConfiguration.of(TestStandby.properties(cluster));
 
-            assertThrows(ConfigurationException.class, () -> StandbyPromoter.promote(configuration, (line) ->
+            assertThrows(SettingsException.class, () -> StandbyPromoter.promote(configuration, (line) ->
             {
             }));
 

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** An invalid configuration or key file. The message names the key, the rule, the file and the line. */
+/** An invalid configuration, key file or argument. The message names the key and the rule, and any file and line. */
 public final class SettingsException extends IllegalArgumentException
 {
     private static final long serialVersionUID = 1L;
