@@ -5,11 +5,12 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.TimeoutException;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
+import io.lockstep.util.Recording;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -25,35 +26,21 @@ public final class SnapshotRecording
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final AeronArchive archive;
-    private final long recordingId;
-    private final long startPosition;
-    private final long stopPosition;
+    private final Recording recording;
 
-    private SnapshotRecording(
-        final AeronArchive archive, final long recordingId, final long startPosition, final long stopPosition)
+    private SnapshotRecording(final AeronArchive archive, final Recording recording)
     {
         this.archive = archive;
-        this.recordingId = recordingId;
-        this.startPosition = startPosition;
-        this.stopPosition = stopPosition;
+        this.recording = recording;
     }
 
     /** Lists a node's snapshots. They can be replayed while the connection is open. */
     public static List<SnapshotRecording> newestFirst(final AeronArchive archive)
     {
-        final List<SnapshotRecording> recordings = new ArrayList<>();
-        archive.listRecordingsForUri(
-            0, Integer.MAX_VALUE, CHANNEL, STREAM_ID,
-            (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition,
-                stopPosition, initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId, streamId,
-                strippedChannel, originalChannel, sourceIdentity) ->
-            {
-                if (stopPosition > startPosition)
-                {
-                    recordings.add(0, new SnapshotRecording(archive, recordingId, startPosition, stopPosition));
-                }
-            });
-        return recordings;
+        return Recording.list(archive, CHANNEL, STREAM_ID).stream()
+            .filter((recording) -> recording.stopPosition() > recording.startPosition())
+            .sorted(Comparator.comparingLong(Recording::id).reversed())
+            .map((recording) -> new SnapshotRecording(archive, recording)).toList();
     }
 
     /**
@@ -76,10 +63,11 @@ public final class SnapshotRecording
             {
                 idle(idle, 0, deadlineNs);
             }
-            final int sessionId = (int)archive.startReplay(recordingId, startPosition, stopPosition - startPosition,
+            final int sessionId = (int)archive.startReplay(
+                recording.id(), recording.startPosition(), recording.stopPosition() - recording.startPosition(),
                 subscription.tryResolveChannelEndpointPort(), STREAM_ID);
-            final long[] position = {startPosition};
-            while (position[0] < stopPosition && !isDone.getAsBoolean())
+            final long[] position = {recording.startPosition()};
+            while (position[0] < recording.stopPosition() && !isDone.getAsBoolean())
             {
                 final int fragments = subscription.poll((buffer, offset, length, frame) ->
                 {

@@ -11,7 +11,7 @@ import io.lockstep.node.DetachedArchive;
 import io.lockstep.node.NodeConfiguration.Member;
 import io.lockstep.node.storage.EventRecordings;
 import io.lockstep.node.storage.StorageContext;
-import io.lockstep.sbe.EventStream;
+import io.lockstep.util.Recording;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +50,7 @@ final class EventCopier
         GONE
     }
 
-    private record Source(Member node, RecordingRange recording)
+    private record Source(Member node, Recording recording)
     {
     }
 
@@ -128,11 +128,11 @@ final class EventCopier
         {
             return Aeron.NULL_VALUE == position ? Result.COPYING : Result.GONE;
         }
-        if (source.recording.start() >= target)
+        if (source.recording.startPosition() >= target)
         {
             return Result.DONE;
         }
-        replicationEnd = Math.min(target, source.recording.stop());
+        replicationEnd = source.recording.isActive() ? target : Math.min(target, source.recording.stopPosition());
         lastPosition = position;
         progressNs = System.nanoTime();
         replicationId = local.replicate(
@@ -149,7 +149,7 @@ final class EventCopier
     private Source longest(final List<Member> nodes)
     {
         return nodes.stream().flatMap(this::recordings).filter((source) -> source.recording.isActive())
-            .min(Comparator.comparingLong((source) -> source.recording.start())).orElse(null);
+            .min(Comparator.comparingLong((source) -> source.recording.startPosition())).orElse(null);
     }
 
     private Source continuing(final long position, final List<Member> nodes)
@@ -162,15 +162,15 @@ final class EventCopier
     {
         try (AeronArchive archive = host.connect(node, CONNECT_TIMEOUT_NS))
         {
-            return RecordingRange.list(archive, EventStream.STREAM_ID).stream().map((each) -> new Source(node, each));
+            return EventRecordings.list(archive).stream().map((each) -> new Source(node, each));
         }
     }
 
     /** Deletes the segments that all of these nodes have deleted. */
     void purge(final List<Member> nodes)
     {
-        final long kept = nodes.stream().flatMap(this::recordings).mapToLong((source) -> source.recording.start())
-            .min().orElse(0);
+        final long kept = nodes.stream().flatMap(this::recordings)
+            .mapToLong((source) -> source.recording.startPosition()).min().orElse(0);
         if (kept < position())
         {
             final SegmentFiles files = SegmentFiles.of(

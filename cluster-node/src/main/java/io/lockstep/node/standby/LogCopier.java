@@ -14,6 +14,7 @@ import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.node.DetachedArchive;
 import io.lockstep.node.NodeConfiguration.Member;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
+import io.lockstep.util.Recording;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.status.CountersReader;
 import org.slf4j.Logger;
@@ -190,8 +191,9 @@ final class LogCopier implements AutoCloseable
         position = recordedPosition();
         try (AeronArchive remote = host.connect(nodes.get(nodeId), timeoutNs()))
         {
-            if (Aeron.NULL_VALUE != position && RecordingRange.list(remote, ConsensusModule.Configuration.logStreamId())
-                .stream().allMatch((log) -> log.start() > position))
+            if (Aeron.NULL_VALUE != position &&
+                Recording.list(remote, "aeron:", ConsensusModule.Configuration.logStreamId()).stream()
+                .allMatch((log) -> log.startPosition() > position))
             {
                 LOG.warn("node {} has purged the log at position {}", nodeId, position);
                 purged.add(nodeId);

@@ -1,9 +1,9 @@
 package io.lockstep.node.storage;
 
-import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.lockstep.service.status.ServiceStatus;
+import io.lockstep.util.Recording;
 
 import java.util.function.Supplier;
 
@@ -30,21 +30,10 @@ public final class AbortedSnapshotPurger
         try (AeronArchive archive = archiveConnector.get())
         {
             // Session ids repeat after a restart. The newest matching recording is the aborted one.
-            final long[] newest = {Aeron.NULL_VALUE};
-            archive.listRecordings(0, Integer.MAX_VALUE, (controlSessionId, correlationId, recordingId, startTimestamp,
-                stopTimestamp, startPosition, stopPosition, initialTermId, segmentFileLength, termBufferLength,
-                mtuLength, sessionId, streamId, strippedChannel, originalChannel, sourceIdentity) ->
-            {
-                if (failedSessionId == sessionId &&
-                    ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT == streamId)
-                {
-                    newest[0] = recordingId;
-                }
-            });
-            if (Aeron.NULL_VALUE != newest[0])
-            {
-                archive.purgeRecording(newest[0]);
-            }
+            Recording.list(archive).stream()
+                .filter((recording) -> failedSessionId == recording.sessionId() &&
+                    ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT == recording.streamId())
+                .mapToLong(Recording::id).max().ifPresent(archive::purgeRecording);
             status.onAbortedSnapshotDeleted();
         }
     }

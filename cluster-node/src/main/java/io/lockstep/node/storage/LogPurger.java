@@ -1,10 +1,10 @@
 package io.lockstep.node.storage;
 
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.archive.client.RecordingDescriptorConsumer;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.util.Recording;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,34 +52,25 @@ public final class LogPurger
                 purgeLog(archive, logRecordingId, position);
                 entries.stream()
                     .filter((entry) -> isSnapshot(entry) && entry.logPosition < oldestKept)
-                    .filter((entry) -> archive.listRecording(entry.recordingId, IGNORED) > 0)
+                    .filter((entry) -> null != Recording.find(archive, entry.recordingId))
                     .forEach((entry) -> archive.purgeRecording(entry.recordingId));
             }
             purgedPosition = position;
         }
     }
 
-    private static final RecordingDescriptorConsumer IGNORED = (controlSessionId, correlationId, recordingId,
-        startTimestamp, stopTimestamp, startPosition, stopPosition, initialTermId, segmentFileLength, termBufferLength,
-        mtuLength, sessionId, streamId, strippedChannel, originalChannel, sourceIdentity) ->
-    {
-    };
-
     private static void purgeLog(final AeronArchive archive, final long logRecordingId, final long position)
     {
-        final long[] segment = new long[2];
-        archive.listRecording(logRecordingId, (controlSessionId, correlationId, recordingId, startTimestamp,
-            stopTimestamp, startPosition, stopPosition, initialTermId, segmentFileLength, termBufferLength, mtuLength,
-            sessionId, streamId, strippedChannel, originalChannel, sourceIdentity) ->
+        final Recording log = Recording.find(archive, logRecordingId);
+        if (null != log && position > log.startPosition())
         {
-            segment[0] = startPosition;
-            segment[1] = AeronArchive.segmentFileBasePosition(
-                startPosition, Math.max(startPosition, position), termBufferLength, segmentFileLength);
-        });
-        if (segment[1] > segment[0])
-        {
-            final long files = archive.purgeSegments(logRecordingId, segment[1]);
-            LOG.info("purged {} log segments; the log now starts at position {}", files, segment[1]);
+            final long start = AeronArchive.segmentFileBasePosition(
+                log.startPosition(), position, log.termLength(), log.segmentLength());
+            if (start > log.startPosition())
+            {
+                final long files = archive.purgeSegments(logRecordingId, start);
+                LOG.info("purged {} log segments; the log now starts at position {}", files, start);
+            }
         }
     }
 

@@ -5,9 +5,8 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.util.Recording;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -38,18 +37,9 @@ public final class OrphanedSnapshotPurger
         }
         try (AeronArchive archive = storage.connectArchive())
         {
-            final List<Long> orphans = new ArrayList<>();
-            archive.listRecordings(0, Integer.MAX_VALUE, (controlSessionId, correlationId, recordingId, startTimestamp,
-                stopTimestamp, startPosition, stopPosition, initialTermId, segmentFileLength, termBufferLength,
-                mtuLength, sessionId, streamId, strippedChannel, originalChannel, sourceIdentity) ->
-            {
-                if (STREAM_IDS.contains(streamId) && strippedChannel.contains("alias=snapshot") &&
-                    !known.contains(recordingId))
-                {
-                    orphans.add(recordingId);
-                }
-            });
-            orphans.forEach(archive::purgeRecording);
+            Recording.list(archive).stream()
+                .filter((it) -> STREAM_IDS.contains(it.streamId()) && it.channel().contains("alias=snapshot"))
+                .map(Recording::id).filter((id) -> !known.contains(id)).forEach(archive::purgeRecording);
         }
     }
 }

@@ -3,7 +3,6 @@ package io.lockstep.node.storage;
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.sbe.EventStream;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,16 +15,9 @@ record RecordedRange(long recordingId, long startPosition, long endPosition, boo
     /** Returns the ranges of all recordings of the event stream, oldest first. */
     static List<RecordedRange> list(final AeronArchive archive)
     {
-        final List<RecordedRange> found = new ArrayList<>();
-        archive.listRecordingsForUri(0, Integer.MAX_VALUE, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID,
-            (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition, stopPosition,
-                initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId, streamId, strippedChannel,
-                originalChannel, sourceIdentity) -> found.add(new RecordedRange(recordingId, startPosition,
-                stopPosition, AeronArchive.NULL_POSITION == stopPosition, segmentFileLength)));
-        found.replaceAll((range) -> !range.isActive ? range : new RecordedRange(
-            range.recordingId, range.startPosition, archive.getMaxRecordedPosition(range.recordingId), true,
-            range.segmentLength));
-        return found;
+        return EventRecordings.list(archive).stream().map((it) -> new RecordedRange(
+            it.id(), it.startPosition(), it.isActive() ? archive.getMaxRecordedPosition(it.id()) : it.stopPosition(),
+            it.isActive(), it.segmentLength())).toList();
     }
 
     /** The base position of the segment that contains this position. */

@@ -5,6 +5,7 @@ import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventFile;
+import io.lockstep.util.Recording;
 import org.agrona.collections.LongArrayList;
 
 import java.io.IOException;
@@ -28,22 +29,9 @@ final class NodeTermReader implements ArchiveCheck.NodeTerms
     {
         this.node = node;
         this.egressHost = egressHost;
-        final LongArrayList active = new LongArrayList();
-        node.listRecordingsForUri(0, Integer.MAX_VALUE, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID,
-            (controlSessionId, correlationId, id, startTimestamp, stopTimestamp, start, stop, initialTermId,
-                segmentFileLength, termBufferLength, mtuLength, sessionId, streamId, strippedChannel, originalChannel,
-                sourceIdentity) ->
-            {
-                if (AeronArchive.NULL_POSITION == stop)
-                {
-                    active.addLong(id);
-                }
-            });
-        if (active.isEmpty())
-        {
-            throw new IOException("it is not recording events");
-        }
-        recordingId = active.getLong(0);
+        recordingId = Recording.list(node, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID).stream()
+            .filter(Recording::isActive).findFirst()
+            .orElseThrow(() -> new IOException("it is not recording events")).id();
         startPosition = node.getStartPosition(recordingId);
         endPosition = node.getMaxRecordedPosition(recordingId);
         if (firstTerm() > lastTerm())

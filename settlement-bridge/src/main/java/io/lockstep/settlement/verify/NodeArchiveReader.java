@@ -7,7 +7,7 @@ import io.lockstep.client.PrincipalKey;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.settlement.source.ClusterEventSource;
 import io.lockstep.settlement.source.EventSource;
-import org.agrona.collections.LongArrayList;
+import io.lockstep.util.Recording;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +16,6 @@ import java.util.concurrent.TimeoutException;
 /** Reads one node's recorded events from its Aeron archive. Single-threaded. */
 public final class NodeArchiveReader implements NodeEventSource
 {
-    private static final int MAX_RECORDINGS = 1024;
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final String endpoint;
@@ -62,17 +61,8 @@ public final class NodeArchiveReader implements NodeEventSource
     {
         try (AeronArchive archive = connect())
         {
-            final LongArrayList recordings = new LongArrayList();
-            archive.listRecordingsForUri(0, MAX_RECORDINGS, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID,
-                (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition,
-                    stopPosition, initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId, streamId,
-                    strippedChannel, originalChannel, sourceIdentity) -> recordings.addLong(recordingId));
-            long position = 0;
-            for (int i = 0; i < recordings.size(); i++)
-            {
-                position = Math.max(position, archive.getMaxRecordedPosition(recordings.getLong(i)));
-            }
-            return position;
+            return Recording.list(archive, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID).stream()
+                .mapToLong((recording) -> archive.getMaxRecordedPosition(recording.id())).reduce(0, Math::max);
         }
         catch (final io.aeron.exceptions.TimeoutException ex)
         {
