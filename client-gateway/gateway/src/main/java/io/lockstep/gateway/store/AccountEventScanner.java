@@ -4,14 +4,13 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.model.history.HistoryQuery;
 
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * Scans one account's stored events by time. The events are numbered from 1 without gaps, in time order. Fills are in
@@ -82,68 +81,25 @@ final class AccountEventScanner
      */
     Iterator<Row> rows(final String columns, final Predicate<Row> filter, final QueryTimeout timeout)
     {
-        return new Rows(columns, filter, timeout);
+        final String query = columns + " WHERE user_id = ? AND bucket = ? AND account_seq >= ? AND account_seq <= ?" +
+            " ORDER BY account_seq " + (isAscending ? "ASC" : "DESC");
+        final Iterator<Long> buckets = LongStream.iterate(
+            (isAscending ? first : last) / NUMBERS_PER_BUCKET,
+            (bucket) -> first <= last && bucket >= first / NUMBERS_PER_BUCKET && bucket <= last / NUMBERS_PER_BUCKET,
+            (bucket) -> isAscending ? bucket + 1 : bucket - 1).iterator();
+        final Iterator<Row> rows =
+            Iterators.flatMap(buckets, (bucket) -> store.select(query, accountId, bucket, first, last));
+        return Iterators.filter(rows, (row) ->
+        {
+            timeout.check();
+            return filter.test(row);
+        });
     }
 
     /** Whether a row's instrument_id matches the query. */
     static boolean isInMarket(final Row row, final HistoryQuery query)
     {
         return HistoryQuery.EVERYWHERE == query.instrumentId() || query.instrumentId() == row.getInt("instrument_id");
-    }
-
-    /** Iterates over consecutive partitions. */
-    private final class Rows implements Iterator<Row>
-    {
-        private final String query;
-        private final Predicate<Row> filter;
-        private final QueryTimeout timeout;
-        private long bucket = (isAscending ? first : last) / NUMBERS_PER_BUCKET;
-        private Iterator<Row> rows = Collections.emptyIterator();
-        private Row next;
-
-        private Rows(final String columns, final Predicate<Row> filter, final QueryTimeout timeout)
-        {
-            this.query = columns + " WHERE user_id = ? AND bucket = ? AND account_seq >= ? AND account_seq <= ?" +
-                " ORDER BY account_seq " + (isAscending ? "ASC" : "DESC");
-            this.filter = filter;
-            this.timeout = timeout;
-        }
-
-        @Override
-        public boolean hasNext()
-        {
-            while (null == next)
-            {
-                if (rows.hasNext())
-                {
-                    timeout.check();
-                    final Row row = rows.next();
-                    next = filter.test(row) ? row : null;
-                }
-                else if (first <= last && bucket >= first / NUMBERS_PER_BUCKET && bucket <= last / NUMBERS_PER_BUCKET)
-                {
-                    rows = store.select(query, accountId, bucket, first, last);
-                    bucket += isAscending ? 1 : -1;
-                }
-                else
-                {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        @Override
-        public Row next()
-        {
-            if (!hasNext())
-            {
-                throw new NoSuchElementException();
-            }
-            final Row row = next;
-            next = null;
-            return row;
-        }
     }
 
     /** Refines a stored millisecond time with the row's CQL write time, which has microseconds. */

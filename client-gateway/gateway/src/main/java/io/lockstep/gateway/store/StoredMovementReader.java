@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 /** Reads an account's deposits and withdrawals from the store, newest first. Stateless. */
 final class StoredMovementReader
 {
-    private static final BucketedRowIterator.Table TABLE = new BucketedRowIterator.Table(
+    private static final BucketedTable TABLE = new BucketedTable(
         "money_movements", "user_id", "event_seq",
         "event_seq, asset_id, event_type, transfer_id, amount, created_at, WRITETIME(amount) AS written_at");
     private static final String DEPOSIT = "deposit";
@@ -46,7 +46,7 @@ final class StoredMovementReader
         final TradeTimeIndex times = new TradeTimeIndex(store, 0);
         final long lastSeq = Long.MAX_VALUE == query.endNs() ? dropped.eventSeq() :
             Math.min(dropped.eventSeq(), times.eventSeqOf(times.lastAt(query.endNs()) + 1));
-        final Iterator<Row> rows = new BucketedRowIterator(store, TABLE, accountId, 1, lastSeq, false);
+        final Iterator<Row> rows = TABLE.rows(store, accountId, 1, lastSeq, false);
         boolean isBeforeStart = false;
         while (found.size() < query.limit() && rows.hasNext() && !isBeforeStart)
         {

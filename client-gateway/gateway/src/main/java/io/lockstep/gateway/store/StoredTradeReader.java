@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /** Reads one market's public trades from the store. Single use. */
 final class StoredTradeReader
 {
-    private static final BucketedRowIterator.Table TABLE = new BucketedRowIterator.Table(
+    private static final BucketedTable TABLE = new BucketedTable(
         "market_trades", "instrument_id", "trade_id",
         "trade_id, price, quantity, quote_amount, buyer_is_maker, taker_order_id, settled_at, " +
         "WRITETIME(price) AS written_at");
@@ -76,8 +76,7 @@ final class StoredTradeReader
 
     private Iterator<Row> rows(final long first, final long last)
     {
-        return new BucketedRowIterator(store, TABLE, query.instrumentId(), first, last, query.isOldestFirst())
-            .skipping(gaps);
+        return TABLE.rows(store, query.instrumentId(), first, last, query.isOldestFirst(), gaps);
     }
 
     /** Returns the trades in the query's direction. */

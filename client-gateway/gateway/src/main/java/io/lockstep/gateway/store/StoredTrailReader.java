@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 /** Reads the audit trail and the rejected commands from the store, newest first. An instance serves one query. */
 final class StoredTrailReader
 {
-    private static final BucketedRowIterator.Table AUDIT = new BucketedRowIterator.Table(
+    private static final BucketedTable AUDIT = new BucketedTable(
         "audit_events", "user_id", "event_seq", "event_seq, command_seq, event, created_at");
-    private static final BucketedRowIterator.Table REJECTS = new BucketedRowIterator.Table(
+    private static final BucketedTable REJECTS = new BucketedTable(
         "rejected_commands", "user_id", "event_seq", "event_seq, command, code, instrument_id, asset_id, order_id, " +
         "request_id, created_at, WRITETIME(code) AS written_at");
 
@@ -41,7 +41,7 @@ final class StoredTrailReader
 
     Iterator<RejectedCommand> rejects(final long accountId, final long lastSeq)
     {
-        return Iterators.map(new BucketedRowIterator(store, REJECTS, accountId, 1, lastSeq, false), (row) ->
+        return Iterators.map(REJECTS.rows(store, accountId, 1, lastSeq, false), (row) ->
             new RejectedCommand(
                 row.getLong("event_seq"),
                 AccountEventScanner.timeNs(row.getInstant("created_at"), row.getLong("written_at")), accountId,
@@ -52,7 +52,7 @@ final class StoredTrailReader
     Iterator<AuditEvent> auditEvents(final long accountId, final long lastSeq, final long endNs)
     {
         final long endSeq = Long.MAX_VALUE == endNs ? lastSeq : lastSeqAt(accountId, lastSeq, endNs);
-        final Iterator<Row> rows = new BucketedRowIterator(store, AUDIT, accountId, 1, endSeq, false);
+        final Iterator<Row> rows = AUDIT.rows(store, accountId, 1, endSeq, false);
         if (AuditEvent.NO_ACCOUNT == accountId)
         {
             return Iterators.map(rows, this::eventOf);
@@ -74,8 +74,7 @@ final class StoredTrailReader
     {
         final long maxEventsAfter = 8;
         final List<AuditEvent> events = new ArrayList<>();
-        new BucketedRowIterator(
-            store, AUDIT, AuditEvent.NO_ACCOUNT, commandSeq, Math.min(lastSeq, namingSeq + maxEventsAfter), false)
+        AUDIT.rows(store, AuditEvent.NO_ACCOUNT, commandSeq, Math.min(lastSeq, namingSeq + maxEventsAfter), false)
             .forEachRemaining((row) -> events.add(eventOf(row)));
         events.removeIf((event) -> event.commandSeq() != commandSeq);
 
@@ -91,7 +90,7 @@ final class StoredTrailReader
         while (high - low > nearEnough)
         {
             final long middle = low + (high - low) / 2;
-            final Iterator<Row> later = new BucketedRowIterator(store, AUDIT, accountId, middle + 1, high, true);
+            final Iterator<Row> later = AUDIT.rows(store, accountId, middle + 1, high, true);
             final Row next = later.hasNext() ? later.next() : null;
             if (null == next || next.getInstant("created_at").toEpochMilli() > TimeUnit.NANOSECONDS.toMillis(endNs))
             {
