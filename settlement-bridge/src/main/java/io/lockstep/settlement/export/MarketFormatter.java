@@ -1,12 +1,11 @@
 package io.lockstep.settlement.export;
 
+import io.lockstep.client.event.Decimals;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
-
-import java.math.BigDecimal;
 
 /** Formats ids as names and amounts as decimals, using the shared {@link ReferenceData}. Single-threaded. */
 final class MarketFormatter
@@ -54,26 +53,21 @@ final class MarketFormatter
 
     String amount(final long minorUnits, final int assetId)
     {
-        return decimal(minorUnits, referenceData.asset(assetId).scale());
+        return Decimals.format(minorUnits, referenceData.asset(assetId).scale());
     }
 
     static String quoteAmount(final Instrument instrument, final long minorUnits)
     {
-        return decimal(minorUnits, instrument.quote().scale());
+        return Decimals.format(minorUnits, instrument.quote().scale());
     }
 
     static String price(final Instrument instrument, final long mantissa)
     {
-        return decimal(mantissa, instrument.priceScale());
+        return Decimals.format(mantissa, instrument.priceScale());
     }
 
     static String quantity(final Instrument instrument, final long mantissa)
     {
-        return decimal(mantissa, instrument.quantityScale());
-    }
-
-    private static String decimal(final long mantissa, final int scale)
-    {
-        return BigDecimal.valueOf(mantissa, scale).toPlainString();
+        return Decimals.format(mantissa, instrument.quantityScale());
     }
 }

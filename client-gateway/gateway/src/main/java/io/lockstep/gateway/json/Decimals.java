@@ -111,66 +111,20 @@ public final class Decimals
         {
             return token;
         }
-        final int exponent;
         try
         {
-            exponent = Integer.parseInt(token.substring(exponentAt + 1));
+            if (Math.abs((long)Integer.parseInt(token.substring(exponentAt + 1))) > MAX_EXPONENT)
+            {
+                return token;
+            }
+            // BigDecimal has no negative zero, which must stay malformed.
+            return (token.startsWith("-") ? "-" : "") +
+                new BigDecimal(token).abs().stripTrailingZeros().toPlainString();
         }
         catch (final NumberFormatException ex)
         {
             return token;
         }
-        if (Math.abs((long)exponent) > MAX_EXPONENT)
-        {
-            return token;
-        }
-        final boolean negative = '-' == token.charAt(0);
-        final String number = token.substring(negative ? 1 : 0, exponentAt);
-        final int point = number.indexOf('.');
-        final StringBuilder digits = new StringBuilder(number);
-        int pointAt = number.length();
-        if (point >= 0)
-        {
-            digits.deleteCharAt(point);
-            pointAt = point;
-        }
-        pointAt += exponent;
-        while (pointAt < 1)
-        {
-            digits.insert(0, '0');
-            pointAt++;
-        }
-        while (pointAt > digits.length())
-        {
-            digits.append('0');
-        }
-        if (pointAt < digits.length())
-        {
-            digits.insert(pointAt, '.');
-            trimTrailingZeros(digits);
-        }
-        trimLeadingZeros(digits);
-        return negative ? "-" + digits : digits.toString();
-    }
-
-    private static void trimTrailingZeros(final StringBuilder digits)
-    {
-        int end = digits.length();
-        while ('0' == digits.charAt(end - 1))
-        {
-            end--;
-        }
-        digits.setLength('.' == digits.charAt(end - 1) ? end - 1 : end);
-    }
-
-    private static void trimLeadingZeros(final StringBuilder digits)
-    {
-        int leading = 0;
-        while (leading + 1 < digits.length() && '0' == digits.charAt(leading) && '.' != digits.charAt(leading + 1))
-        {
-            leading++;
-        }
-        digits.delete(0, leading);
     }
 
     private static int digitsEnd(final CharSequence text, final int start)
