@@ -66,11 +66,8 @@ record FixConfiguration(
             final Path httpKeyFile,
             final int maxBodyBytes)
         {
+            values.requireBothOrNone(certificateFile, keyFile);
             final boolean hasOwnCertificate = null != values.get(certificateFile);
-            if (hasOwnCertificate == (null == values.get(keyFile)))
-            {
-                throw values.error(keyFile, "must be given with " + certificateFile.name());
-            }
             final Map<SessionKind, Integer> served = new EnumMap<>(SessionKind.class);
             ports.forEach((kind, port) ->
                 served.put(kind, null == values.get(port) ? null : values.get(port).intValue()));

@@ -4,6 +4,7 @@ import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.api.order.FeedStatusClient;
 import io.lockstep.gateway.api.order.PublicIdLookup;
 import io.lockstep.gateway.http.ConnectionLimits;
+import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKeyFile;
@@ -17,7 +18,9 @@ import io.lockstep.settings.Setting;
 import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
 import io.lockstep.settings.StoreCredentials;
+import io.netty.handler.ssl.SslContext;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,11 +177,8 @@ public final class GatewayConfiguration
     {
         this.values = values;
         cqlAccess = CQL_ACCESS.of(values);
-        if (null == tlsCertificateFile() != (null == tlsKeyFile()))
-        {
-            throw values.error(TLS_KEY_FILE, "must be given with " + TLS_CERTIFICATE_FILE.name());
-        }
-        fix = FIX.of(values, httpHost(), tlsCertificateFile(), tlsKeyFile(), maxBodyBytes());
+        values.requireBothOrNone(TLS_CERTIFICATE_FILE, TLS_KEY_FILE);
+        fix = FIX.of(values, httpHost(), tlsCertificateFile(), values.get(TLS_KEY_FILE), maxBodyBytes());
         if (null != values.get(FEED_STATUS) && null == values.get(FEED_KEY_FILE))
         {
             throw values.error(FEED_KEY_FILE, "must be given with " + FEED_STATUS.name());
@@ -315,10 +315,10 @@ public final class GatewayConfiguration
         return values.get(TLS_CERTIFICATE_FILE);
     }
 
-    /** The private key of the first certificate, or null for plain HTTP. */
-    Path tlsKeyFile()
+    /** The server's TLS context, or null for plain HTTP. */
+    SslContext tls() throws IOException
     {
-        return values.get(TLS_KEY_FILE);
+        return HttpServer.tlsOf(tlsCertificateFile(), values.get(TLS_KEY_FILE));
     }
 
     String ingress()

@@ -19,7 +19,6 @@ import io.lockstep.gateway.stream.StreamPublisher;
 import io.lockstep.gateway.websocket.WebSocketAcceptor;
 import io.lockstep.preflight.Preflight;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -83,9 +82,9 @@ public final class GatewayServer implements AutoCloseable
     public GatewayServer(final GatewayConfiguration configuration) throws IOException
     {
         final ApiKeyFile keyFile = ApiKeyFile.load(configuration.apiKeysFile(), configuration.modelFile());
-        final SslContext tls = tlsOf(configuration);
+        final SslContext tls = configuration.tls();
         final FixConfiguration fix = configuration.fix();
-        final SslContext fixTls = tlsOf(fix.certificateFile(), fix.keyFile());
+        final SslContext fixTls = HttpServer.tlsOf(fix.certificateFile(), fix.keyFile());
         warmUp(configuration.rehearsalOrders(), !fix.ports().isEmpty());
         final ClusterAgent agent = agentOf(configuration);
         apiKeys = new ApiKeyKeeper(configuration, keyFile, agent);
@@ -334,20 +333,6 @@ public final class GatewayServer implements AutoCloseable
         }
         ((LoggerContext)LoggerFactory.getILoggerFactory()).stop();
         Runtime.getRuntime().halt(isClosed ? 0 : 1);
-    }
-
-    /** The server's TLS context, or null if no certificate is configured. */
-    static SslContext tlsOf(final GatewayConfiguration configuration) throws IOException
-    {
-        return tlsOf(configuration.tlsCertificateFile(), configuration.tlsKeyFile());
-    }
-
-    private static SslContext tlsOf(final Path certificateFile, final Path keyFile) throws IOException
-    {
-        return null == certificateFile ? null : SslContextBuilder
-            .forServer(certificateFile.toFile(), keyFile.toFile())
-            .protocols("TLSv1.3", "TLSv1.2")
-            .build();
     }
 
     private static IdleStrategy idleStrategyOf(final GatewayConfiguration configuration, final IdleStrategy waking)

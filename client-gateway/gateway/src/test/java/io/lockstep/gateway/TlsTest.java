@@ -44,7 +44,7 @@ class TlsTest
         router.open("GET", "/", sync((call) -> call.replyText(200, "secret")));
         try (HttpServer server = new HttpServer(
             "127.0.0.1", 0, 1, 10, 1_024, new ApiRequestFilter(router, null, () -> 0),
-            GatewayServer.tlsOf(new GatewayConfiguration(configuration(keys)))))
+            new GatewayConfiguration(configuration(keys)).tls()))
         {
             assertEquals("secret", get(trusting(keys), "https", server.port()));
             assertThrows(IOException.class, () -> get(HttpClient.newHttpClient(), "https", server.port()));
@@ -59,7 +59,7 @@ class TlsTest
     {
         final TestCertificate keys = TestCertificate.create(directory);
         try (SessionFixture fix =
-            new SessionFixture(directory, GatewayServer.tlsOf(new GatewayConfiguration(configuration(keys))));
+            new SessionFixture(directory, new GatewayConfiguration(configuration(keys)).tls());
             Socket socket = keys.trustingContext().getSocketFactory()
                 .createSocket("127.0.0.1", fix.port(SessionKind.ORDER_ENTRY));
             RawFixClient client = new RawFixClient(socket, FixProfile.PLAIN).logOn(FixExchange.ALICE);

@@ -120,6 +120,15 @@ public final class SettingValues
         return null == entry ? new SettingsException(setting.name() + ": " + message) : entry.error(message);
     }
 
+    /** @throws SettingsException naming {@code partner}, if only one of the two is set. */
+    public void requireBothOrNone(final Setting<?> setting, final Setting<?> partner)
+    {
+        if (null == get(setting) != (null == get(partner)))
+        {
+            throw error(partner, "must be given with " + setting.name());
+        }
+    }
+
     /** Returns warnings about deprecated key names and duplicate keys. */
     public List<String> warnings()
     {

@@ -74,10 +74,7 @@ public final class StoreCredentials
         public StoreCredentials of(final SettingValues values)
         {
             final StoreCredentials access = new StoreCredentials(this, values);
-            if (null == values.get(certificateFile) != (null == values.get(certificateKeyFile)))
-            {
-                throw values.error(certificateKeyFile, "must be given with " + certificateFile.name());
-            }
+            values.requireBothOrNone(certificateFile, certificateKeyFile);
             for (final Setting<Path> file : List.of(authoritiesFile, certificateFile))
             {
                 if (null != values.get(file) && !access.isEncrypted())

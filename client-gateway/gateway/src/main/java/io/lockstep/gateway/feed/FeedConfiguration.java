@@ -1,6 +1,7 @@
 package io.lockstep.gateway.feed;
 
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.preflight.ProcessPlan;
 import io.lockstep.settings.Endpoint;
@@ -9,7 +10,9 @@ import io.lockstep.settings.Setting;
 import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
 import io.lockstep.settings.SettingsException;
+import io.netty.handler.ssl.SslContext;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -69,10 +72,7 @@ public final class FeedConfiguration
     private FeedConfiguration(final SettingValues values)
     {
         this.values = values;
-        if (null == tlsCertificateFile() != (null == tlsKeyFile()))
-        {
-            throw values.error(TLS_KEY_FILE, "must be given with " + TLS_CERTIFICATE_FILE.name());
-        }
+        values.requireBothOrNone(TLS_CERTIFICATE_FILE, TLS_KEY_FILE);
         if (ingress().split(",").length != archives().size())
         {
             throw values.error(ARCHIVES, "must name the same number of nodes as " + INGRESS.name());
@@ -125,14 +125,9 @@ public final class FeedConfiguration
     }
 
     /** Null for plain WebSocket. */
-    Path tlsCertificateFile()
+    SslContext tls() throws IOException
     {
-        return values.get(TLS_CERTIFICATE_FILE);
-    }
-
-    Path tlsKeyFile()
-    {
-        return values.get(TLS_KEY_FILE);
+        return HttpServer.tlsOf(values.get(TLS_CERTIFICATE_FILE), values.get(TLS_KEY_FILE));
     }
 
     String httpHost()

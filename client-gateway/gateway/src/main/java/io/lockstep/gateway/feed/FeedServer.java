@@ -17,7 +17,6 @@ import io.lockstep.net.MediaDrivers;
 import io.lockstep.preflight.Preflight;
 import io.lockstep.projection.feed.PacketSink;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentRunner;
@@ -110,10 +109,7 @@ public final class FeedServer implements AutoCloseable
     private static HttpServer serveWebSockets(
         final FeedConfiguration configuration, final WebSocketFeedPublisher webSockets) throws IOException
     {
-        final SslContext tls = null == configuration.tlsCertificateFile() ? null : SslContextBuilder
-            .forServer(configuration.tlsCertificateFile().toFile(), configuration.tlsKeyFile().toFile())
-            .protocols("TLSv1.3", "TLSv1.2")
-            .build();
+        final SslContext tls = configuration.tls();
         try
         {
             return new HttpServer(
