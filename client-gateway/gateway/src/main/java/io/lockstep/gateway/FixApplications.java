@@ -11,7 +11,6 @@ import io.lockstep.gateway.stream.StreamHub;
 
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.function.LongSupplier;
 
 /** Registers the application of each kind of FIX session. */
 final class FixApplications
@@ -22,7 +21,7 @@ final class FixApplications
 
     /** Call it before the agent runs, so that an application can observe the read model. */
     static Map<SessionKind, FixApplication.Factory> create(
-        final ClusterAgent agent, final StreamHub hub, final ApiRequestFilter gate, final LongSupplier epochMicros)
+        final ClusterAgent agent, final StreamHub hub, final ApiRequestFilter gate)
     {
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
         final ReportPublisher reports = new ReportPublisher();

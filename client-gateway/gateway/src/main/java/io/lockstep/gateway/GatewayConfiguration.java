@@ -3,12 +3,14 @@ package io.lockstep.gateway;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.api.order.FeedStatusClient;
 import io.lockstep.gateway.api.order.PublicIdLookup;
+import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.FeedLookupSigner;
+import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.preflight.ProcessPlan;
@@ -19,13 +21,14 @@ import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
 import io.lockstep.settings.StoreCredentials;
 import io.netty.handler.ssl.SslContext;
+import org.agrona.concurrent.SystemNanoClock;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -217,14 +220,10 @@ public final class GatewayConfiguration
         return values.getInt(EVENT_LOOPS);
     }
 
-    int maxConnections()
-    {
-        return values.getInt(MAX_CONNECTIONS);
-    }
-
     ConnectionLimits connectionLimits()
     {
-        return new ConnectionLimits(maxConnections(), values.getInt(CONNECTIONS_PER_ADDRESS), maxBodyBytes());
+        return new ConnectionLimits(
+            values.getInt(MAX_CONNECTIONS), values.getInt(CONNECTIONS_PER_ADDRESS), maxBodyBytes());
     }
 
     int maxBodyBytes()
@@ -232,26 +231,13 @@ public final class GatewayConfiguration
         return values.getInt(MAX_BODY_BYTES);
     }
 
-    /** Contact points of the CQL store, or null if none is configured. */
-    List<InetSocketAddress> cqlContacts()
+    /** Returns null if no CQL store is configured. The contact points are resolved again for each connection. */
+    CqlHistoryStore newHistoryStore()
     {
-        return null == values.get(CQL_CONTACT) ? null : values.get(CQL_CONTACT).stream()
-            .map((contact) -> InetSocketAddress.createUnresolved(contact.host(), contact.port())).toList();
-    }
-
-    StoreCredentials cqlAccess()
-    {
-        return cqlAccess;
-    }
-
-    String cqlDatacenter()
-    {
-        return values.get(CQL_DATACENTER);
-    }
-
-    String cqlKeyspace()
-    {
-        return values.get(CQL_KEYSPACE);
+        final List<Endpoint> contacts = values.get(CQL_CONTACT);
+        return null == contacts ? null : new CqlHistoryStore(
+            () -> contacts.stream().flatMap((contact) -> contact.resolve().stream()).toList(),
+            values.get(CQL_DATACENTER), values.get(CQL_KEYSPACE), cqlAccess, SystemNanoClock.INSTANCE);
     }
 
     Optional<Long> syntheticPastSeed()
@@ -321,30 +307,17 @@ public final class GatewayConfiguration
         return HttpServer.tlsOf(tlsCertificateFile(), values.get(TLS_KEY_FILE));
     }
 
-    String ingress()
+    ClusterConnection.Settings cluster()
     {
-        return values.get(INGRESS);
-    }
-
-    String archives()
-    {
-        return values.get(ARCHIVES).stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        return new ClusterConnection.Settings(
+            values.get(INGRESS), values.get(ARCHIVES).stream().map(Endpoint::toString).collect(Collectors.joining(",")),
+            keyFile(), values.get(EGRESS_HOST), Objects.toString(values.get(AERON_DIR), ""),
+            values.get(REPLY_TIMEOUT_MS), maxInFlight(), modelFile(), values.get(EVENT_ARCHIVE), udp());
     }
 
     Path keyFile()
     {
         return values.get(KEY_FILE);
-    }
-
-    /** Returns the folder of the event archive, or null. */
-    Path eventArchive()
-    {
-        return values.get(EVENT_ARCHIVE);
-    }
-
-    String egressHost()
-    {
-        return values.get(EGRESS_HOST);
     }
 
     UdpSettings udp()
@@ -370,13 +343,8 @@ public final class GatewayConfiguration
                 return null;
             }));
         }
-        return ProcessPlan.ofClient(ProcessPlan.Role.GATEWAY, egressHost(),
-            ProcessPlan.Node.ofClient(ingress(), values.get(ARCHIVES)), udp(), values.get(AERON_DIR), keys);
-    }
-
-    long replyTimeoutMs()
-    {
-        return values.get(REPLY_TIMEOUT_MS);
+        return ProcessPlan.ofClient(ProcessPlan.Role.GATEWAY, values.get(EGRESS_HOST),
+            ProcessPlan.Node.ofClient(values.get(INGRESS), values.get(ARCHIVES)), udp(), values.get(AERON_DIR), keys);
     }
 
     int maxInFlight()
@@ -402,12 +370,6 @@ public final class GatewayConfiguration
     long parkUs()
     {
         return values.get(PARK_US);
-    }
-
-    /** The media driver's directory; empty to generate a new one. */
-    String aeronDirectory()
-    {
-        return null == values.get(AERON_DIR) ? "" : values.get(AERON_DIR).toString();
     }
 
     Path apiKeysFile()

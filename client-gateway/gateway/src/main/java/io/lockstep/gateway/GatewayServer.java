@@ -99,9 +99,7 @@ public final class GatewayServer implements AutoCloseable
             HISTORY_THREADS, HISTORY_THREADS, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(HISTORY_QUEUE_LENGTH),
             (task) -> new Thread(task, "older-history"));
         historyExecutor.allowCoreThreadTimeOut(true);
-        storedHistory = null == configuration.cqlContacts() ? null : new CqlHistoryStore(
-            configuration.cqlContacts(), configuration.cqlDatacenter(), configuration.cqlKeyspace(),
-            configuration.cqlAccess(), SystemNanoClock.INSTANCE);
+        storedHistory = configuration.newHistoryStore();
         ClusterConnection opened = null;
         try
         {
@@ -111,9 +109,10 @@ public final class GatewayServer implements AutoCloseable
                 new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros,
                 configuration.publicIdLookup());
             fixSessions = new FixAcceptor(
-                gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, epochMicros),
+                gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate),
                 fix.limits(), fixTls, epochMicros);
-            opened = connect(configuration, agent);
+            opened = new ClusterConnection(
+                configuration.cluster(), agent, (waking) -> idleStrategyOf(configuration, waking));
             webSockets = new WebSocketAcceptor(
                 hub, new StreamNameResolver(agent, hub, listenKeys), gate, configuration.webSocketLimits(),
                 epochMicros);
@@ -156,18 +155,6 @@ public final class GatewayServer implements AutoCloseable
             new SystemEpochMicroClock()::microTime);
         configuration.syntheticPastSeed().ifPresent(agent::enableSyntheticPast);
         return agent;
-    }
-
-    /** Starts the agent's thread. */
-    private static ClusterConnection connect(final GatewayConfiguration configuration, final ClusterAgent agent)
-    {
-        return new ClusterConnection(
-            new ClusterConnection.Settings(
-                configuration.ingress(), configuration.archives(), configuration.keyFile(),
-                configuration.egressHost(), configuration.aeronDirectory(), configuration.replyTimeoutMs(),
-                configuration.maxInFlight(), configuration.modelFile(), configuration.eventArchive(),
-                configuration.udp()),
-            agent, (waking) -> idleStrategyOf(configuration, waking));
     }
 
     private void listenForFix(final FixConfiguration fix)

@@ -42,7 +42,7 @@ class GatewayConfigurationTest
         assertEquals("127.0.0.1", configuration.httpHost());
         assertEquals(3001, configuration.httpPort());
         assertEquals(GatewayConfiguration.Idle.BACKOFF, configuration.idle());
-        assertEquals("", configuration.aeronDirectory());
+        assertEquals("", configuration.cluster().aeronDirectory());
     }
 
     @ParameterizedTest

@@ -142,7 +142,8 @@ class CqlHistoryStoreTest
 
     private static CqlHistoryStore open(final SettlementConfiguration configuration)
     {
-        return new CqlHistoryStore(List.of(configuration.cqlContacts()), "datacenter1", configuration.cqlKeyspace(),
+        return new CqlHistoryStore(
+            () -> List.of(configuration.cqlContacts()), "datacenter1", configuration.cqlKeyspace(),
             configuration.cqlAccess(), SystemNanoClock.INSTANCE);
     }
 

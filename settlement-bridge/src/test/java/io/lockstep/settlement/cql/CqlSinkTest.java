@@ -213,7 +213,7 @@ class CqlSinkTest
             write(sink, 0, 2_000);
         }
         try (CqlHistoryStore history = new CqlHistoryStore(
-                List.of(whole.cqlContacts()), "datacenter1", "lean", whole.cqlAccess(), SystemNanoClock.INSTANCE);
+                () -> List.of(whole.cqlContacts()), "datacenter1", "lean", whole.cqlAccess(), SystemNanoClock.INSTANCE);
             CqlSession session = CqlSessions.open(lean))
         {
             assertTrue(history.isThere());

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.feed;
 
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.preflight.ProcessPlan;
@@ -109,14 +110,10 @@ public final class FeedConfiguration
         return Objects.requireNonNullElse(values.get(WEBSOCKET_HOST), feedHost());
     }
 
-    int maxWebSockets()
+    ConnectionLimits webSocketLimits(final int maxBodyBytes)
     {
-        return values.getInt(MAX_WEBSOCKETS);
-    }
-
-    int connectionsPerAddress()
-    {
-        return values.getInt(CONNECTIONS_PER_ADDRESS);
+        return new ConnectionLimits(
+            values.getInt(MAX_WEBSOCKETS), values.getInt(CONNECTIONS_PER_ADDRESS), maxBodyBytes);
     }
 
     int maxPendingBytes()

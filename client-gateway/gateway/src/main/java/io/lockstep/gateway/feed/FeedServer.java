@@ -7,7 +7,6 @@ import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.cluster.SnapshotFetcher;
-import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.gateway.security.FeedLookupSigner;
@@ -114,8 +113,7 @@ public final class FeedServer implements AutoCloseable
         {
             return new HttpServer(
                 configuration.webSocketHost(), configuration.feedPort(), 1,
-                new ConnectionLimits(
-                    configuration.maxWebSockets(), configuration.connectionsPerAddress(), MAX_BODY_BYTES),
+                configuration.webSocketLimits(MAX_BODY_BYTES),
                 new FeedDispatcher(Map.of(), "WebSocket at " + WebSocketFeedPublisher.PATH), tls, webSockets);
         }
         catch (final IllegalArgumentException | IllegalStateException ex)

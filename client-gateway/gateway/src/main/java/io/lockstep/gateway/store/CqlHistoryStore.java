@@ -16,13 +16,11 @@ import io.lockstep.gateway.model.order.OrderChangeRecord;
 import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.OrderInfo;
-import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.StoreCredentials;
 import org.agrona.concurrent.NanoClock;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -37,23 +35,12 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     private final NanoClock clock;
 
     /**
-     * Connects on first use, and resolves the contact points again for each connection.
+     * Connects on first use.
      *
+     * @param contacts supplies the current addresses of the contact points, for each connection.
      * @param datacenter the store's datacenter that is local to the gateway.
      * @param clock for query timeouts.
      */
-    public CqlHistoryStore(
-        final Collection<InetSocketAddress> contacts,
-        final String datacenter,
-        final String keyspace,
-        final StoreCredentials access,
-        final NanoClock clock)
-    {
-        this(() -> contacts.stream().map((contact) -> new Endpoint(contact.getHostString(), contact.getPort()))
-            .flatMap((contact) -> contact.resolve().stream()).toList(), datacenter, keyspace, access, clock);
-    }
-
-    /** Connects on first use. {@code contacts} supplies the current addresses of the contact points. */
     public CqlHistoryStore(
         final Supplier<List<InetSocketAddress>> contacts,
         final String datacenter,

@@ -17,7 +17,6 @@ final class OrderTags
     static final int ORIG_CL_ORD_ID = 41;
     static final int POSS_DUP_FLAG = 43;
     static final int PRICE = 44;
-    static final int REF_SEQ_NUM = 45;
     static final int SIDE = 54;
     static final int SYMBOL = 55;
     static final int TEXT = 58;
@@ -40,9 +39,7 @@ final class OrderTags
     static final int LEAVES_QTY = 151;
     static final int CASH_ORDER_QTY = 152;
     static final int PEG_OFFSET_VALUE = 211;
-    static final int REF_MSG_TYPE = 372;
     static final int EXEC_RESTATEMENT_REASON = 378;
-    static final int BUSINESS_REJECT_REASON = 380;
     static final int LIST_STATUS_TYPE = 429;
     static final int LIST_ORDER_STATUS = 431;
     static final int CXL_REJ_RESPONSE_TO = 434;
