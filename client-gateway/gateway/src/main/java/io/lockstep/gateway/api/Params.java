@@ -2,6 +2,7 @@ package io.lockstep.gateway.api;
 
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.security.RecvWindowValidator;
 
@@ -10,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -264,6 +266,25 @@ public final class Params
         final String text = mandatory(name);
         return text.startsWith("-") ?
             -parseDecimal(name, text.substring(1), scale) : parseDecimal(name, text, scale);
+    }
+
+    /** Reads the exact name of one of the choices. Any other text throws the error. */
+    public <E extends Enum<E>> E optionalChoice(
+        final String name, final List<E> choices, final E defaultValue, final Supplier<ApiException> error)
+    {
+        final String text = optional(name);
+        if (null == text)
+        {
+            return defaultValue;
+        }
+        for (final E choice : choices)
+        {
+            if (choice.name().equals(text))
+            {
+                return choice;
+            }
+        }
+        throw error.get();
     }
 
     /** False if the parameter is absent. */

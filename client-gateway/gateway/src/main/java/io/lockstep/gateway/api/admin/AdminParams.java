@@ -7,6 +7,7 @@ import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Parameter parsing and response fields that the admin routes share. Stateless. */
@@ -17,6 +18,10 @@ public final class AdminParams
 
     private static final int PPM_PER_BPS = 100;
     private static final int MAX_FEE_PPM = 500_000;
+    private static final List<InstrumentStatus> INSTRUMENT_STATUSES =
+        List.of(InstrumentStatus.values()).subList(0, InstrumentStatus.NON_REPRESENTABLE.ordinal());
+    private static final List<AccountStatus> ACCOUNT_STATUSES =
+        List.of(AccountStatus.values()).subList(0, AccountStatus.NON_REPRESENTABLE.ordinal());
     private static final Pattern CODE = Pattern.compile("^[A-Z0-9_]{1,16}$");
     private static final Pattern INTEGER = Pattern.compile("^-?[0-9]{1,18}$");
 
@@ -85,34 +90,16 @@ public final class AdminParams
 
     static InstrumentStatus mandatoryStatus(final Params params)
     {
-        final String name = params.mandatory("instrumentStatus");
-        for (final InstrumentStatus status : InstrumentStatus.values())
-        {
-            if (status.name().equals(name) && status.compareTo(InstrumentStatus.NON_REPRESENTABLE) < 0)
-            {
-                return status;
-            }
-        }
-        throw ApiErrors.invalid(
-            "instrumentStatus", "must be PRE_OPEN, TRADING, HALT, CANCEL_ONLY, POST_ONLY or DELISTED");
+        params.mandatory("instrumentStatus");
+        return params.optionalChoice("instrumentStatus", INSTRUMENT_STATUSES, null, () -> ApiErrors.invalid(
+            "instrumentStatus", "must be PRE_OPEN, TRADING, HALT, CANCEL_ONLY, POST_ONLY or DELISTED"));
     }
 
     /** Null if the parameter is absent. */
     public static AccountStatus optionalAccountStatus(final Params params)
     {
-        final String name = params.optional("accountStatus");
-        if (null == name)
-        {
-            return null;
-        }
-        for (final AccountStatus status : AccountStatus.values())
-        {
-            if (status.name().equals(name) && status.compareTo(AccountStatus.NON_REPRESENTABLE) < 0)
-            {
-                return status;
-            }
-        }
-        throw ApiErrors.invalid("accountStatus", "must be ACTIVE, CANCEL_ONLY or SUSPENDED");
+        return params.optionalChoice("accountStatus", ACCOUNT_STATUSES, null,
+            () -> ApiErrors.invalid("accountStatus", "must be ACTIVE, CANCEL_ONLY or SUSPENDED"));
     }
 
     static JsonWriter applied(final Outcome outcome)

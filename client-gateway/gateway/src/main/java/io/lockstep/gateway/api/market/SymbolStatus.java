@@ -6,6 +6,8 @@ import io.lockstep.projection.Instrument;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ClosureReason;
 
+import java.util.List;
+
 /** An instrument's trading status under Binance's names. */
 enum SymbolStatus
 {
@@ -32,19 +34,8 @@ enum SymbolStatus
     /** Null if the parameter is absent. */
     static SymbolStatus optional(final Params params)
     {
-        final String name = params.optional("symbolStatus");
-        if (null == name)
-        {
-            return null;
-        }
-        for (final SymbolStatus status : values())
-        {
-            if (status.name().equals(name))
-            {
-                return status;
-            }
-        }
-        throw ApiErrors.invalid("symbolStatus", "must be TRADING, HALT, BREAK or CANCEL_ONLY")
-            .forBinanceKeys(-1122, "Invalid symbolStatus.");
+        return params.optionalChoice("symbolStatus", List.of(values()), null, () ->
+            ApiErrors.invalid("symbolStatus", "must be TRADING, HALT, BREAK or CANCEL_ONLY")
+            .forBinanceKeys(-1122, "Invalid symbolStatus."));
     }
 }

@@ -6,6 +6,8 @@ import io.lockstep.gateway.error.ApiException;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderStatus;
 
+import java.util.List;
+
 /** The status that an open order must have to be cancelled. */
 public enum CancelRestriction
 {
@@ -14,6 +16,7 @@ public enum CancelRestriction
     ONLY_PARTIALLY_FILLED("PARTIALLY_FILLED");
 
     private static final String PARAMETER = "cancelRestrictions";
+    private static final List<CancelRestriction> CHOICES = List.of(ONLY_NEW, ONLY_PARTIALLY_FILLED);
 
     private final String status;
 
@@ -24,20 +27,9 @@ public enum CancelRestriction
 
     static CancelRestriction of(final Params params)
     {
-        final String given = params.optional(PARAMETER);
-        if (null == given)
-        {
-            return NONE;
-        }
-        for (final CancelRestriction restriction : values())
-        {
-            if (NONE != restriction && restriction.name().equals(given))
-            {
-                return restriction;
-            }
-        }
-        throw ApiErrors.invalid(PARAMETER, "must be ONLY_NEW or ONLY_PARTIALLY_FILLED")
-            .forBinanceKeys(-1145, "Invalid cancelRestrictions");
+        return params.optionalChoice(PARAMETER, CHOICES, NONE, () ->
+            ApiErrors.invalid(PARAMETER, "must be ONLY_NEW or ONLY_PARTIALLY_FILLED")
+            .forBinanceKeys(-1145, "Invalid cancelRestrictions"));
     }
 
     /** Rejects an open order with another status. A closed order passes, and the exchange rejects its cancel. */

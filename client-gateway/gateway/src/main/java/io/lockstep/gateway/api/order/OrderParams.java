@@ -15,6 +15,7 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -26,6 +27,7 @@ public final class OrderParams
 {
     public static final int MIN_TRAILING_DELTA = 10;
     public static final int MAX_TRAILING_DELTA = 2_000;
+    private static final List<OrderJsonWriter.Detail> DETAILS = List.of(OrderJsonWriter.Detail.values());
     private static final int NOT_TRAILING = -1;
     private static final Map<String, Side> SIDES = Map.of("BUY", Side.BUY, "SELL", Side.SELL);
     private static final Map<String, OrderType> TYPES = Map.of(
@@ -342,20 +344,11 @@ public final class OrderParams
      */
     static OrderJsonWriter.Detail detail(final Params params, final OrderType type)
     {
-        final String given = params.optional("newOrderRespType");
-        if (null == given)
-        {
-            return null == type ? OrderJsonWriter.Detail.RESULT : OrderType.LIMIT == type || OrderType.MARKET == type ?
-                OrderJsonWriter.Detail.FULL : OrderJsonWriter.Detail.ACK;
-        }
-        for (final OrderJsonWriter.Detail detail : OrderJsonWriter.Detail.values())
-        {
-            if (detail.name().equals(given))
-            {
-                return detail;
-            }
-        }
-        throw ApiErrors.invalid("newOrderRespType", "must be ACK, RESULT or FULL");
+        final OrderJsonWriter.Detail usual = null == type ? OrderJsonWriter.Detail.RESULT :
+            OrderType.LIMIT == type || OrderType.MARKET == type ?
+            OrderJsonWriter.Detail.FULL : OrderJsonWriter.Detail.ACK;
+        return params.optionalChoice("newOrderRespType", DETAILS, usual,
+            () -> ApiErrors.invalid("newOrderRespType", "must be ACK, RESULT or FULL"));
     }
 
     static SelfTradePrevention selfTradePrevention(final Params params)
