@@ -1,16 +1,14 @@
 package io.lockstep.settlement.export;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.AuditChanges;
 import io.lockstep.projection.CommandNames;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -20,12 +18,10 @@ import java.util.function.Consumer;
  */
 final class AuditRecordMapper implements RecordMapper
 {
-    private static final JsonFactory JSON = new JsonFactory();
-
     private final MarketFormatter markets = new MarketFormatter();
     // Checkpoints are taken between commands, when no record is open.
-    private transient StringWriter text;
-    private transient JsonGenerator out;
+    private transient ObjectNode record;
+    private transient ArrayNode changes;
     private int orderEvents;
 
     @Override
@@ -33,21 +29,15 @@ final class AuditRecordMapper implements RecordMapper
     {
         final EventView view = event.view().requireKnownOrSkippable();
         markets.learn(view);
-        try
+        read(view);
+        if (0 != view.header().lastOfCommand() && null != record)
         {
-            read(view);
-            if (0 != view.header().lastOfCommand())
-            {
-                end(target);
-            }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
+            target.accept(record.put("orderEvents", orderEvents).toString());
+            record = null;
         }
     }
 
-    private void read(final EventView view) throws IOException
+    private void read(final EventView view)
     {
         switch (view.type())
         {
@@ -61,22 +51,20 @@ final class AuditRecordMapper implements RecordMapper
         }
     }
 
-    private void begin(final EventView view, final CommandAttributedDecoder attribution) throws IOException
+    private void begin(final EventView view, final CommandAttributedDecoder attribution)
     {
-        text = new StringWriter();
-        out = JSON.createGenerator(text);
-        out.writeStartObject();
-        out.writeNumberField("eventSeq", view.header().eventSeq());
-        out.writeStringField("time", TimestampFormatter.text(view.header().clusterTimeNs()));
-        out.writeStringField("requestedBy", null == attribution ? null : attribution.requestedBy());
-        out.writeStringField("reason", null == attribution ? null : attribution.reason());
-        out.writeStringField("principal", null == attribution ? null : attribution.principalId());
-        out.writeStringField("command", null == attribution ? null : CommandNames.of(attribution.refTemplateId()));
+        record = JsonNodeFactory.instance.objectNode()
+            .put("eventSeq", view.header().eventSeq())
+            .put("time", TimestampFormatter.text(view.header().clusterTimeNs()))
+            .put("requestedBy", null == attribution ? null : attribution.requestedBy())
+            .put("reason", null == attribution ? null : attribution.reason())
+            .put("principal", null == attribution ? null : attribution.principalId())
+            .put("command", null == attribution ? null : CommandNames.of(attribution.refTemplateId()));
         if (null != attribution && CommandAttributedDecoder.accountIdNullValue() != attribution.accountId())
         {
-            out.writeNumberField("accountId", attribution.accountId());
+            record.put("accountId", attribution.accountId());
         }
-        out.writeArrayFieldStart("changes");
+        changes = record.putArray("changes");
         orderEvents = 0;
     }
 
@@ -84,7 +72,7 @@ final class AuditRecordMapper implements RecordMapper
      * Adds one change to the current record. Commands of older clients have no attribution event to start the record,
      * so it is started here if necessary.
      */
-    private void change(final EventView view) throws IOException
+    private void change(final EventView view)
     {
         final Map<String, Object> change = AuditChanges.describe(view, markets.referenceData());
         if (null == change)
@@ -92,39 +80,18 @@ final class AuditRecordMapper implements RecordMapper
             orderEvents++;
             return;
         }
-        if (null == out)
+        if (null == record)
         {
             begin(view, null);
         }
-        out.writeStartObject();
-        for (final Map.Entry<String, Object> field : change.entrySet())
-        {
-            out.writeObjectField(field.getKey(), field.getValue());
-        }
-        out.writeEndObject();
+        change.forEach(changes.addObject()::putPOJO);
     }
 
-    private void rejected(final CommandRejectedDecoder event) throws IOException
+    private void rejected(final CommandRejectedDecoder event)
     {
-        if (null != out)
+        if (null != record)
         {
-            out.writeStartObject();
-            out.writeStringField("event", "CommandRejected");
-            out.writeStringField("code", event.code().name());
-            out.writeEndObject();
-        }
-    }
-
-    private void end(final Consumer<String> target) throws IOException
-    {
-        if (null != out)
-        {
-            out.writeEndArray();
-            out.writeNumberField("orderEvents", orderEvents);
-            out.writeEndObject();
-            out.close();
-            target.accept(text.toString());
-            out = null;
+            changes.addObject().put("event", "CommandRejected").put("code", event.code().name());
         }
     }
 }

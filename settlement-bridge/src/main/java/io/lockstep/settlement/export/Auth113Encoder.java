@@ -1,17 +1,13 @@
 package io.lockstep.settlement.export;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
-
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 
 import static io.lockstep.projection.OrderInfo.NONE;
 
@@ -20,12 +16,9 @@ import static io.lockstep.projection.OrderInfo.NONE;
  */
 final class Auth113Encoder implements OrderRecordEncoder
 {
-    private static final JsonFactory JSON = new JsonFactory();
-
     private final String mic;
     private final boolean isFirstFormat;
     private final MarketFormatter markets;
-    private JsonGenerator out;
     private Instrument instrument;
 
     Auth113Encoder(final ExportOptions options, final MarketFormatter markets)
@@ -46,60 +39,43 @@ final class Auth113Encoder implements OrderRecordEncoder
         final long sequence, final long timeNs, final ExportedOrder order, final OrderEvent event, final Fill fill)
     {
         instrument = markets.instrument(order.view().instrumentId());
-        final StringWriter text = new StringWriter(1_024);
-        try (JsonGenerator generator = JSON.createGenerator(text))
+        final ObjectNode record = JsonNodeFactory.instance.objectNode();
+        identification(record.putObject("OrdrIdData"), sequence, timeNs, order, event);
+
+        final ObjectNode data = record.putObject("OrdrData");
+        data.putObject("ClntId").putObject("Prsn").put("Id", Long.toString(order.view().accountId()));
+        data.putObject("OrdrClssfctn").put("OrdrTp", order.view().orderType().name())
+            .put("OrdrTpClssfctn", order.view().isConditional() ? "STOP" : "LMTO");
+        final ObjectNode prices = data.putObject("OrdrPrics");
+        price(prices, "LmtPric", order.view().price());
+        price(prices, "StopPric", order.view().stopPrice());
+        instructions(data.putObject("InstrData"), order);
+        if (null != fill)
         {
-            out = generator;
-            out.writeStartObject();
-            identification(sequence, timeNs, order, event.auth113);
-            out.writeObjectFieldStart("OrdrData");
-            out.writeObjectFieldStart("ClntId");
-            out.writeObjectFieldStart("Prsn");
-            out.writeStringField("Id", Long.toString(order.view().accountId()));
-            out.writeEndObject();
-            out.writeEndObject();
-            classification(order);
-            prices(order);
-            instructions(order);
-            if (null != fill)
-            {
-                transaction(fill);
-            }
-            out.writeEndObject();
-            out.writeEndObject();
+            final ObjectNode trade = data.putObject("TxData");
+            price(trade.putObject("TxPric"), "Pric", fill.price());
+            quantity(trade, "TraddQty", fill.quantity());
+            trade.put("PssvOrAggrssvInd", fill.isTaker() ? "AGRE" : "PASV").put("TxId", Long.toString(fill.tradeId()));
         }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        return text.toString();
+        return record.toString();
     }
 
     private void identification(
-        final long sequence, final long timeNs, final ExportedOrder order, final String eventType) throws IOException
+        final ObjectNode id, final long sequence, final long timeNs, final ExportedOrder order, final OrderEvent event)
     {
-        out.writeObjectFieldStart("OrdrIdData");
-        out.writeStringField("OrdrBookId", instrument.symbol());
-        out.writeNumberField("SeqNb", sequence);
-        out.writeObjectFieldStart("Prty");
-        out.writeStringField("TmStmp",
-            TimestampFormatter.text(isFirstFormat ? order.priorityNs() : order.requeuedNs()));
-        out.writeEndObject();
-        out.writeStringField("TmStmp", TimestampFormatter.text(timeNs));
-        out.writeStringField("TradVn", mic);
-        out.writeStringField("OrdrId", Long.toString(order.view().orderId()));
-        out.writeStringField("DtOfRct", DailyFileWriter.dayOf(order.view().createTimeNs()).toString());
-        out.writeObjectFieldStart("VldtyPrd");
-        out.writeStringField("VldtyPrdCd", validity(order.view().timeInForce()));
-        out.writeEndObject();
+        id.put("OrdrBookId", instrument.symbol()).put("SeqNb", sequence);
+        id.putObject("Prty")
+            .put("TmStmp", TimestampFormatter.text(isFirstFormat ? order.priorityNs() : order.requeuedNs()));
+        id.put("TmStmp", TimestampFormatter.text(timeNs))
+            .put("TradVn", mic)
+            .put("OrdrId", Long.toString(order.view().orderId()))
+            .put("DtOfRct", DailyFileWriter.dayOf(order.view().createTimeNs()).toString());
+        id.putObject("VldtyPrd").put("VldtyPrdCd", validity(order.view().timeInForce()));
         if (NONE != order.view().expireTimeNs())
         {
-            out.writeStringField("VldtyDtTm", TimestampFormatter.text(order.view().expireTimeNs()));
+            id.put("VldtyDtTm", TimestampFormatter.text(order.view().expireTimeNs()));
         }
-        out.writeObjectFieldStart("EvtTp");
-        out.writeStringField("Cd", eventType);
-        out.writeEndObject();
-        out.writeEndObject();
+        id.putObject("EvtTp").put("Cd", event.auth113);
     }
 
     static String validity(final TimeInForce timeInForce)
@@ -115,71 +91,33 @@ final class Auth113Encoder implements OrderRecordEncoder
         };
     }
 
-    private void classification(final ExportedOrder order) throws IOException
-    {
-        out.writeObjectFieldStart("OrdrClssfctn");
-        out.writeStringField("OrdrTp", order.view().orderType().name());
-        out.writeStringField("OrdrTpClssfctn", order.view().isConditional() ? "STOP" : "LMTO");
-        out.writeEndObject();
-    }
-
-    private void prices(final ExportedOrder order) throws IOException
-    {
-        out.writeObjectFieldStart("OrdrPrics");
-        price("LmtPric", order.view().price());
-        price("StopPric", order.view().stopPrice());
-        out.writeEndObject();
-    }
-
-    private void price(final String name, final long price) throws IOException
+    private void price(final ObjectNode parent, final String name, final long price)
     {
         if (NONE != price)
         {
-            out.writeObjectFieldStart(name);
-            out.writeObjectFieldStart("MntryVal");
-            out.writeObjectFieldStart("Amt");
-            out.writeStringField("value", MarketFormatter.price(instrument, price));
-            out.writeStringField("Ccy", instrument.quote().code());
-            out.writeEndObject();
-            out.writeEndObject();
-            out.writeEndObject();
+            parent.putObject(name).putObject("MntryVal").putObject("Amt")
+                .put("value", MarketFormatter.price(instrument, price)).put("Ccy", instrument.quote().code());
         }
     }
 
-    private void instructions(final ExportedOrder order) throws IOException
+    private void instructions(final ObjectNode data, final ExportedOrder order)
     {
-        out.writeObjectFieldStart("InstrData");
-        out.writeStringField("BuySellInd", Side.BUY == order.view().side() ? "BUYI" : "SELL");
-        out.writeStringField("OrdrVldtySts", order.isActive() ? "ACTI" : "INAC");
-        quantity("InitlQty", order.view().quantity());
-        quantity("RmngQty", order.leavesQuantity());
+        data.put("BuySellInd", Side.BUY == order.view().side() ? "BUYI" : "SELL")
+            .put("OrdrVldtySts", order.isActive() ? "ACTI" : "INAC");
+        quantity(data, "InitlQty", order.view().quantity());
+        quantity(data, "RmngQty", order.leavesQuantity());
         final long peakQuantity = order.view().displayQuantity();
-        quantity("DispdQty", !isFirstFormat ? order.view().displayedQuantity() :
+        quantity(data, "DispdQty", !isFirstFormat ? order.view().displayedQuantity() :
             NONE == peakQuantity ? order.leavesQuantity() : Math.min(peakQuantity, order.leavesQuantity()));
-        out.writeBooleanField("PssvOnlyInd", OrderType.LIMIT_MAKER == order.view().orderType());
-        out.writeBooleanField("SlfExctnPrvntn", SelfTradePrevention.NONE != order.view().selfTradePrevention());
-        out.writeEndObject();
+        data.put("PssvOnlyInd", OrderType.LIMIT_MAKER == order.view().orderType())
+            .put("SlfExctnPrvntn", SelfTradePrevention.NONE != order.view().selfTradePrevention());
     }
 
-    private void quantity(final String name, final long quantity) throws IOException
+    private void quantity(final ObjectNode parent, final String name, final long quantity)
     {
         if (NONE != quantity)
         {
-            out.writeObjectFieldStart(name);
-            out.writeStringField("Unit", MarketFormatter.quantity(instrument, quantity));
-            out.writeEndObject();
+            parent.putObject(name).put("Unit", MarketFormatter.quantity(instrument, quantity));
         }
-    }
-
-    private void transaction(final Fill fill) throws IOException
-    {
-        out.writeObjectFieldStart("TxData");
-        out.writeObjectFieldStart("TxPric");
-        price("Pric", fill.price());
-        out.writeEndObject();
-        quantity("TraddQty", fill.quantity());
-        out.writeStringField("PssvOrAggrssvInd", fill.isTaker() ? "AGRE" : "PASV");
-        out.writeStringField("TxId", Long.toString(fill.tradeId()));
-        out.writeEndObject();
     }
 }
