@@ -3,15 +3,13 @@ package io.lockstep.client;
 import io.aeron.security.CredentialsSupplier;
 import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.settings.KeyLine;
+import io.lockstep.util.Digests;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A principal's credentials for cluster sessions and archives. Authentication is challenge-response: the client sends
@@ -22,11 +20,10 @@ public final class PrincipalKey implements CredentialsSupplier
 {
     /** The length of a secret in bytes. */
     public static final int SECRET_LENGTH = 32;
-    private static final String ALGORITHM = "HmacSHA256";
 
     private final String principalId;
     private final byte[] encodedPrincipalId;
-    private final SecretKeySpec secret;
+    private final byte[] secret;
 
     /**
      * Creates a key.
@@ -48,7 +45,7 @@ public final class PrincipalKey implements CredentialsSupplier
         }
         this.principalId = principalId;
         this.encodedPrincipalId = principalId.getBytes(StandardCharsets.US_ASCII);
-        this.secret = new SecretKeySpec(secret, ALGORITHM);
+        this.secret = secret.clone();
     }
 
     /**
@@ -121,16 +118,7 @@ public final class PrincipalKey implements CredentialsSupplier
 
     public byte[] onChallenge(final byte[] encodedChallenge)
     {
-        try
-        {
-            final Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(secret);
-            return mac.doFinal(encodedChallenge);
-        }
-        catch (final GeneralSecurityException ex)
-        {
-            throw new IllegalStateException(ALGORITHM + " is not available", ex);
-        }
+        return Digests.hmacSha256(secret).doFinal(encodedChallenge);
     }
 
     /** Returns credentials for one session, which give the signer a key if the leader offers proof of sender. */
@@ -145,7 +133,7 @@ public final class PrincipalKey implements CredentialsSupplier
 
             public byte[] onChallenge(final byte[] encodedChallenge)
             {
-                final byte[] response = signer.onChallenge(secret.getEncoded(), encodedChallenge);
+                final byte[] response = signer.onChallenge(secret.clone(), encodedChallenge);
                 return null == response ? PrincipalKey.this.onChallenge(encodedChallenge) : response;
             }
         };

@@ -2,6 +2,7 @@ package io.lockstep.gateway.stream;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
+import io.lockstep.gateway.model.BestPrices;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.candle.CandleInterval;
 import io.lockstep.gateway.model.candle.TradeSummary;

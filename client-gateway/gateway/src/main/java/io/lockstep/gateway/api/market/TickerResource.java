@@ -9,15 +9,14 @@ import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
+import io.lockstep.gateway.model.BestPrices;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.candle.CandleInterval;
 import io.lockstep.gateway.model.candle.TradeSummary;
 import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.Instrument;
-import io.lockstep.sbe.common.Side;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -118,19 +117,11 @@ public final class TickerResource
 
     private static void bestPrices(final JsonWriter json, final Instrument instrument, final BookView book)
     {
-        for (final Side side : new Side[]{Side.BUY, Side.SELL})
-        {
-            final long[] bestPrice = new long[1];
-            final BigInteger[] bestQuantity = {BigInteger.ZERO};
-            book.levels(side, 1, (price, quantity) ->
-            {
-                bestPrice[0] = price;
-                bestQuantity[0] = quantity;
-            });
-            final String name = Side.BUY == side ? "bid" : "ask";
-            json.field(name + "Price", bestPrice[0], instrument.priceScale())
-                .field(name + "Qty", Decimals.toText(bestQuantity[0], instrument.quantityScale()));
-        }
+        final BestPrices best = BestPrices.of(book);
+        json.field("bidPrice", best.bidPrice(), instrument.priceScale())
+            .field("bidQty", Decimals.toText(best.bidQuantity(), instrument.quantityScale()))
+            .field("askPrice", best.askPrice(), instrument.priceScale())
+            .field("askQty", Decimals.toText(best.askQuantity(), instrument.quantityScale()));
     }
 
     private CompletableFuture<Void> lastDay(final HttpCall call)

@@ -1,14 +1,13 @@
-package io.lockstep.gateway.stream;
+package io.lockstep.gateway.model;
 
-import io.lockstep.gateway.model.BookView;
 import io.lockstep.sbe.common.Side;
 
 import java.math.BigInteger;
 
 /** The best bid and ask, as mantissas at the instrument's scales. An empty side has price 0. */
-record BestPrices(long bidPrice, BigInteger bidQuantity, long askPrice, BigInteger askQuantity)
+public record BestPrices(long bidPrice, BigInteger bidQuantity, long askPrice, BigInteger askQuantity)
 {
-    static BestPrices of(final BookView book)
+    public static BestPrices of(final BookView book)
     {
         final long[] prices = new long[2];
         final BigInteger[] quantities = {BigInteger.ZERO, BigInteger.ZERO};
