@@ -5,7 +5,7 @@ import io.lockstep.settlement.operations.BalanceOperationsConsumer;
 import io.lockstep.settlement.operations.OperationCounts;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkStatus;
-import io.lockstep.settlement.sink.StoppableLoop;
+import io.lockstep.util.StoppableLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,7 @@
 package io.lockstep.settlement;
 
-import io.lockstep.settlement.sink.StoppableLoop;
 import io.lockstep.testing.Await;
+import io.lockstep.util.StoppableLoop;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.utils.BufferSupplier;
 import org.apache.kafka.common.utils.ByteBufferOutputStream;

@@ -9,6 +9,7 @@ import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.journal.JournalDamagedException;
 import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.util.StoppableLoop;
 import org.agrona.CloseHelper;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.slf4j.Logger;

@@ -1,6 +1,4 @@
-package io.lockstep.settlement.sink;
-
-import io.lockstep.util.Threads;
+package io.lockstep.util;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
