@@ -1,14 +1,13 @@
 package io.lockstep.node;
 
 import io.lockstep.service.status.ChainHashHistory;
-import io.lockstep.util.Threads;
+import io.lockstep.util.StoppableLoop;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Detects replica divergence by comparing this node's event chain hashes with those of its peers. The state machine is
@@ -17,11 +16,10 @@ import java.util.concurrent.locks.LockSupport;
  * <p>
  * Unreachable peers are ignored.
  */
-final class DivergenceMonitor implements AutoCloseable
+final class DivergenceMonitor extends StoppableLoop
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Thread thread = Threads.daemon("chain-watch", this::run);
     private final NodeConfiguration configuration;
     private final ChainHashHistory own;
     private final Runnable onDifference;
@@ -31,7 +29,6 @@ final class DivergenceMonitor implements AutoCloseable
     private volatile long agreedEventSeq;
     private boolean isReported;
     private volatile boolean hasDiverged;
-    private volatile boolean isClosed;
 
     /**
      * @param own this node's chain hashes.
@@ -42,6 +39,7 @@ final class DivergenceMonitor implements AutoCloseable
         final NodeConfiguration configuration, final ChainHashHistory own, final Runnable onDifference,
         final Runnable onDivergence)
     {
+        super("chain-watch");
         this.configuration = configuration;
         this.own = own;
         this.onDifference = onDifference;
@@ -49,11 +47,12 @@ final class DivergenceMonitor implements AutoCloseable
         logPositions = new AtomicReferenceArray<>(configuration.members().size());
     }
 
-    void start()
+    @Override
+    public void start()
     {
         if (configuration.members().size() > 1)
         {
-            thread.start();
+            super.start();
         }
     }
 
@@ -84,9 +83,10 @@ final class DivergenceMonitor implements AutoCloseable
         return slowest;
     }
 
-    private void run()
+    @Override
+    public void run()
     {
-        while (!isClosed)
+        while (!isStopped())
         {
             final Map<Integer, Map<Long, Long>> others = new TreeMap<>();
             for (int id = 0; id < configuration.members().size(); id++)
@@ -96,11 +96,11 @@ final class DivergenceMonitor implements AutoCloseable
                     others.put(id, read(id));
                 }
             }
-            if (!isClosed)
+            if (!isStopped())
             {
                 compare(others);
             }
-            LockSupport.parkNanos(INTERVAL_NS);
+            pause(INTERVAL_NS);
         }
     }
 
@@ -156,7 +156,6 @@ final class DivergenceMonitor implements AutoCloseable
     @Override
     public void close()
     {
-        isClosed = true;
-        LockSupport.unpark(thread);
+        stop();
     }
 }

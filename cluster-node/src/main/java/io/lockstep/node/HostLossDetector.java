@@ -1,14 +1,13 @@
 package io.lockstep.node;
 
 import io.lockstep.aeronpatch.ConsensusInternals.Leader;
-import io.lockstep.util.Threads;
+import io.lockstep.util.StoppableLoop;
 import org.agrona.concurrent.NanoClock;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -19,17 +18,15 @@ import java.util.function.Supplier;
  * <p>
  * A wrong verdict deposes nobody. The follower then canvasses, and can stand only if a quorum canvasses too.
  */
-final class HostLossDetector implements AutoCloseable
+final class HostLossDetector extends StoppableLoop
 {
     private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Thread thread = Threads.daemon("leader-watch", this::watch);
     private final List<NodeConfiguration.Member> members;
     private final long halfTimeoutNs;
     private final Supplier<Leader> leaders;
     private final NanoClock clock;
     private final Consumer<Leader> onLoss;
-    private volatile boolean isClosed;
     /** The leader whose status port was last checked while it sent heartbeats. */
     private Leader checked;
     /** Its status port, or null if that did not answer. Behind a firewall every pause would look like a loss. */
@@ -48,6 +45,7 @@ final class HostLossDetector implements AutoCloseable
         final NanoClock clock,
         final Consumer<Leader> onLoss)
     {
+        super("leader-watch");
         this.members = members;
         this.halfTimeoutNs = timeoutNs / 2;
         this.leaders = leaders;
@@ -55,26 +53,22 @@ final class HostLossDetector implements AutoCloseable
         this.onLoss = onLoss;
     }
 
-    void start()
+    @Override
+    public void run()
     {
-        thread.start();
-    }
-
-    private void watch()
-    {
-        while (!isClosed)
+        while (!isStopped())
         {
             final Leader leader = leaders.get();
             final long leftNs = null == leader ? 0 : leader.lastHeartbeatNs() + halfTimeoutNs - clock.nanoTime();
             if (leftNs > 0)
             {
                 checkPort(leader);
-                LockSupport.parkNanos(leftNs);
+                pause(leftNs);
             }
             else
             {
                 onSilence(leader);
-                LockSupport.parkNanos(halfTimeoutNs / 2);
+                pause(halfTimeoutNs / 2);
             }
         }
     }
@@ -130,7 +124,7 @@ final class HostLossDetector implements AutoCloseable
 
     private synchronized void report(final Leader leader)
     {
-        if (!isClosed)
+        if (!isStopped())
         {
             onLoss.accept(leader);
         }
@@ -140,7 +134,6 @@ final class HostLossDetector implements AutoCloseable
     @Override
     public synchronized void close()
     {
-        isClosed = true;
-        LockSupport.unpark(thread);
+        stop();
     }
 }

@@ -1,13 +1,12 @@
 package io.lockstep.node.storage;
 
 import io.aeron.archive.client.AeronArchive;
-import io.lockstep.util.Threads;
+import io.lockstep.util.StoppableLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -16,18 +15,16 @@ import java.util.function.Supplier;
  * events}, and old log segments. The log is kept from the older of the two retained snapshots, or from the slowest
  * member's last known position if that is earlier. A member that was offline can therefore still catch up.
  */
-public final class DiskPurger implements AutoCloseable
+public final class DiskPurger extends StoppableLoop
 {
     private static final Logger LOG = LoggerFactory.getLogger(DiskPurger.class);
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
-    private final Thread thread = Threads.daemon("disk-purge", this::run);
     private final LogPurger log;
     private final LongSupplier slowestMember;
     private final EventPurger events;
     private final AbortedSnapshotPurger failedSnapshots;
-    private volatile boolean isClosed;
 
     /**
      * @param archiveConnector connects to the node's own archive.
@@ -41,20 +38,17 @@ public final class DiskPurger implements AutoCloseable
         final EventPurger events,
         final AbortedSnapshotPurger failedSnapshots)
     {
+        super("disk-purge");
         log = new LogPurger(clusterDir, archiveConnector);
         this.slowestMember = slowestMember;
         this.events = events;
         this.failedSnapshots = failedSnapshots;
     }
 
-    public void start()
+    @Override
+    public void run()
     {
-        thread.start();
-    }
-
-    private void run()
-    {
-        while (!isClosed)
+        while (!isStopped())
         {
             try
             {
@@ -67,12 +61,12 @@ public final class DiskPurger implements AutoCloseable
             }
             catch (final RuntimeException ex)
             {
-                if (!isClosed)
+                if (!isStopped())
                 {
                     LOG.warn("purge failed and will be retried: {}", ex.getMessage());
                 }
             }
-            LockSupport.parkNanos(INTERVAL_NS);
+            pause(INTERVAL_NS);
         }
     }
 
@@ -80,8 +74,6 @@ public final class DiskPurger implements AutoCloseable
     @Override
     public void close()
     {
-        isClosed = true;
-        LockSupport.unpark(thread);
-        Threads.join(thread, CLOSE_TIMEOUT_MS);
+        stopAndJoin(CLOSE_TIMEOUT_MS);
     }
 }

@@ -1,7 +1,7 @@
 package io.lockstep.node.storage;
 
 import io.lockstep.sbe.archive.EventArchive;
-import io.lockstep.util.Threads;
+import io.lockstep.util.StoppableLoop;
 import org.agrona.collections.Long2LongHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,13 +17,12 @@ import java.util.function.LongSupplier;
  * what it has just read back from there. Only this class's thread touches the store, and it holds no Aeron client while
  * it does, so a store that hangs holds up nothing else.
  */
-public final class EventArchiver implements AutoCloseable
+public final class EventArchiver extends StoppableLoop
 {
     private static final Logger LOG = LoggerFactory.getLogger(EventArchiver.class);
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(2);
 
-    private final Thread thread = Threads.daemon("event-archiver", this::run);
     /** By recording id: the position below which it is copied. */
     private final Long2LongHashMap copied = new Long2LongHashMap(0);
     private final EventArchive archive;
@@ -32,7 +30,6 @@ public final class EventArchiver implements AutoCloseable
     private final LongSupplier eventPosition;
     private final EventArchiveStatus status;
     private String lastFailure;
-    private volatile boolean isClosed;
 
     /** @param eventPosition supplies the stream position after the node's last event. */
     public EventArchiver(
@@ -41,23 +38,20 @@ public final class EventArchiver implements AutoCloseable
         final LongSupplier eventPosition,
         final EventArchiveStatus status)
     {
+        super("event-archiver");
         this.archive = archive;
         this.purger = purger;
         this.eventPosition = eventPosition;
         this.status = status;
     }
 
-    public void start()
+    @Override
+    public void run()
     {
-        thread.start();
-    }
-
-    private void run()
-    {
-        while (!isClosed)
+        while (!isStopped())
         {
             runRound();
-            LockSupport.parkNanos(INTERVAL_NS);
+            pause(INTERVAL_NS);
         }
     }
 
@@ -83,7 +77,7 @@ public final class EventArchiver implements AutoCloseable
             status.onRoundFailed();
             // The name of a temporary file differs in each round.
             final String failure = ex.toString().replaceAll("\\.[-0-9a-f]+\\.tmp", "");
-            if (!isClosed && !Objects.equals(lastFailure, failure))
+            if (!isStopped() && !Objects.equals(lastFailure, failure))
             {
                 LOG.warn("no events are deleted until the event archive works again: {}", failure);
             }
@@ -139,7 +133,7 @@ public final class EventArchiver implements AutoCloseable
     private void copy(final TermCopier copier, final long position, final boolean isReadBack) throws IOException
     {
         copier.copy(position, isReadBack);
-        if (isClosed)
+        if (isStopped())
         {
             throw new IOException("the node is stopping");
         }
@@ -155,8 +149,6 @@ public final class EventArchiver implements AutoCloseable
     @Override
     public void close()
     {
-        isClosed = true;
-        LockSupport.unpark(thread);
-        Threads.join(thread, CLOSE_TIMEOUT_MS);
+        stopAndJoin(CLOSE_TIMEOUT_MS);
     }
 }

@@ -1,11 +1,10 @@
 package io.lockstep.node.storage;
 
-import io.lockstep.util.Threads;
+import io.lockstep.util.StoppableLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -14,12 +13,11 @@ import java.util.function.LongSupplier;
  * leader requests cluster-wide snapshots. A new leader knows the age of the latest snapshot, so a change of leader
  * causes no extra snapshot.
  */
-public final class SnapshotScheduler implements AutoCloseable
+public final class SnapshotScheduler extends StoppableLoop
 {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final Thread thread = Threads.daemon("snapshot-schedule", this::run);
     private final long startNs = System.nanoTime();
     private final long intervalNs;
     private final BooleanSupplier isWantedNow;
@@ -28,7 +26,6 @@ public final class SnapshotScheduler implements AutoCloseable
     private final BooleanSupplier request;
     private long requestedNs;
     private boolean isWanted;
-    private boolean isClosed;
 
     /**
      * @param intervalNs the time between snapshots; 0 to take them only on demand.
@@ -44,6 +41,7 @@ public final class SnapshotScheduler implements AutoCloseable
         final LongSupplier snapshotAgeNs,
         final BooleanSupplier request)
     {
+        super("snapshot-schedule");
         this.intervalNs = intervalNs;
         this.isWantedNow = isWantedNow;
         this.mayAsk = mayAsk;
@@ -52,16 +50,12 @@ public final class SnapshotScheduler implements AutoCloseable
         requestedNs = startNs - intervalNs;
     }
 
-    public void start()
-    {
-        thread.start();
-    }
-
-    private void run()
+    @Override
+    public void run()
     {
         while (poll(System.nanoTime()))
         {
-            LockSupport.parkNanos(POLL_INTERVAL_NS);
+            pause(POLL_INTERVAL_NS);
         }
     }
 
@@ -71,7 +65,7 @@ public final class SnapshotScheduler implements AutoCloseable
      */
     synchronized boolean poll(final long nowNs)
     {
-        if (isClosed)
+        if (isStopped())
         {
             return false;
         }
@@ -108,6 +102,6 @@ public final class SnapshotScheduler implements AutoCloseable
     @Override
     public synchronized void close()
     {
-        isClosed = true;
+        stop();
     }
 }

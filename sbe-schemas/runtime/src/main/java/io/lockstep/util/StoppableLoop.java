@@ -27,7 +27,7 @@ public abstract class StoppableLoop implements Runnable, AutoCloseable
         }
     }
 
-    public final void start()
+    public void start()
     {
         thread.start();
     }
@@ -65,8 +65,16 @@ public abstract class StoppableLoop implements Runnable, AutoCloseable
         }
     }
 
+    /** Stops the loop, and waits for its end without interrupting it. */
+    protected final void stopAndJoin(final long timeoutMs)
+    {
+        stop();
+        Threads.join(thread, timeoutMs);
+    }
+
+    /** Stops the loop, and interrupts it if it has not ended after a grace period. */
     @Override
-    public final void close()
+    public void close()
     {
         stop();
         try
