@@ -3,6 +3,7 @@ package io.lockstep.node;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.SettingsException;
+import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 
 /**
  * Takes an online backup of a running cluster into a directory. Any node can start with a copy of that directory as its
@@ -62,12 +62,9 @@ public final class NodeBackup implements Callable<Integer>
     public static void run(final NodeConfiguration node, final Path folder) throws IOException
     {
         Files.createDirectories(folder);
-        try (Stream<Path> files = Files.list(folder))
+        if (!UncheckedIo.list(folder).isEmpty())
         {
-            if (files.findAny().isPresent())
-            {
-                throw new SettingsException("folder must be empty: " + folder);
-            }
+            throw new SettingsException("folder must be empty: " + folder);
         }
         try (BackupPorts ports = new BackupPorts(node.self().host(), node.udp());
             DetachedArchive archive = new DetachedArchive(asMember(node, ports.member(), folder),

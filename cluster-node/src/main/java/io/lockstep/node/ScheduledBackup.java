@@ -5,6 +5,7 @@ import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.SettingsException;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Adds a backup to a directory of backups and deletes the oldest ones. Meant to be run by a scheduler. */
 public final class ScheduledBackup
@@ -127,7 +127,7 @@ public final class ScheduledBackup
             new Scrape(LIST)
                 .add(TIME, now.getEpochSecond())
                 .add(DURATION, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) / 1e3)
-                .add(SIZE, sizeBytes(backup))
+                .add(SIZE, UncheckedIo.sizeBytes(backup))
                 .write(metricsFile);
             // The collector runs as another user, and the service's umask hides all files.
             Files.setPosixFilePermissions(metricsFile, PosixFilePermissions.fromString("rw-r--r--"));
@@ -135,26 +135,15 @@ public final class ScheduledBackup
         return backup;
     }
 
-    private void deleteUnfinished() throws IOException
+    private void deleteUnfinished()
     {
         list(DurableFiles.UNFINISHED).forEach((unfinished) -> IoUtil.delete(unfinished.toFile(), false));
     }
 
     /** The backups with this suffix, oldest first. Files with other names are left out. */
-    private List<Path> list(final String suffix) throws IOException
+    private List<Path> list(final String suffix)
     {
-        try (Stream<Path> files = Files.list(folder))
-        {
-            return files.filter((file) -> file.getFileName().toString().matches(NAME + Pattern.quote(suffix)))
-                .sorted().toList();
-        }
-    }
-
-    private static long sizeBytes(final Path backup) throws IOException
-    {
-        try (Stream<Path> files = Files.walk(backup))
-        {
-            return files.map(Path::toFile).mapToLong((file) -> file.isFile() ? file.length() : 0).sum();
-        }
+        return UncheckedIo.list(folder).stream()
+            .filter((file) -> file.getFileName().toString().matches(NAME + Pattern.quote(suffix))).toList();
     }
 }

@@ -1,8 +1,8 @@
 package io.lockstep.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.lockstep.util.UncheckedIo;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.GarbageCollectorMXBean;
@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The JVM, memory and disk metrics that every process exports. The {@code jvm_} and {@code process_} names match
@@ -105,20 +104,11 @@ public final class ProcessMetrics
             final FileStore store = Files.getFileStore(folder);
             scrape.add(DISK_FREE, store.getUsableSpace(), name);
             scrape.add(DISK_SIZE, store.getTotalSpace(), name);
-            scrape.add(FOLDER_SIZE, sizeBytes(folder), name);
+            scrape.add(FOLDER_SIZE, UncheckedIo.sizeBytes(folder), name);
         }
         catch (final IOException | UncheckedIOException ex)
         {
             // The folder does not exist: the value is left out.
-        }
-    }
-
-    private static long sizeBytes(final Path folder) throws IOException
-    {
-        try (Stream<Path> files = Files.walk(folder))
-        {
-            // A file that is deleted during the walk counts as 0 bytes.
-            return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
         }
     }
 }

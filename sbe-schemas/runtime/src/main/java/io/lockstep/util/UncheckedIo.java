@@ -1,5 +1,6 @@
 package io.lockstep.util;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -60,6 +61,15 @@ public final class UncheckedIo
         try (Stream<Path> entries = get(() -> Files.list(folder)))
         {
             return entries.sorted().toList();
+        }
+    }
+
+    /** The total size of the files in a folder and below it. A file that is deleted meanwhile counts as 0 bytes. */
+    public static long sizeBytes(final Path folder)
+    {
+        try (Stream<Path> files = get(() -> Files.walk(folder)))
+        {
+            return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
         }
     }
 
