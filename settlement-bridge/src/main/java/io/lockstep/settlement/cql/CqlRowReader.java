@@ -33,18 +33,12 @@ final class CqlRowReader implements RowReader
     @Override
     public List<Row> read(final Collection<RowKey> keys)
     {
+        final List<RowKey> all = List.copyOf(keys);
         final List<Row> rows = new ArrayList<>();
-        final List<RowKey> some = new ArrayList<>();
-        for (final RowKey key : keys)
+        for (int from = 0; from < all.size(); from += MAX_IN_FLIGHT)
         {
-            some.add(key);
-            if (MAX_IN_FLIGHT == some.size())
-            {
-                readTogether(some, rows);
-                some.clear();
-            }
+            readTogether(all.subList(from, Math.min(from + MAX_IN_FLIGHT, all.size())), rows);
         }
-        readTogether(some, rows);
         return rows;
     }
 

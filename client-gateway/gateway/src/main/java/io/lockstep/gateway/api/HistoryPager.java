@@ -190,14 +190,7 @@ public final class HistoryPager
     public void lookUp(final HttpCall call, final ReadModel model, final Consumer<StoreLookup> query)
     {
         final StoreLookup lookup = new StoreLookup(older, model.chainId());
-        try
-        {
-            executor.execute(() -> call.run(() -> query.accept(lookup)));
-        }
-        catch (final RejectedExecutionException ex)
-        {
-            throw ApiErrors.busy("too many look-ups of older history are under way");
-        }
+        offload(call, () -> query.accept(lookup));
     }
 
     /** Whether a store is configured, reachable or not. */
@@ -248,19 +241,24 @@ public final class HistoryPager
             withoutStore.accept(NO_STORE);
             return;
         }
+        offload(call, () ->
+        {
+            if (older.isThere())
+            {
+                question.run();
+            }
+            else
+            {
+                withoutStore.accept(STORE_NOT_REACHED);
+            }
+        });
+    }
+
+    private void offload(final HttpCall call, final Runnable task)
+    {
         try
         {
-            executor.execute(() -> call.run(() ->
-            {
-                if (older.isThere())
-                {
-                    question.run();
-                }
-                else
-                {
-                    withoutStore.accept(STORE_NOT_REACHED);
-                }
-            }));
+            executor.execute(() -> call.run(task));
         }
         catch (final RejectedExecutionException ex)
         {
