@@ -20,7 +20,7 @@ public final class PeerHttpClient
     /** Returns the body of a {@link NodeStatusPages} page; empty if the node does not answer or has no such page. */
     public static String get(final NodeConfiguration.Member member, final String path)
     {
-        try (InputStream body = open(member, path))
+        try (InputStream body = open(member, path, TIMEOUT_MS))
         {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -32,11 +32,6 @@ public final class PeerHttpClient
     }
 
     /** Opens a page for streaming. */
-    static InputStream open(final NodeConfiguration.Member member, final String path) throws IOException
-    {
-        return open(member, path, TIMEOUT_MS);
-    }
-
     static InputStream open(final NodeConfiguration.Member member, final String path, final int readTimeoutMs)
         throws IOException
     {

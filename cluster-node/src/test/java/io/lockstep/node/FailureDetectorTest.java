@@ -71,7 +71,7 @@ class FailureDetectorTest
     {
         lifelines.retire();
         assertEquals(configuration.members().get(1), ended.take());
-        try (InputStream late = PeerHttpClient.open(configuration.members().get(1), "/lifeline"))
+        try (InputStream late = PeerHttpClient.open(configuration.members().get(1), "/lifeline", 1_000))
         {
             assertEquals(FailureDetectorServer.RETIRED, late.read(), "a reconnecting peer must see it too");
         }

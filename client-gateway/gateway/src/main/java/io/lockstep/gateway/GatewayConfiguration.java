@@ -21,7 +21,11 @@ import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
 import io.lockstep.settings.StoreCredentials;
 import io.netty.handler.ssl.SslContext;
+import org.agrona.concurrent.BusySpinIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +35,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -367,9 +372,16 @@ public final class GatewayConfiguration
         return values.get(IDLE);
     }
 
-    long parkUs()
+    /** @param waking the strategy that blocks until there is work. */
+    IdleStrategy idleStrategy(final IdleStrategy waking)
     {
-        return values.get(PARK_US);
+        return switch (idle())
+        {
+            case BACKOFF -> waking;
+            case PARK -> new SleepingIdleStrategy(TimeUnit.MICROSECONDS.toNanos(values.get(PARK_US)));
+            case YIELD -> new YieldingIdleStrategy();
+            case SPIN -> new BusySpinIdleStrategy();
+        };
     }
 
     Path apiKeysFile()

@@ -20,13 +20,9 @@ import io.lockstep.gateway.websocket.WebSocketAcceptor;
 import io.lockstep.preflight.Preflight;
 import io.netty.handler.ssl.SslContext;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.BusySpinIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemEpochMicroClock;
 import org.agrona.concurrent.SystemNanoClock;
-import org.agrona.concurrent.YieldingIdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,8 +107,7 @@ public final class GatewayServer implements AutoCloseable
             fixSessions = new FixAcceptor(
                 gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate),
                 fix.limits(), fixTls, epochMicros);
-            opened = new ClusterConnection(
-                configuration.cluster(), agent, (waking) -> idleStrategyOf(configuration, waking));
+            opened = new ClusterConnection(configuration.cluster(), agent, configuration::idleStrategy);
             webSockets = new WebSocketAcceptor(
                 hub, new StreamNameResolver(agent, hub, listenKeys), gate, configuration.webSocketLimits(),
                 epochMicros);
@@ -320,16 +315,5 @@ public final class GatewayServer implements AutoCloseable
         }
         ((LoggerContext)LoggerFactory.getILoggerFactory()).stop();
         Runtime.getRuntime().halt(isClosed ? 0 : 1);
-    }
-
-    private static IdleStrategy idleStrategyOf(final GatewayConfiguration configuration, final IdleStrategy waking)
-    {
-        return switch (configuration.idle())
-        {
-            case BACKOFF -> waking;
-            case YIELD -> new YieldingIdleStrategy();
-            case SPIN -> new BusySpinIdleStrategy();
-            default -> new SleepingIdleStrategy(TimeUnit.MICROSECONDS.toNanos(configuration.parkUs()));
-        };
     }
 }
