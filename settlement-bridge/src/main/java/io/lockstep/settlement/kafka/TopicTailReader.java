@@ -6,6 +6,7 @@ import io.lockstep.client.event.ReferenceData;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
+import org.agrona.collections.MutableReference;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -17,7 +18,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -138,13 +138,9 @@ public final class TopicTailReader implements AutoCloseable
     private ConsumerRecord<byte[], byte[]> lastFrom(final TopicPartition partition, final long from, final long end)
         throws Exception
     {
-        final List<ConsumerRecord<byte[], byte[]>> last = new ArrayList<>();
-        readFrom(partition, from, end, (record) ->
-        {
-            last.clear();
-            last.add(record);
-        });
-        return last.isEmpty() ? null : last.get(0);
+        final MutableReference<ConsumerRecord<byte[], byte[]>> last = new MutableReference<>();
+        readFrom(partition, from, end, last::set);
+        return last.get();
     }
 
     private void readFrom(
