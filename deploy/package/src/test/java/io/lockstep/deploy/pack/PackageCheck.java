@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,8 +82,12 @@ class PackageCheck
         final List<String> table = Files.readAllLines(unpacked.resolve("licences/THIRD-PARTY.txt"));
         for (final String jar : files("lib"))
         {
-            final boolean isOurs = jar.endsWith(name.replace("lockstep", "") + ".jar");
-            assertEquals(!isOurs, table.stream().anyMatch((line) -> line.startsWith(jar + ": ")), jar);
+            // By its content, because a library may have the same version number.
+            try (ZipFile zip = new ZipFile(unpacked.resolve(jar).toFile()))
+            {
+                final boolean isOurs = zip.stream().anyMatch((entry) -> entry.getName().contains("io.lockstep/"));
+                assertEquals(!isOurs, table.stream().anyMatch((line) -> line.startsWith(jar + ": ")), jar);
+            }
         }
         assertFalse(files("licences/texts").isEmpty());
     }
