@@ -317,6 +317,9 @@ class OperationsPageTest
         }
         open("Customers");
         change("New account", "accountId=9007199254740991");
+        // The change reloads the list, and a count during that reload would be 0.
+        open("Orders");
+        open("Customers");
         browser.awaitText("#view .more", "More");
         assertEquals(100, browser.count("#view tbody tr"));
 
