@@ -46,12 +46,12 @@ final class OrderEncoder
     private final CancelAllAfterEncoder cancelAllAfter = new CancelAllAfterEncoder();
     private final OrderQueryEncoder orderQuery = new OrderQueryEncoder();
     private final Conversation target;
-    private final OptionsEncoder options;
+    private final OrderEnvelopeEncoder options;
 
     OrderEncoder(final Conversation target)
     {
         this.target = target;
-        options = new OptionsEncoder(target);
+        options = new OrderEnvelopeEncoder(target);
     }
 
     int newOrder(final long requestTimeNs, final OrderRequest request)

@@ -12,7 +12,7 @@ import io.lockstep.sbe.order.OrderFieldsCodec;
  * Encodes the envelope with the optional fields in front of an order command. A command gets the oldest envelope that
  * holds its fields, or none, so that it needs the lowest feature level. Allocation-free, not thread-safe.
  */
-final class OptionsEncoder
+final class OrderEnvelopeEncoder
 {
     private static final int MAX_PEG_OFFSET = 100;
     private static final OrderRequest NONE = new OrderRequest();
@@ -22,7 +22,7 @@ final class OptionsEncoder
     private final OrderFieldsCommandEncoder fieldsEnvelope = new OrderFieldsCommandEncoder();
     private final Conversation target;
 
-    OptionsEncoder(final Conversation target)
+    OrderEnvelopeEncoder(final Conversation target)
     {
         this.target = target;
     }
