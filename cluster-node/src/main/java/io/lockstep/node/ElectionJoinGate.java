@@ -1,9 +1,11 @@
 package io.lockstep.node;
 
-import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.net.StatusServer;
+import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.StorageContext;
 
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +21,9 @@ import static io.lockstep.net.StatusServer.TEXT;
  * The node does not wait for a leader if too few peers are running to elect one, as after a power loss or on the first
  * start.
  * <p>
+ * A node without a log also waits for peers that are still starting, if they have logs and form a quorum. It has lost
+ * the entries that it acknowledged, so its vote could elect a peer that lacks them, before the other peer is up.
+ * <p>
  * The wait times out if this node and the peers that answer form a majority. The peers may never elect a leader on
  * their own, because a machine is lost or two peers are partitioned. The timeout is long enough for any election among
  * the peers to finish.
@@ -31,8 +36,12 @@ final class ElectionJoinGate
     static final String LEADS = "leads";
     /** The node has been a follower or the leader since it started, so it may be voting now. */
     static final String RUNS = "runs";
-    /** The node has not joined the cluster since it started. */
+    /** The node has a log, and has not joined the cluster since it started. */
     static final String STARTS = "starts";
+    /** The node has no log, and has not joined the cluster since it started. */
+    static final String EMPTY = "empty";
+    /** Stands for a node of an older release, which does not serve the page. */
+    private static final String UNKNOWN = "unknown";
 
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -56,23 +65,24 @@ final class ElectionJoinGate
         {
             return true;
         }
+        final boolean hasLog = hasLog(configuration.dataDir());
         final String waiting =
             "waits until " + required + " other nodes run and one of them leads (start.requires.peers)";
         try (StatusServer server =
             new StatusServer(configuration.httpHost(), configuration.httpPort(), TEXT, () -> waiting))
         {
-            server.page(PAGE, TEXT, () -> STARTS + "\n").start();
+            server.page(PAGE, TEXT, () -> (hasLog ? STARTS : EMPTY) + "\n").start();
             NodeLog.LOG.info("node {} {}", configuration.nodeId(), waiting);
             final long beginNs = System.nanoTime();
             long reportNs = beginNs;
             while (!isStopping.getAsBoolean())
             {
                 final List<String> others = standings(configuration);
-                if (isOpen(required, others))
+                if (isOpen(required, hasLog, others))
                 {
                     return true;
                 }
-                if (System.nanoTime() - beginNs >= timeoutNs && isMajority(others) && hasLog(configuration))
+                if (System.nanoTime() - beginNs >= timeoutNs && isMajority(others) && hasLog)
                 {
                     NodeLog.LOG.warn(
                         "node {} timed out waiting for its peers; joining those that are running",
@@ -83,7 +93,7 @@ final class ElectionJoinGate
                 {
                     reportNs = System.nanoTime();
                     NodeLog.LOG.info("node {}{} still {}; {} of them answer", configuration.nodeId(),
-                        hasLog(configuration) ? "" : " has no data and", waiting,
+                        hasLog ? "" : " has no data and", waiting,
                         others.size() - Collections.frequency(others, ""));
                 }
                 LockSupport.parkNanos(POLL_INTERVAL_NS);
@@ -98,11 +108,12 @@ final class ElectionJoinGate
      * @param required the number of peers that must be running.
      * @param others the state of each peer; empty for one that does not answer.
      */
-    static boolean isOpen(final int required, final List<String> others)
+    static boolean isOpen(final int required, final boolean hasLog, final List<String> others)
     {
         final int quorum = (others.size() + 1) / 2 + 1;
+        final int voters = Collections.frequency(others, RUNS) + (hasLog ? 0 : Collections.frequency(others, STARTS));
         return others.size() - Collections.frequency(others, "") >= required &&
-            (others.contains(LEADS) || Collections.frequency(others, RUNS) < quorum);
+            (others.contains(LEADS) || voters < quorum);
     }
 
     /** Whether the peers that answer form a majority with this node. */
@@ -111,13 +122,11 @@ final class ElectionJoinGate
         return others.size() - Collections.frequency(others, "") >= (others.size() + 1) / 2;
     }
 
-    /**
-     * Whether this node has a log. A node without one must not join after the timeout: it has lost the entries that it
-     * acknowledged, so its vote could elect a leader that lacks them.
-     */
-    private static boolean hasLog(final NodeConfiguration configuration)
+    /** An interrupted rebuild is discarded at the next start, so it does not count as a log. */
+    static boolean hasLog(final Path dataDir)
     {
-        return RecordingLogFile.exists(configuration.dataDir().resolve(StorageContext.CLUSTER_FOLDER).toFile());
+        return !NodeRebuilder.isIncomplete(dataDir) &&
+            !UncommittedLogTruncator.terms(dataDir.resolve(StorageContext.CLUSTER_FOLDER).toFile()).isEmpty();
     }
 
     private static List<String> standings(final NodeConfiguration configuration)
@@ -129,7 +138,6 @@ final class ElectionJoinGate
     private static String standing(final NodeConfiguration.Member member)
     {
         final String standing = PeerHttpClient.get(member, PAGE).trim();
-        // Older releases do not serve this page.
-        return standing.isEmpty() && !PeerHttpClient.get(member, "/livez").isEmpty() ? STARTS : standing;
+        return standing.isEmpty() && !PeerHttpClient.get(member, "/livez").isEmpty() ? UNKNOWN : standing;
     }
 }

@@ -83,7 +83,7 @@ final class NodeStatusPages implements AutoCloseable
     {
         if (isClosed || !counters.hasTakenPart())
         {
-            return ElectionJoinGate.STARTS;
+            return ElectionJoinGate.hasLog(dataDir) ? ElectionJoinGate.STARTS : ElectionJoinGate.EMPTY;
         }
         return Cluster.Role.LEADER == counters.role() ? ElectionJoinGate.LEADS : ElectionJoinGate.RUNS;
     }

@@ -72,7 +72,10 @@ class ElectionJoinGateTest
     private static void giveLog(final NodeConfiguration configuration) throws IOException
     {
         final Path clusterDir = Files.createDirectories(configuration.dataDir().resolve("cluster"));
-        Files.createFile(clusterDir.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+        try (RecordingLog log = new RecordingLog(clusterDir.toFile(), true))
+        {
+            log.appendTerm(0, 0, 0, 0);
+        }
     }
 
     /** In place of a node somebody who says how far it is, and counts how often that was asked. */
@@ -125,7 +128,41 @@ class ElectionJoinGateTest
         "4, runs runs leads -,       false"})
     void shouldOpenWhenOneLeadsOrNoneCan(final int required, final String standings, final boolean isOpen)
     {
-        assertEquals(isOpen, ElectionJoinGate.isOpen(required, standings(standings)));
+        assertEquals(isOpen, ElectionJoinGate.isOpen(required, true, standings(standings)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // The first start.
+        "2, empty empty,   true",
+        "2, empty -,       false",
+        // One peer may lack committed entries. It must not win by this node's vote while the other is starting.
+        "2, runs starts,   false",
+        "2, starts starts, false",
+        "2, runs runs,     false",
+        "2, leads starts,  true",
+        // No quorum has a log.
+        "2, runs empty,    true",
+        "1, runs -,        true"})
+    void shouldLetANodeWithoutALogVoteOnlyIfNoQuorumHasOne(
+        final int required, final String standings, final boolean isOpen)
+    {
+        assertEquals(isOpen, ElectionJoinGate.isOpen(required, false, standings(standings)));
+    }
+
+    @Test
+    void shouldKeepAnEmptyNodeOutWhileItsPeerRestarts() throws Exception
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            final NodeConfiguration configuration = configuration(cluster, 0);
+            final AtomicInteger asked = serve(configuration.members().get(1), ElectionJoinGate.RUNS);
+            serve(configuration.members().get(2), ElectionJoinGate.STARTS);
+            final CompletableFuture<Boolean> gate = start(configuration, 0);
+            Await.until("the node has looked again and again", () -> gate.isDone() || asked.get() >= LOOKS);
+            assertFalse(gate.isDone());
+            assertEquals("empty\n", PeerHttpClient.get(configuration.self(), ElectionJoinGate.PAGE));
+        }
     }
 
     @ParameterizedTest
@@ -208,7 +245,7 @@ class ElectionJoinGateTest
         {
             final CompletableFuture<Boolean> first = start(configuration(cluster, 0));
             final CompletableFuture<Boolean> second = start(configuration(cluster, 1));
-            final AtomicInteger asked = serve(configuration(cluster, 2).self(), ElectionJoinGate.STARTS);
+            final AtomicInteger asked = serve(configuration(cluster, 2).self(), ElectionJoinGate.EMPTY);
             // The other one may see too few: the port of a node is closed for a moment when it leaves its gate.
             assertEquals(true, CompletableFuture.anyOf(first, second).get(), "one of them sees the other at its gate");
             assertTrue(asked.get() > 0);
