@@ -27,7 +27,7 @@ final class BackupPorts implements AutoCloseable
     {
         final InetAddress address = InetAddress.getByName(host);
         member = new NodeConfiguration.Member(
-            host, address.isLoopbackAddress() ? NodeBackup.findPorts(host) : claimBasePort(address, udp));
+            host, udp.replyPorts().isEphemeralOn(address) ? NodeBackup.findPorts(host) : claimBasePort(address, udp));
     }
 
     private int claimBasePort(final InetAddress address, final UdpSettings udp) throws BindException

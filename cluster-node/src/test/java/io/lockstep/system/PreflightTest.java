@@ -84,6 +84,12 @@ class PreflightTest
     }
 
     @Test
+    void shouldGetRepliesWithAReleasedConfigurationBehindTheReleasedFirewall() throws IOException
+    {
+        assertShows("released", "ok: udp: replies from node0:20001 arrive on the ephemeral UDP ports", "exit 0");
+    }
+
+    @Test
     void shouldNameWhatTheFirewallDrops() throws IOException
     {
         assertShows("closed", "FAILED: udp: the consensus port node0:20003 does not answer",

@@ -33,7 +33,7 @@ on_site()
 
 write()
 {
-  printf '%s\n' "data.dir=$1.data" "aeron.dir=/dev/shm/$1" principals.file=principals "${@:2}" > "$1.properties"
+  printf '%s\n' "data.dir=$1.data" "aeron.dir=/dev/shm/$1" principals.file=principals reply.ports=20400-20463 "${@:2}" > "$1.properties"
 }
 
 node=io.lockstep.node.ExchangeNode standby=io.lockstep.node.standby.StandbyProcess
@@ -57,6 +57,11 @@ firewall 'udp dport 20400-20463 accept'
 on_site open $standby --preflight=standby.properties
 wait $stranger
 on_site backup io.lockstep.node.NodeBackup backup.properties copy
+
+# As for 0.6.0: no reply.ports, and a firewall that opens the ephemeral ports.
+grep -v '^reply.ports=' standby.properties > released.properties
+firewall 'udp dport 32768-60999 accept'
+on_site released $standby --preflight=released.properties
 
 firewall 'udp dport 20400-20431 accept' 'udp dport 20003 drop; meta length > 1420 drop'
 on_site closed $standby --preflight=standby.properties

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Gives a subscription on port 0 one of the {@link ReplyPorts}. Aeron's own manager assumes that it is alone on the
- * host. Loopback keeps ephemeral ports: no firewall is in the way, and many instances may share it. Thread safe.
+ * host. Thread safe.
  */
 public final class ReplyPortAllocator implements PortManager
 {
@@ -38,7 +38,7 @@ public final class ReplyPortAllocator implements PortManager
         throws BindException
     {
         final InetAddress address = bindAddress.getAddress();
-        if (0 != bindAddress.getPort() || null == address || address.isLoopbackAddress())
+        if (0 != bindAddress.getPort() || null == address || range.isEphemeralOn(address))
         {
             return bindAddress;
         }

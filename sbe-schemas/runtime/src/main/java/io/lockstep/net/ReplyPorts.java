@@ -2,6 +2,7 @@ package io.lockstep.net;
 
 import io.lockstep.settings.Rule;
 
+import java.net.InetAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,19 +16,23 @@ import java.util.regex.Pattern;
 public record ReplyPorts(int first, int last)
 {
     /** Shared by all processes of a host. It lies below Linux's ephemeral ports, which start at 32768. */
-    public static final ReplyPorts DEFAULT = new ReplyPorts(20_400, 20_463);
+    public static final ReplyPorts STANDARD = new ReplyPorts(20_400, 20_463);
+    /** The kernel chooses. This is the default, because a firewall that was set up for 0.6.0 opens only these. */
+    public static final ReplyPorts EPHEMERAL = new ReplyPorts(0, 0);
 
     /** With fewer, a single node can run out of ports while it replicates and both peers replicate from it. */
     private static final int MIN_COUNT = 16;
     private static final int MIN_PORT = 1_024;
     private static final int MAX_PORT = 65_535;
+    private static final String EPHEMERAL_WORD = "ephemeral";
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5}) *- *(\\d{1,5})");
 
-    /** Accepts {@code first-last}. */
+    /** Accepts {@code ephemeral} and {@code first-last}. */
     public static Rule<ReplyPorts> rule()
     {
         return Rule.of(
-            "first-last, at least " + MIN_COUNT + " ports from " + MIN_PORT + " to " + MAX_PORT, ReplyPorts::parse);
+            EPHEMERAL_WORD + ", or first-last with at least " + MIN_COUNT + " ports from " + MIN_PORT + " to " +
+            MAX_PORT, ReplyPorts::parse);
     }
 
     private static ReplyPorts parse(final String text)
@@ -35,10 +40,16 @@ public record ReplyPorts(int first, int last)
         final Matcher range = RANGE.matcher(text);
         if (!range.matches())
         {
-            return null;
+            return EPHEMERAL_WORD.equals(text) ? EPHEMERAL : null;
         }
         final ReplyPorts ports = new ReplyPorts(Integer.parseInt(range.group(1)), Integer.parseInt(range.group(2)));
         return ports.first >= MIN_PORT && ports.last <= MAX_PORT && ports.count() >= MIN_COUNT ? ports : null;
+    }
+
+    /** Whether the kernel chooses. It does on loopback: no firewall is in the way, and many instances share it. */
+    public boolean isEphemeralOn(final InetAddress address)
+    {
+        return equals(EPHEMERAL) || address.isLoopbackAddress();
     }
 
     public int count()
@@ -50,6 +61,6 @@ public record ReplyPorts(int first, int last)
     @Override
     public String toString()
     {
-        return first + "-" + last;
+        return equals(EPHEMERAL) ? EPHEMERAL_WORD : first + "-" + last;
     }
 }

@@ -24,7 +24,7 @@ public record UdpSettings(ReplyPorts replyPorts, int datagramBytes, Set<Integer>
     public static final String DATAGRAM_BYTES = "datagram.bytes";
     /** Fits WireGuard's MTU of 1,420, with the headers of UDP and IPv4. */
     public static final int MIN_DATAGRAM_BYTES = 1_376;
-    public static final UdpSettings DEFAULT = new UdpSettings(ReplyPorts.DEFAULT, 1_408, Set.of());
+    public static final UdpSettings DEFAULT = new UdpSettings(ReplyPorts.EPHEMERAL, 1_408, Set.of());
 
     private static final int MAX_DATAGRAM_BYTES = 65_504;
     private static final int DATAGRAM_STEP_BYTES = 32;
@@ -42,9 +42,9 @@ public record UdpSettings(ReplyPorts replyPorts, int datagramBytes, Set<Integer>
             datagramBytes = keys.add(DATAGRAM_BYTES, datagramRule(), Integer.toString(DEFAULT.datagramBytes),
                 "Aeron's MTU: 1408 fits Ethernet; 1376 fits WireGuard; 8192 fits jumbo frames and processes that " +
                 "share a machine, and raises throughput");
-            replyPorts = keys.add(REPLY_PORTS, ReplyPorts.rule(), ReplyPorts.DEFAULT.toString(),
-                "UDP ports on which the nodes answer this process; open them to the nodes. The processes of a host " +
-                "can share the range. On loopback, ephemeral ports are used");
+            replyPorts = keys.add(REPLY_PORTS, ReplyPorts.rule(), DEFAULT.replyPorts.toString(),
+                "UDP ports on which the nodes answer this process; open them to the nodes. Bundles set " +
+                ReplyPorts.STANDARD + ", which the processes of a host share. On loopback, ephemeral ports are used");
         }
 
         public UdpSettings of(final SettingValues values)

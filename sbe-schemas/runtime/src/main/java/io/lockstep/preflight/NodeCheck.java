@@ -198,19 +198,21 @@ final class NodeCheck
 
     private String replyPorts(final InetAddress own)
     {
-        return own.isLoopbackAddress() ?
-            "loopback" : "UDP " + plan.udp().replyPorts() + " (" + UdpSettings.REPLY_PORTS + ")";
+        final ReplyPorts range = plan.udp().replyPorts();
+        return own.isLoopbackAddress() ? "loopback" :
+            (range.isEphemeralOn(own) ? "the ephemeral UDP ports" : "UDP " + range) +
+            " (" + UdpSettings.REPLY_PORTS + ")";
     }
 
     private LogonProbe.Result logOn(
         final InetSocketAddress archive, final InetAddress own, final KeyCheck key, final boolean isFromFirst)
         throws IOException
     {
-        if (own.isLoopbackAddress())
+        final ReplyPorts range = plan.udp().replyPorts();
+        if (range.isEphemeralOn(own))
         {
             return LogonProbe.run(archive, new InetSocketAddress(own, 0), key.credentials(), timeoutMs);
         }
-        final ReplyPorts range = plan.udp().replyPorts();
         for (int i = 0; i < range.count(); i++)
         {
             final int port = isFromFirst ? range.first() + i : range.last() - i;

@@ -33,7 +33,7 @@ final class PortTable
     static final String UDP = "udp";
     static final String TCP = "tcp";
 
-    private static final String REPLY_PORTS = ReplyPorts.DEFAULT.toString();
+    private static final String REPLY_PORTS = ReplyPorts.STANDARD.toString();
     private static final Set<Role> ALL = EnumSet.allOf(Role.class);
     private static final Set<Audience> WATCHERS = EnumSet.of(OPERATOR, MONITOR);
 

@@ -41,7 +41,6 @@ final class RoleSettings
     static void requireReachable(final ClusterDescription cluster, final Role role)
     {
         final Map<String, String> standard = standard(cluster, cluster.hosts(role).get(0), role);
-        standard.put("reply.ports", ReplyPorts.DEFAULT.toString());
         cluster.overrides(role).forEach((key, value) ->
         {
             final String expected = standard.get(key);
@@ -77,6 +76,7 @@ final class RoleSettings
             default -> settings.standby();
         }
         settings.values.put("aeron.dir", "/dev/shm/lockstep-" + role.word());
+        settings.values.put("reply.ports", ReplyPorts.STANDARD.toString());
         settings.values.put("http.host", EVERY_INTERFACE);
         settings.values.put("http.port", Integer.toString(role.httpPort));
         if (!cluster.tunnels().isEmpty())

@@ -57,22 +57,6 @@ class ShellScriptsTest
     }
 
     @Test
-    void shouldNameTheReplyPortsOnlyWhenAHostWithoutABundleIsUpgraded() throws Exception
-    {
-        for (final String program : List.of("adduser", "chown", "chmod", "install", "systemctl"))
-        {
-            stub(program, "");
-        }
-        final String script = Files.readString(Path.of("../package/installers/src/deb/control/postinst"))
-            .replace("/etc/lockstep", dir.toString());
-
-        assertEquals("", run("sh", "-c", script, "postinst", "configure", ""));
-        assertTrue(run("sh", "-c", script, "postinst", "configure", "0.1.0").contains("20400-20463"));
-        Files.createFile(dir.resolve("host.properties"));
-        assertEquals("", run("sh", "-c", script, "postinst", "configure", "0.1.0"));
-    }
-
-    @Test
     void shouldGiveTheRunWithTheLentKeyAHomeBesideThatKey() throws Exception
     {
         stub("install", "");

@@ -100,7 +100,7 @@ final class ClusterAccess
     private static UdpSettings udp(final ProcessProperties process)
     {
         return new UdpSettings(
-            process.find(UdpSettings.REPLY_PORTS, ReplyPorts.rule()).orElse(ReplyPorts.DEFAULT),
+            process.find(UdpSettings.REPLY_PORTS, ReplyPorts.rule()).orElse(ReplyPorts.EPHEMERAL),
             process.find(UdpSettings.DATAGRAM_BYTES, UdpSettings.datagramRule()).map(Long::intValue)
             .orElse(UdpSettings.DEFAULT.datagramBytes()), Set.of());
     }

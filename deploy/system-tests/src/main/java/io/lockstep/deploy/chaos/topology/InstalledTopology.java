@@ -168,7 +168,8 @@ public final class InstalledTopology extends Topology
     }
 
     /**
-     * A rolling upgrade, as the manual describes it: the followers, the leader, and then the other hosts.
+     * A rolling upgrade, as the manual describes it: the followers, the leader, and then the other hosts. A host of
+     * each role first gets the package alone, and so runs with the release's settings behind the release's firewall.
      *
      * @param awaitRecovery runs after each host.
      */
@@ -179,12 +180,19 @@ public final class InstalledTopology extends Topology
             throw new CommandFailure("the fault 'upgraded' needs --release");
         }
         describeCluster();
+        commands.run("install", "-m", "644", deb.toString(), share.resolve("new.deb").toString());
         final List<String> left = new ArrayList<>(hosts.keySet());
         while (!left.isEmpty())
         {
             final String leader = Instance.node(leader());
             final String next = left.size() > 1 && left.get(0).equals(leader) && left.get(1).startsWith(Instance.NODE) ?
                 left.remove(1) : left.remove(0);
+            if (left.size() == hosts.size() - 1 || Set.of("bridge", "edge", "standby").contains(next))
+            {
+                ReleaseInstaller.upgradePackage(hosts.get(next));
+                awaitRecovery.run();
+                progress.say(next + " runs the new package with the release's settings and firewall");
+            }
             final List<Optional<ProcessHandle>> before = mainProcesses(next);
             join(hosts.get(next));
             ReleaseInstaller.removeFirewall(hosts.get(next));

@@ -33,6 +33,13 @@ final class ReleaseInstaller
         host.run("apt-get install -y " + SystemdHost.SHARE + "/release.deb");
     }
 
+    static void upgradePackage(final SystemdHost host)
+    {
+        host.run("apt-get install -y -o Dpkg::Options::=--force-confold " + SystemdHost.SHARE + "/new.deb");
+        InstalledProcess.ALL.stream().filter((process) -> process.host().equals(host.name()))
+            .forEach((process) -> host.run("systemctl restart " + process.unit()));
+    }
+
     static void createKeys(final SystemdHost host)
     {
         host.run("cd " + SystemdHost.SHARE + "; lockstep keys --create --dir exchange");
