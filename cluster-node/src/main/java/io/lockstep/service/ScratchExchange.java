@@ -1,8 +1,14 @@
 package io.lockstep.service;
 
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.sbe.batch.BatchFormat;
+import io.lockstep.sbe.batch.BatchWriter;
+import io.lockstep.sbe.client.CommandBatchEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.Packing;
+import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.proof.ProofEnvelope;
 import io.lockstep.sbe.proof.ProofLogon;
@@ -26,6 +32,7 @@ import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -52,16 +59,26 @@ public final class ScratchExchange
     private final ResultReader replies = new ResultReader(status);
     private final CommandScript script = new CommandScript();
     private final List<CommandScript.Step> round = script.round();
+    private final BatchWriter batch = new BatchWriter(CommandBatchEncoder.TEMPLATE_ID);
+    /** Fills a batch, and has no effect and no reply. */
+    private final UnsafeBuffer emptyAck =
+        new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + SettlementAckEncoder.BLOCK_LENGTH]);
     private final IngressAdapter ingress;
     private CommandScript.Step step;
-    private boolean isProving;
+    private Wire wire = Wire.BARE;
     private int nextIndex;
     private long logPosition;
     private long nowNs = START_NS;
 
+    private enum Wire
+    {
+        BARE, PROVEN, BATCHED
+    }
+
     /** Creates the market and its accounts. */
     public ScratchExchange()
     {
+        new SettlementAckEncoder().wrapAndApplyHeader(emptyAck, 0, new MessageHeaderEncoder());
         final CommandContext command = new CommandContext();
         final EventPublisher events = new EventPublisher(command, status);
         final ExecutionReportPublisher reports =
@@ -104,8 +121,8 @@ public final class ScratchExchange
         long rounds = 0;
         do
         {
-            // Both kinds of session take turns, so that the first command of neither deoptimises the path.
-            exchange.isProving = !exchange.isProving;
+            // The forms take turns, so that the first command of none deoptimises the path.
+            exchange.wire = Wire.values()[(int)(rounds % Wire.values().length)];
             exchange.advanceTo(exchange.round.get(exchange.round.size() - 1).name());
             exchange.apply();
         }
@@ -159,19 +176,29 @@ public final class ScratchExchange
     public void apply()
     {
         replies.code = RejectCode.NONE;
-        if (isProving)
+        switch (wire)
         {
-            final DirectBuffer signed = signer.sign(provenSession.id(), script.buffer(), 0, script.length());
-            ingress.onMessage(provenSession, logPosition, nowNs, signed, 0, ProofEnvelope.LENGTH + script.length());
-        }
-        else
-        {
-            ingress.onMessage(session, logPosition, nowNs, script.buffer(), 0, script.length());
+            case BARE -> ingress.onMessage(session, logPosition, nowNs, script.buffer(), 0, script.length());
+            case PROVEN -> applyProven(script.buffer(), script.length());
+            default ->
+            {
+                batch.begin(Packing.XOR, BatchFormat.MAX_LENGTH);
+                batch.add(emptyAck, 0, emptyAck.capacity());
+                batch.add(emptyAck, 0, emptyAck.capacity());
+                batch.add(script.buffer(), 0, script.length());
+                applyProven(batch.buffer(), batch.length());
+            }
         }
         if (step.result() != replies.code)
         {
             throw new IllegalStateException("scratch command '" + step.name() + "' got " + replies.code);
         }
+    }
+
+    private void applyProven(final DirectBuffer message, final int length)
+    {
+        final DirectBuffer signed = signer.sign(provenSession.id(), message, 0, length);
+        ingress.onMessage(provenSession, logPosition, nowNs, signed, 0, ProofEnvelope.LENGTH + length);
     }
 
     /** Keeps the code of the last CommandResult, and sends nothing. */
@@ -199,6 +226,12 @@ public final class ScratchExchange
             {
                 code = result.wrapAndApplyHeader(buffer, 0, header).code();
             }
+            super.send(session, buffer, length);
+        }
+
+        @Override
+        protected void sendNow(final ConnectedSession session, final DirectBuffer buffer, final int length)
+        {
         }
     }
 

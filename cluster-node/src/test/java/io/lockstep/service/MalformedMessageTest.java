@@ -5,6 +5,7 @@ import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
+import io.lockstep.sbe.client.CommandBatchDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
@@ -12,6 +13,7 @@ import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ProofOfferReportDecoder;
 import io.lockstep.sbe.client.ProvenCommandDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
+import io.lockstep.sbe.client.ReplyBatchDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
@@ -192,6 +194,8 @@ class MalformedMessageTest
         templateIds.removeAll(REPLIES);
         // ProofVerifierTest has these: the envelope is checked before a command is decoded.
         templateIds.removeAll(Set.of(ProvenCommandDecoder.TEMPLATE_ID, ProofOfferReportDecoder.TEMPLATE_ID));
+        // BatchIngressTest has these.
+        templateIds.removeAll(Set.of(CommandBatchDecoder.TEMPLATE_ID, ReplyBatchDecoder.TEMPLATE_ID));
         assertEquals(templateIds, MESSAGES.keySet());
     }
 
@@ -260,7 +264,7 @@ class MalformedMessageTest
         final byte[] message = MESSAGES.get(NewOrderDecoder.TEMPLATE_ID);
         for (int templateId = 0; templateId < 65_536; templateId++)
         {
-            if (!MESSAGES.containsKey(templateId))
+            if (!MESSAGES.containsKey(templateId) && CommandBatchDecoder.TEMPLATE_ID != templateId)
             {
                 assertEquals(RejectCode.UNKNOWN_MESSAGE, send(with(message, 2, templateId), message.length));
                 if (0 == templateId % 512 || REPLIES.contains(templateId))

@@ -3,6 +3,10 @@ package io.lockstep.service;
 import com.sun.management.ThreadMXBean;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.sbe.batch.BatchFormat;
+import io.lockstep.sbe.batch.BatchWriter;
+import io.lockstep.sbe.client.CommandBatchEncoder;
+import io.lockstep.sbe.client.Packing;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
@@ -84,6 +88,13 @@ class ServiceAllocationTest
         public void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
         {
             count++;
+            super.send(session, buffer, length);
+        }
+
+        @Override
+        protected void sendNow(final ConnectedSession session, final DirectBuffer buffer, final int length)
+        {
+            // Nobody reads it.
         }
     }
 
@@ -98,6 +109,7 @@ class ServiceAllocationTest
     private final IngressAdapter ingress =
         new IngressAdapter(
             command, core, events, reports, new ResultPublisher(command, events, egress), new VerdictStore());
+    private final BatchWriter batch = new BatchWriter(CommandBatchEncoder.TEMPLATE_ID);
     private long sequence;
 
     private void send(final int length)
@@ -107,7 +119,7 @@ class ServiceAllocationTest
             fixture.session, sequence * 256, ServiceFixture.NOW_NS + sequence, fixture.buffer, 0, length);
     }
 
-    /** The same two orders with new ids: the id's last characters count. */
+    /** The same two orders with new ids: the id's last characters count. Every second pair is a batch. */
     private void trade(final UnsafeBuffer sell, final UnsafeBuffer buy)
     {
         sequence++;
@@ -118,6 +130,14 @@ class ServiceAllocationTest
         final long timeNs = ServiceFixture.NOW_NS + sequence;
         sell.putLong(REQUEST_TIME_INDEX, timeNs, ByteOrder.LITTLE_ENDIAN);
         buy.putLong(REQUEST_TIME_INDEX, timeNs, ByteOrder.LITTLE_ENDIAN);
+        if (0 == sequence % 2)
+        {
+            batch.begin(0 == sequence % 4 ? Packing.XOR : Packing.NONE, BatchFormat.MAX_LENGTH);
+            batch.add(sell, 0, sell.capacity());
+            batch.add(buy, 0, buy.capacity());
+            ingress.onMessage(fixture.session, sequence * 256, timeNs, batch.buffer(), 0, batch.length());
+            return;
+        }
         ingress.onMessage(fixture.session, sequence * 256, timeNs, sell, 0, sell.capacity());
         ingress.onMessage(fixture.session, sequence * 256, timeNs, buy, 0, buy.capacity());
     }

@@ -108,7 +108,7 @@ final class ServiceFixture
         }
 
         @Override
-        public void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
+        protected void sendNow(final ConnectedSession session, final DirectBuffer buffer, final int length)
         {
             final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
             copy.putBytes(0, buffer, 0, length);

@@ -41,7 +41,9 @@ public enum Feature
     PROOF_OF_SENDER(7),
 
     /** An order in a chain has the filled quantity as a field of its own. Before, it also occupies the order's tags. */
-    UNTAGGED_CHAINS(8);
+    UNTAGGED_CHAINS(8),
+    /** One message can carry many commands. */
+    BATCHES(8);
 
     private final int level;
 

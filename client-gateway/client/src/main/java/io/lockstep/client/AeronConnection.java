@@ -17,6 +17,9 @@ import java.io.File;
  */
 final class AeronConnection implements AutoCloseable
 {
+    /** The length of a message that {@link #onReceived} counts as one. */
+    static final int MESSAGE_BYTES = 512;
+
     /**
      * The driver sends a status message when a quarter of the receiver window has been consumed. This many messages
      * fill less than that quarter, so the driver is woken in time.

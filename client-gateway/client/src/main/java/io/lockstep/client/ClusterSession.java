@@ -115,8 +115,13 @@ final class ClusterSession implements ClusterTransport, EgressListener
         return null != cluster && signer.hasKey();
     }
 
-    /** The cause of the last failure; null if there was none since the last successful connect. */
-    Exception lastFailure()
+    public int maxMessageLength()
+    {
+        return null == cluster ? 0 :
+            cluster.ingressPublication().maxPayloadLength() - AeronCluster.SESSION_HEADER_LENGTH - ProofEnvelope.LENGTH;
+    }
+
+    public Exception lastFailure()
     {
         return lastFailure;
     }
@@ -137,6 +142,8 @@ final class ClusterSession implements ClusterTransport, EgressListener
         final int length,
         final Header header)
     {
+        // A batch fills the receiver window as several messages do.
+        connection.onReceived(length / AeronConnection.MESSAGE_BYTES);
         if (!signer.hasKey() && isProofOffer(buffer, offset, length))
         {
             isProofOffered = context.proofOfSender();

@@ -49,5 +49,17 @@ interface ClusterTransport extends AutoCloseable
         return false;
     }
 
+    /** The longest message in bytes that fits one datagram; 0 if this transport carries no batches. */
+    default int maxMessageLength()
+    {
+        return 0;
+    }
+
+    /** The cause of the last failure; null if there was none since the last successful connect. */
+    default Exception lastFailure()
+    {
+        return null;
+    }
+
     void close();
 }

@@ -12,12 +12,15 @@ import java.util.function.Function;
 /**
  * A session with the exchange: it sends commands, receives their responses, and survives leader failover.
  * <p>
- * <b>Threading:</b> the client has no thread. One thread owns it, calls every method, and calls {@link #poll()} in its
- * duty cycle, at least a few times a second.
+ * <b>Threading:</b> one thread owns the client, calls every method, and calls {@link #poll()} in its duty cycle, at
+ * least a few times a second. The listener runs on that thread.
  * <p>
  * <b>Sending:</b> each method encodes one command and offers it. It returns the command's correlation id, or {@link
  * #BACK_PRESSURED} or {@link #NOT_CONNECTED} if nothing was sent. An argument that the protocol cannot carry throws
  * {@link IllegalArgumentException}, and nothing is sent. The exchange checks the business rules.
+ * <p>
+ * <b>Batches:</b> while 16 or more commands are in flight, further ones gather until the next poll, and leave as one
+ * message. If no poll follows, a daemon thread sends them after a few milliseconds.
  * <p>
  * <b>Responses:</b> the client retains each encoded command until its response arrives. After a reconnect, a leader
  * change or the resend interval, it resends the same bytes in the original order; the exchange applies each command at
@@ -60,7 +63,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         super(tracker, context.epochNanoClock);
         this.context = context;
         this.tracker = tracker;
-        this.transport = transports.apply(tracker);
+        this.transport = new BatchingTransport(context, tracker, transports);
         this.tracker.transport(transport);
     }
 
@@ -80,7 +83,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             context, (receiver) -> new ClusterSession(context, principalKey, receiver));
         try
         {
-            client.awaitConnected((ClusterSession)client.transport);
+            client.awaitConnected();
             return client;
         }
         catch (final Exception ex)
@@ -136,7 +139,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
     }
 
-    private void awaitConnected(final ClusterSession session)
+    private void awaitConnected()
     {
         if (0 == context.connectTimeoutNs)
         {
@@ -149,15 +152,15 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             {
                 LockSupport.parkNanos(CONNECT_POLL_NS);
             }
-            if (session.lastFailure() instanceof AuthenticationException)
+            if (transport.lastFailure() instanceof AuthenticationException)
             {
-                throw (AuthenticationException)session.lastFailure();
+                throw (AuthenticationException)transport.lastFailure();
             }
             if (deadlineNs - context.nanoClock().nanoTime() < 0 || Thread.currentThread().isInterrupted())
             {
                 final TimeoutException ex = new TimeoutException(
                     "no session with the exchange at " + context.ingressEndpoints);
-                ex.initCause(session.lastFailure());
+                ex.initCause(transport.lastFailure());
                 throw ex;
             }
         }
@@ -179,6 +182,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         private int maxInFlight = 4096;
         private int orderWindow = 128;
         private boolean proofOfSender = true;
+        private boolean batching = true;
+        private boolean packing = true;
         private EpochNanoClock epochNanoClock = SystemEpochNanoClock.INSTANCE;
 
         @Override
@@ -363,6 +368,30 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         boolean proofOfSender()
         {
             return proofOfSender;
+        }
+
+        /** Sets whether a busy client sends batches, if the cluster has feature level 8. Default: true. */
+        public Context batching(final boolean batching)
+        {
+            this.batching = batching;
+            return this;
+        }
+
+        boolean batching()
+        {
+            return batching;
+        }
+
+        /** Sets whether batches are packed in both directions. Otherwise they are plain SBE. Default: true. */
+        public Context packing(final boolean packing)
+        {
+            this.packing = packing;
+            return this;
+        }
+
+        boolean packing()
+        {
+            return packing;
         }
 
         /** Sets the epoch clock for request times, which the exchange compares with cluster time. */

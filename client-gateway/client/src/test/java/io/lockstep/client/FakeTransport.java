@@ -11,9 +11,10 @@ final class FakeTransport implements ClusterTransport
 {
     final List<byte[]> sent = new ArrayList<>();
     boolean isRecording = true;
-    long offerResult = OFFERED;
+    volatile long offerResult = OFFERED;
     int acceptLimit = Integer.MAX_VALUE;
-    long offerCount;
+    volatile long offerCount;
+    int maxMessageLength;
     boolean isClosed;
     private final Receiver receiver;
     private final List<Runnable> inbox = new ArrayList<>();
@@ -76,14 +77,20 @@ final class FakeTransport implements ClusterTransport
             return ExchangeClient.BACK_PRESSURED;
         }
         acceptLimit--;
-        offerCount++;
         if (isRecording)
         {
             final byte[] message = new byte[length];
             buffer.getBytes(offset, message);
             sent.add(message);
         }
+        offerCount++;
         return OFFERED;
+    }
+
+    /** {@inheritDoc} */
+    public int maxMessageLength()
+    {
+        return maxMessageLength;
     }
 
     /** {@inheritDoc} */

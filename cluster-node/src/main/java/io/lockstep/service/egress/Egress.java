@@ -3,6 +3,8 @@ package io.lockstep.service.egress;
 import io.aeron.Publication;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.sbe.batch.BatchFormat;
+import io.lockstep.sbe.batch.BatchWriter;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.status.ServiceStatus;
 import org.agrona.DirectBuffer;
@@ -14,6 +16,8 @@ import java.util.List;
  * Sends replies to client sessions without blocking. Replies to a back-pressured session are queued and sent between
  * commands. A session whose backlog exceeds {@code ReplyBacklog.MAX_BYTES} is closed through the log.
  * <p>
+ * A session that has sent a batch gets the replies of one log entry as a batch, at {@link #flush()}.
+ * <p>
  * Replicated state never depends on whether a reply was sent, because followers send none.
  */
 public class Egress
@@ -21,6 +25,7 @@ public class Egress
     private static final int MAX_ATTEMPTS = 3;
 
     private final List<ConnectedSession> behind = new ArrayList<>();
+    private final List<ConnectedSession> gathering = new ArrayList<>();
     private final ServiceStatus status;
     private Cluster cluster;
 
@@ -47,6 +52,60 @@ public class Egress
     }
 
     public void send(final ConnectedSession session, final DirectBuffer buffer, final int length)
+    {
+        if (null == session.packing())
+        {
+            sendNow(session, buffer, length);
+            return;
+        }
+        final BatchWriter batch = session.replies();
+        if (0 == batch.count())
+        {
+            batch.begin(session.packing(), BatchFormat.MAX_LENGTH);
+            gathering.add(session);
+        }
+        if (!batch.add(buffer, 0, length))
+        {
+            sendGathered(session);
+            if (!batch.add(buffer, 0, length))
+            {
+                sendNow(session, buffer, length);
+            }
+        }
+    }
+
+    /** Answers an empty batch, with which a client asks whether the cluster reads batches. */
+    void sendEmptyBatch(final ConnectedSession session)
+    {
+        if (isSending())
+        {
+            final BatchWriter batch = session.replies();
+            batch.begin(session.packing(), BatchFormat.MAX_LENGTH);
+            sendNow(session, batch.buffer(), batch.length());
+        }
+    }
+
+    /** Sends the gathered replies. Call this at the end of each log entry, while Aeron still allows it. */
+    void flush()
+    {
+        for (int i = gathering.size() - 1; i >= 0; i--)
+        {
+            sendGathered(gathering.remove(i));
+        }
+    }
+
+    private void sendGathered(final ConnectedSession session)
+    {
+        final BatchWriter batch = session.replies();
+        if (batch.count() > 0)
+        {
+            sendNow(session, batch.buffer(), batch.length());
+            batch.clear();
+        }
+    }
+
+    /** Sends one message, which may be a batch. */
+    protected void sendNow(final ConnectedSession session, final DirectBuffer buffer, final int length)
     {
         final ClientSession clientSession = session.clientSession();
         if (clientSession.isClosing())

@@ -44,7 +44,7 @@ public final class ProofOfferPublisher
     {
         if (!session.principal().has(Role.TRADER) && session.markProofOffered())
         {
-            egress.send(session, report, report.capacity());
+            egress.sendNow(session, report, report.capacity());
         }
     }
 }

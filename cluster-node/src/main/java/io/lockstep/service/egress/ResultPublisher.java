@@ -29,6 +29,7 @@ import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.events.EventPublisher;
 import io.lockstep.service.session.CommandContext;
+import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.verdict.Verdict;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -62,6 +63,18 @@ public final class ResultPublisher
         this.command = command;
         this.eventPublisher = eventPublisher;
         this.egress = egress;
+    }
+
+    /** Answers an empty batch. */
+    public void emptyBatch(final ConnectedSession session)
+    {
+        egress.sendEmptyBatch(session);
+    }
+
+    /** Sends all replies and reports that the log entry has caused. */
+    public void flush()
+    {
+        egress.flush();
     }
 
     /** Rejects a command that has not reached the core. */

@@ -3,6 +3,10 @@ package io.lockstep.service.ingress;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.feature.Feature;
+import io.lockstep.sbe.batch.BatchFormat;
+import io.lockstep.sbe.batch.BatchReader;
+import io.lockstep.sbe.client.CommandBatchDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.proof.ProofEnvelope;
 import io.lockstep.service.egress.ExecutionReportPublisher;
@@ -23,6 +27,8 @@ public final class IngressAdapter
 {
     private final CommandDecoder decoder = new CommandDecoder();
     private final OrderCommandDecoder messages = new OrderCommandDecoder();
+    private final BatchReader batch = new BatchReader();
+    private final LogPrefetcher prefetcher;
     private final CommandHandlers handlers;
     private final AttributionHandler attribution;
     private final Deduplicator deduplicator;
@@ -49,6 +55,7 @@ public final class IngressAdapter
         this.replies = replies;
         final QuoteIngress quotes = new QuoteIngress(core, events, replies);
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options(), quotes);
+        this.prefetcher = new LogPrefetcher(core.prefetcher());
         this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.attribution = new AttributionHandler(command, events);
         this.handlers = new CommandHandlers(decoder, core, events, replies, attribution, deduplicator,
@@ -74,7 +81,61 @@ public final class IngressAdapter
             return;
         }
         final int proofLength = session.hasProof() ? ProofEnvelope.LENGTH : 0;
-        onCommand(session, logPosition, timestampNs, buffer, offset + proofLength, length - proofLength);
+        final int message = offset + proofLength;
+        final int messageLength = length - proofLength;
+        if (BatchFormat.hasTemplate(CommandBatchDecoder.TEMPLATE_ID, buffer, message, messageLength) &&
+            Feature.BATCHES.isOn(core.featureLevel()))
+        {
+            onBatch(session, logPosition, timestampNs, buffer, message, messageLength);
+        }
+        else
+        {
+            onCommand(session, logPosition, timestampNs, buffer, message, messageLength);
+        }
+        replies.flush();
+    }
+
+    /** The commands share the entry's log position and time. A malformed batch is rejected whole. */
+    private void onBatch(
+        final ConnectedSession session,
+        final long logPosition,
+        final long timestampNs,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        if (!batch.wrap(buffer, offset, length))
+        {
+            beginMessage(session, logPosition, buffer, offset, length);
+            session.packing(null);
+            reject(RejectCode.MALFORMED_MESSAGE);
+            return;
+        }
+        session.packing(batch.packing());
+        if (0 == batch.count())
+        {
+            replies.emptyBatch(session);
+        }
+        for (int i = 0; i < batch.count(); i++)
+        {
+            prefetcher.onBatchedCommand(batch, i);
+            onCommand(session, logPosition, timestampNs, batch.buffer(), batch.offset(i), batch.length(i));
+        }
+    }
+
+    private RejectCode beginMessage(
+        final ConnectedSession session,
+        final long logPosition,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        final RejectCode decoded = decoder.wrap(buffer, offset, length);
+        command.session = session;
+        command.templateId = decoder.templateId();
+        command.correlationId = decoder.correlationId();
+        command.logPosition = logPosition;
+        return decoded;
     }
 
     private void onCommand(
@@ -85,12 +146,7 @@ public final class IngressAdapter
         final int offset,
         final int length)
     {
-        final RejectCode decoded = decoder.wrap(buffer, offset, length);
-        command.session = session;
-        command.templateId = decoder.templateId();
-        command.correlationId = decoder.correlationId();
-        command.logPosition = logPosition;
-        final RejectCode code = admit(decoded, buffer);
+        final RejectCode code = admit(beginMessage(session, logPosition, buffer, offset, length), buffer);
         if (RejectCode.NONE != code)
         {
             reject(code);
@@ -217,6 +273,7 @@ public final class IngressAdapter
         beginWithoutMessage(logPosition);
         advanceTime(timestampNs);
         endCommand();
+        replies.flush();
     }
 
     /** Cancels the open orders of a trader whose last session has closed. */
@@ -226,6 +283,7 @@ public final class IngressAdapter
         advanceTime(timestampNs);
         trader.forEachAccount(core::cancelOnDisconnect);
         endCommand();
+        replies.flush();
     }
 
     private void beginWithoutMessage(final long logPosition)

@@ -5,6 +5,7 @@ import io.lockstep.aeronpatch.LogFrameReader;
 import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.command.MoveOrder;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.sbe.batch.BatchReader;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
@@ -43,6 +44,22 @@ public final class LogPrefetcher
         if (position > prefetchedPosition && header.buffer() == buffer && lookahead.isWorthwhile())
         {
             prefetchedPosition = position + prefetch(buffer, header.offset());
+        }
+    }
+
+    /** Call this before applying a batch's command. It prefetches for several of them at once. */
+    void onBatchedCommand(final BatchReader batch, final int index)
+    {
+        if (0 == index % CommandPrefetcher.MAX_COMMANDS && lookahead.isWorthwhile())
+        {
+            for (int i = index, end = Math.min(batch.count(), index + CommandPrefetcher.MAX_COMMANDS); i < end; i++)
+            {
+                if (decode(batch.buffer(), batch.offset(i), batch.length(i)))
+                {
+                    prefetchCommand(batch.buffer(), decoder.body());
+                }
+            }
+            lookahead.read();
         }
     }
 
@@ -95,7 +112,12 @@ public final class LogPrefetcher
         }
         int message = LogFrameReader.MESSAGE_OFFSET;
         message += proof.wrap(buffer, offset + message, frameLength - message) ? ProofEnvelope.LENGTH : 0;
-        return RejectCode.NONE == decoder.wrap(buffer, offset + message, frameLength - message) &&
+        return decode(buffer, offset + message, frameLength - message);
+    }
+
+    private boolean decode(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return RejectCode.NONE == decoder.wrap(buffer, offset, length) &&
             (CommandKind.IDEMPOTENT_COMMAND != decoder.kind() || RejectCode.NONE == decoder.unwrap(buffer));
     }
 

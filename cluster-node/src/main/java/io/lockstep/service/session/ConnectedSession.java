@@ -3,6 +3,9 @@ package io.lockstep.service.session;
 import io.aeron.Aeron;
 import io.aeron.cluster.service.ClientSession;
 import io.lockstep.aeronpatch.ReplyBacklog;
+import io.lockstep.sbe.batch.BatchWriter;
+import io.lockstep.sbe.client.Packing;
+import io.lockstep.sbe.client.ReplyBatchEncoder;
 
 /**
  * A client session with its principal.
@@ -13,6 +16,10 @@ public final class ConnectedSession
     private final Principal principal;
     /** Null until the session is first back pressured. */
     private ReplyBacklog backlog;
+    /** Null until the session sends a batch. */
+    private Packing packing;
+    /** Null until the session first gets a batch. */
+    private BatchWriter replies;
     private boolean wasProofOffered;
 
     public ConnectedSession(final ClientSession clientSession, final Principal principal)
@@ -50,6 +57,30 @@ public final class ConnectedSession
         final boolean isFirst = !wasProofOffered;
         wasProofOffered = true;
         return isFirst;
+    }
+
+    /**
+     * The packing of the session's last batch; null if it has sent none. A snapshot forgets this, so replicated state
+     * must not depend on it.
+     */
+    public Packing packing()
+    {
+        return packing;
+    }
+
+    public void packing(final Packing packing)
+    {
+        this.packing = packing;
+    }
+
+    /** The replies that have gathered for this session. */
+    public BatchWriter replies()
+    {
+        if (null == replies)
+        {
+            replies = new BatchWriter(ReplyBatchEncoder.TEMPLATE_ID);
+        }
+        return replies;
     }
 
     /**

@@ -1,0 +1,175 @@
+package io.lockstep.sbe.batch;
+
+import io.lockstep.sbe.client.CommandBatchEncoder;
+import io.lockstep.sbe.client.Packing;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import static io.lockstep.sbe.batch.BatchFormat.COUNT_OFFSET;
+import static io.lockstep.sbe.batch.BatchFormat.ENTRIES_OFFSET;
+import static io.lockstep.sbe.batch.BatchFormat.ENTRY_HEADER_LENGTH;
+import static io.lockstep.sbe.batch.BatchFormat.MAX_LENGTH;
+import static io.lockstep.sbe.batch.BatchFormat.MAX_MESSAGES;
+import static io.lockstep.sbe.batch.BatchFormat.MAX_MESSAGE_LENGTH;
+import static io.lockstep.sbe.batch.BatchFormat.MAX_UNPACKED_LENGTH;
+import static io.lockstep.sbe.batch.BatchFormat.PACKED_HEADER_LENGTH;
+import static io.lockstep.sbe.batch.BatchFormat.PACKING_OFFSET;
+import static io.lockstep.sbe.batch.BatchFormat.PAIR_LENGTH;
+import static io.lockstep.sbe.batch.BatchFormat.UNPACKED_CAPACITY;
+import static io.lockstep.sbe.batch.BatchFormat.WORD;
+import static io.lockstep.sbe.batch.BatchFormat.ZEROS_OFFSET;
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+/** Gathers messages into a CommandBatch or a ReplyBatch. Allocation-free, not thread-safe. */
+public final class BatchWriter
+{
+    /** How far back a reference is sought. Messages of one type have one length. */
+    private static final int MAX_DISTANCE = 8;
+
+    /** A message is packed before it is known to fit, so there is room for one beyond the limit. */
+    private final byte[] encoded = new byte[MAX_LENGTH + 2 * MAX_MESSAGE_LENGTH];
+    private final byte[] unpacked = new byte[UNPACKED_CAPACITY];
+    private final UnsafeBuffer encodedBuffer = new UnsafeBuffer(encoded);
+    private final UnsafeBuffer unpackedBuffer = new UnsafeBuffer(unpacked);
+    private final int[] offsets = new int[MAX_MESSAGES];
+    private final int[] lengths = new int[MAX_MESSAGES];
+    private boolean isPacked;
+    private int maxLength;
+    private int count;
+    private int encodedLength;
+    private int unpackedLength;
+
+    /** @param templateId that of CommandBatch or of ReplyBatch. */
+    public BatchWriter(final int templateId)
+    {
+        new MessageHeaderEncoder().wrap(encodedBuffer, 0).blockLength(CommandBatchEncoder.BLOCK_LENGTH)
+            .templateId(templateId).schemaId(CommandBatchEncoder.SCHEMA_ID).version(0);
+        begin(Packing.NONE, MAX_LENGTH);
+    }
+
+    /**
+     * Drops all messages, and sets the form of the next batches.
+     *
+     * @param maxLength in bytes; at most {@link BatchFormat#MAX_LENGTH} are used.
+     */
+    public void begin(final Packing packing, final int maxLength)
+    {
+        isPacked = Packing.XOR == packing;
+        this.maxLength = Math.min(maxLength, MAX_LENGTH);
+        encoded[PACKING_OFFSET] = (byte)packing.value();
+        clear();
+    }
+
+    /** Drops all messages. */
+    public void clear()
+    {
+        count = 0;
+        encodedLength = ENTRIES_OFFSET;
+        unpackedLength = 0;
+    }
+
+    /** Returns false, and changes nothing, if the message does not fit. It may not even fit an empty batch. */
+    public boolean add(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final int paddedLength = BatchFormat.paddedLength(length);
+        if (MAX_MESSAGES == count || length < 1 || length > MAX_MESSAGE_LENGTH ||
+            unpackedLength + paddedLength > MAX_UNPACKED_LENGTH)
+        {
+            return false;
+        }
+        final int data = encodedLength + ENTRY_HEADER_LENGTH;
+        if (isPacked || 0 == count)
+        {
+            WORD.set(unpacked, unpackedLength + paddedLength - PAIR_LENGTH, 0L);
+            WORD.set(unpacked, unpackedLength + paddedLength - Long.BYTES, 0L);
+            buffer.getBytes(offset, unpacked, unpackedLength, length);
+        }
+        final int end = isPacked ? pack(data, length, paddedLength) : data + length;
+        if (end > maxLength)
+        {
+            return false;
+        }
+        if (!isPacked)
+        {
+            buffer.getBytes(offset, encoded, data, length);
+        }
+        encodedBuffer.putShort(encodedLength, (short)(end - data), LITTLE_ENDIAN);
+        offsets[count] = unpackedLength;
+        lengths[count++] = length;
+        encodedLength = end;
+        unpackedLength += paddedLength;
+        return true;
+    }
+
+    /** Returns the end of the packed data. */
+    private int pack(final int data, final int length, final int paddedLength)
+    {
+        final int distance = distanceToReference(length);
+        final int reference = 0 == distance ? ZEROS_OFFSET : offsets[count - distance];
+        final byte[] source = unpacked;
+        final byte[] target = encoded;
+        final int message = unpackedLength;
+        WORD.set(target, data, (long)(distance << Short.SIZE | length));
+        int at = data + PACKED_HEADER_LENGTH;
+        for (int i = 0; i < paddedLength; i += PAIR_LENGTH)
+        {
+            final long first = difference(source, message + i, reference + i);
+            final long second = difference(source, message + i + Long.BYTES, reference + i + Long.BYTES);
+            if (0 == (first | second))
+            {
+                target[at++] = 0;
+                continue;
+            }
+            final int firstLength = significantBytes(first);
+            final int secondLength = significantBytes(second);
+            target[at] = (byte)(secondLength << 4 | firstLength);
+            WORD.set(target, at + 1, first);
+            WORD.set(target, at + 1 + firstLength, second);
+            at += 1 + firstLength + secondLength;
+        }
+        return at;
+    }
+
+    /** The rotation makes the sign bit cheap, in which a null differs from a small value. */
+    private static long difference(final byte[] source, final int word, final int reference)
+    {
+        return Long.rotateLeft((long)WORD.get(source, word) ^ (long)WORD.get(source, reference), 1);
+    }
+
+    private static int significantBytes(final long word)
+    {
+        return Long.BYTES - (Long.numberOfLeadingZeros(word) >>> 3);
+    }
+
+    private int distanceToReference(final int length)
+    {
+        for (int distance = 1, last = Math.min(count, MAX_DISTANCE); distance <= last; distance++)
+        {
+            if (length == lengths[count - distance])
+            {
+                return distance;
+            }
+        }
+        return 0;
+    }
+
+    /** The number of messages in the batch. */
+    public int count()
+    {
+        return count;
+    }
+
+    /** Holds what to send, from offset 0: the batch, or its message alone if it has exactly one. */
+    public DirectBuffer buffer()
+    {
+        encodedBuffer.putShort(COUNT_OFFSET, (short)count, LITTLE_ENDIAN);
+        return 1 == count ? unpackedBuffer : encodedBuffer;
+    }
+
+    /** The length in bytes of what {@link #buffer()} holds. */
+    public int length()
+    {
+        return 1 == count ? lengths[0] : encodedLength;
+    }
+}
