@@ -23,9 +23,6 @@ import java.util.function.Function;
  */
 final class BatchingTransport implements ClusterTransport, ClusterTransport.Receiver
 {
-    /** With fewer commands in flight, a batch would save less time than its first command loses. */
-    static final int MIN_IN_FLIGHT = 16;
-
     private static final long FIRST_ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_ASK_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -40,6 +37,7 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
     private final ClusterTransport session;
     private final BatchWatchdog watchdog;
     private boolean isAccepted;
+    private long batchCount;
     private long lastPollNs;
     private long askAtNs;
     private long askIntervalNs = FIRST_ASK_INTERVAL_NS;
@@ -74,7 +72,7 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         lock.lock();
         try
         {
-            final boolean isBusy = receiver.inFlight() >= MIN_IN_FLIGHT && session.isConnected();
+            final boolean isBusy = receiver.inFlight() >= context.batchThreshold() && session.isConnected();
             if (isBusy && isAccepted && gather(buffer, offset, length))
             {
                 return OFFERED;
@@ -113,7 +111,7 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
     /** A cluster below feature level 8 rejects the question. It is repeated, because the level can rise. */
     private void ask()
     {
-        if (context.batching() && lastPollNs - askAtNs >= 0 && session.maxMessageLength() > 0)
+        if (lastPollNs - askAtNs >= 0 && session.maxMessageLength() > 0)
         {
             commands.begin(context.packing() ? Packing.XOR : Packing.NONE, session.maxMessageLength());
             if (OFFERED == session.offer(commands.buffer(), 0, commands.length()))
@@ -134,6 +132,7 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         final long offered = session.offer(commands.buffer(), 0, commands.length());
         if (OFFERED == offered)
         {
+            batchCount += commands.count() > 1 ? 1 : 0;
             dropBatch();
         }
         return offered;
@@ -224,6 +223,11 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         isAccepted = false;
         askAtNs = lastPollNs;
         askIntervalNs = FIRST_ASK_INTERVAL_NS;
+    }
+
+    long batchCount()
+    {
+        return batchCount;
     }
 
     public int inFlight()

@@ -46,7 +46,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
 
     private final Context context;
     private final Conversation tracker;
-    private final ClusterTransport transport;
+    private final BatchingTransport transport;
     private boolean isClosed;
 
     ExchangeClient(
@@ -121,6 +121,12 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         return tracker.resendCount();
     }
 
+    /** Returns the total number of messages that carried several commands. */
+    public long batchCount()
+    {
+        return transport.batchCount();
+    }
+
     /** Returns the number of commands that await a response. */
     public int inFlight()
     {
@@ -182,7 +188,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         private int maxInFlight = 4096;
         private int orderWindow = 128;
         private boolean proofOfSender = true;
-        private boolean batching = true;
+        private int batchThreshold = 16;
         private boolean packing = true;
         private EpochNanoClock epochNanoClock = SystemEpochNanoClock.INSTANCE;
 
@@ -370,16 +376,19 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return proofOfSender;
         }
 
-        /** Sets whether a busy client sends batches, if the cluster has feature level 8. Default: true. */
-        public Context batching(final boolean batching)
+        /**
+         * Sets the number of commands in flight from which further ones gather into batches, if the cluster has feature
+         * level 8. With 0 they always gather, and with {@link Integer#MAX_VALUE} never. Default: 16.
+         */
+        public Context batchThreshold(final int batchThreshold)
         {
-            this.batching = batching;
+            this.batchThreshold = batchThreshold;
             return this;
         }
 
-        boolean batching()
+        int batchThreshold()
         {
-            return batching;
+            return batchThreshold;
         }
 
         /** Sets whether batches are packed in both directions. Otherwise they are plain SBE. Default: true. */
@@ -421,6 +430,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             validateConnection();
             Arguments.given("epochNanoClock", epochNanoClock, null);
             Arguments.range("maxInFlight", maxInFlight, 1, 65_536);
+            Arguments.range("batchThreshold", batchThreshold, 0, Integer.MAX_VALUE);
             Arguments.range("orderWindow", orderWindow, 1, 255);
             Arguments.range("replyTimeoutNs", replyTimeoutNs, 1, Long.MAX_VALUE / 4);
             Arguments.range("resendIntervalNs", resendIntervalNs, 1, Long.MAX_VALUE / 32);

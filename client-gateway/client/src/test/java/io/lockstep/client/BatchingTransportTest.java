@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-import static io.lockstep.client.BatchingTransport.MIN_IN_FLIGHT;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The client's batches, against a fake transport. Commands are told apart by their correlation ids. */
 class BatchingTransportTest
 {
+    private static final int MIN_IN_FLIGHT = 16;
     private static final int MAX_LENGTH = 400;
 
     private final RecordingListener listener = new RecordingListener();
@@ -69,6 +69,7 @@ class BatchingTransportTest
         final List<List<Long>> sent = takeSent();
         assertEquals(ids(18, 217), flat(sent));
         assertTrue(sent.size() < 50, sent.size() + " messages");
+        assertEquals(sent.stream().filter((message) -> message.size() > 1).count(), client.batchCount());
         assertEquals(isPacked ? Packing.XOR : Packing.NONE, reader.packing());
     }
 
@@ -152,7 +153,7 @@ class BatchingTransportTest
     @Test
     void shouldNotAskIfBatchesAreOff()
     {
-        context.batching(false);
+        context.batchThreshold(Integer.MAX_VALUE);
         connect();
         send(40);
         assertEquals(singles(1, 40), takeSent());
