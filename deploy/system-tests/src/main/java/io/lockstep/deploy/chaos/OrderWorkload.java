@@ -66,6 +66,7 @@ final class OrderWorkload implements Workload
     public boolean check(final boolean isLast)
     {
         traffic.finish();
+        progress.say(traffic.batchCount() + " messages were batches");
         return compare().isNone();
     }
 

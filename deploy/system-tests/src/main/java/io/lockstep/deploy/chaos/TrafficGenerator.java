@@ -52,6 +52,8 @@ final class TrafficGenerator implements AutoCloseable
     private static final long POOR = SELLER + 2;
     private static final long WEALTH = 1_000_000_000_000L;
     private static final int SESSIONS = 2;
+    /** The first session sends single commands, and the other bursts of this many, which become batches. */
+    private static final int BURST_LENGTH = 5;
     private static final int MAX_IN_FLIGHT = 16;
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -92,7 +94,7 @@ final class TrafficGenerator implements AutoCloseable
         {
             for (int i = 0; i < SESSIONS; i++)
             {
-                sessions.add(new Session(endpoints));
+                sessions.add(new Session(endpoints, 0 == i ? 1 : BURST_LENGTH));
             }
         }
         catch (final RuntimeException ex)
@@ -138,6 +140,12 @@ final class TrafficGenerator implements AutoCloseable
         meter();
     }
 
+    /** Call this after {@link #finish}. */
+    long batchCount()
+    {
+        return sessions.stream().mapToLong((session) -> session.client.batchCount()).sum();
+    }
+
     private void run()
     {
         try
@@ -153,7 +161,7 @@ final class TrafficGenerator implements AutoCloseable
                 if (!isFinishing && System.nanoTime() - sendAtNs >= 0)
                 {
                     sendAtNs = Math.max(sendAtNs + intervalNs, System.nanoTime() - intervalNs);
-                    sessions.forEach(Session::send);
+                    sessions.forEach(Session::onDue);
                 }
                 if (0 == workCount)
                 {
@@ -208,9 +216,12 @@ final class TrafficGenerator implements AutoCloseable
         private final OrderRequest order = new OrderRequest();
         private final TransferRequest transfer = new TransferRequest();
         private final ExchangeClient client;
+        private final int burstLength;
+        private long dueCount;
 
-        Session(final Endpoints endpoints)
+        Session(final Endpoints endpoints, final int burstLength)
         {
+            this.burstLength = burstLength;
             client = ExchangeClient.connect(endpoints.session(aeronDir)
                 .connectTimeoutNs(REPLY_TIMEOUT_NS)
                 .replyTimeoutNs(REPLY_TIMEOUT_NS)
@@ -219,7 +230,15 @@ final class TrafficGenerator implements AutoCloseable
                 .listener(this));
         }
 
-        void send()
+        void onDue()
+        {
+            for (int i = 0 == ++dueCount % burstLength ? burstLength : 0; i > 0; i--)
+            {
+                send();
+            }
+        }
+
+        private void send()
         {
             final TrackedCommand.Kind kind = nextKind();
             final long nowNs = System.nanoTime();

@@ -1,5 +1,6 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.client.ExchangeClient;
 import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.process.Await;
@@ -200,6 +201,7 @@ final class ClientPool implements AutoCloseable
         fixClients.values().forEach(FixTransport::cut);
         CloseHelper.closeAll(gateways);
         CloseHelper.closeAll(sbe, kafka);
-        history.tally().add(RunCounters.Note.SBE_RESENDS, sbe.resendCount());
+        history.tally().add(RunCounters.Note.SBE_RESENDS, sbe.total(ExchangeClient::resendCount));
+        history.tally().add(RunCounters.Note.SBE_BATCHES, sbe.total(ExchangeClient::batchCount));
     }
 }

@@ -18,7 +18,7 @@ final class RunCounters
     enum Note
     {
         FEED_BOOKS_CHECKED, FEED_DATAGRAMS_DROPPED, FEED_RECOVERIES,
-        COPIES, RETRIES, SBE_RESENDS, REUSED_IDS, REQUESTS_UNDER_BINANCE_RULE,
+        COPIES, RETRIES, SBE_RESENDS, SBE_BATCHES, REUSED_IDS, REQUESTS_UNDER_BINANCE_RULE,
         REJECTS, DUPLICATES, TURNED_AWAY, UNKNOWN_OUTCOMES, STREAM_MESSAGES, DROP_COPY_REPORTS, REVOKED_KEYS
     }
 
@@ -94,9 +94,11 @@ final class RunCounters
      */
     List<String> missing(final boolean hasStalled)
     {
-        // Unknown outcomes are not required: they depend on the timing of a fault.
+        // Unknown outcomes are not required: they depend on the timing of a fault. Nor are batches, which the
+        // cluster of an earlier release rejects.
         return Stream.concat(missingRequests().stream(), Stream.of(Note.values())
-            .filter((note) -> Note.UNKNOWN_OUTCOMES != note && (hasStalled || Note.SBE_RESENDS != note))
+            .filter((note) -> Note.UNKNOWN_OUTCOMES != note && Note.SBE_BATCHES != note)
+            .filter((note) -> hasStalled || Note.SBE_RESENDS != note)
             .filter((note) -> 0 == sum(note)).map(RunCounters::name)).toList();
     }
 

@@ -29,6 +29,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToLongFunction;
 
 /**
  * Sends requests over {@link ExchangeClient} sessions, one session per clock skew. The sessions keep the default
@@ -92,10 +93,10 @@ final class SbeTransport implements Transport, AutoCloseable
         }
     }
 
-    /** The number of automatic resends by the client library. Call after {@link #close}. */
-    long resendCount()
+    /** Sums a count of the client library over all sessions. Call after {@link #close}. */
+    long total(final ToLongFunction<ExchangeClient> count)
     {
-        return sessionsByClockErrorMs.values().stream().mapToLong((session) -> session.client.resendCount()).sum();
+        return sessionsByClockErrorMs.values().stream().map((session) -> session.client).mapToLong(count).sum();
     }
 
     @Override

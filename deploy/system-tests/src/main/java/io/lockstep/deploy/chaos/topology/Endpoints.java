@@ -77,13 +77,14 @@ public record Endpoints(
             nodes.clusterIngress(), nodes.clientHost(), UdpSettings.DEFAULT, keyOwner.clusterKeyFile(principal));
     }
 
-    /** A session as the gateway's principal, on a media driver that the caller runs. */
+    /** A session as the gateway's principal, on a media driver that the caller runs. It batches whatever it can. */
     public ExchangeClient.Context session(final Path aeronDir)
     {
         return new ExchangeClient.Context()
             .ingressEndpoints(nodes.clusterIngress())
             .egressChannel("aeron:udp?endpoint=" + nodes.clientHost() + ":0|term-length=1m")
             .aeronDirectoryName(aeronDir.toString())
+            .batchThreshold(0)
             .keyFile(gatewayKeyFile());
     }
 }
