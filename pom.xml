@@ -313,7 +313,7 @@
               <targetTests>${mutation.tests}</targetTests>
               <excludedTestClasses><test>*FuzzTest</test><test>*.IdempotencyScenarioTest</test></excludedTestClasses>
               <!-- These only warm up or prefetch, so no result depends on them. -->
-              <excludedClasses><class>*.CommandScript*</class><class>*.LogPrefetcher</class></excludedClasses>
+              <excludedClasses><class>*.CommandScript*</class><class>*Prefetcher</class></excludedClasses>
               <excludedMethods><method>toString</method></excludedMethods>
               <!-- Surefire's line has properties that only Surefire resolves. -->
               <parseSurefireArgLine>false</parseSurefireArgLine>

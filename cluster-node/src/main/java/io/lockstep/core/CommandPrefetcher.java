@@ -7,6 +7,7 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderRegistry;
+import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.UBSCore;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
@@ -22,6 +23,9 @@ public final class CommandPrefetcher
 {
     /** Maximum number of commands announced between two calls of {@link #read}. */
     public static final int MAX_COMMANDS = BookPrefetcher.MAX_COMMANDS;
+
+    /** The records and balances of fewer accounts stay in the second-level cache. */
+    private static final int LEAST_ACCOUNTS = 1_024;
 
     private final ExchangeState state;
     private final UBSCore ubs;
@@ -53,22 +57,38 @@ public final class CommandPrefetcher
         return registry.openCount() >= BookPrefetcher.LEAST_ORDERS;
     }
 
+    /** Whether {@link #onAccount} saves more than it costs. */
+    public boolean hasManyAccounts()
+    {
+        return ubs.accountCount() >= LEAST_ACCOUNTS;
+    }
+
+    /** Announces a new order for a small book: only its account, balances and id are prefetched. */
+    public void onAccount(final long accountId, final int instrumentId, final RequestId clientOrderId)
+    {
+        final Instrument instrument = state.referenceData.instrument(instrumentId);
+        if (null != instrument)
+        {
+            addNewOrder(accountId, clientOrderId, instrument);
+        }
+    }
+
     /** Announces a new order. Reads only its account, instrument, side, price and client order id. */
     public void onNewOrder(final PlaceOrder command)
     {
         final Instrument instrument = state.referenceData.instrument(command.instrumentId);
         if (null != instrument && null != command.side)
         {
-            addNewOrder(command, instrument);
+            addNewOrder(command.accountId, command.clientOrderId, instrument);
             books.onArrival(command.instrumentId, command.side, command.price / instrument.tickSize());
         }
     }
 
-    private void addNewOrder(final PlaceOrder command, final Instrument instrument)
+    private void addNewOrder(final long accountId, final RequestId clientOrderId, final Instrument instrument)
     {
         // Account index 0 stands in for an unknown account. The revenue account has that index from genesis on.
-        accounts[newOrderCount] = Math.max(0, ubs.peekAccount(command.accountId));
-        idHashes[newOrderCount] = registry.idHash(command.accountId, command.clientOrderId);
+        accounts[newOrderCount] = Math.max(0, ubs.peekAccount(accountId));
+        idHashes[newOrderCount] = registry.idHash(accountId, clientOrderId);
         baseAssetIds[newOrderCount] = instrument.baseAssetId();
         quoteAssetIds[newOrderCount] = instrument.quoteAssetId();
         newOrderCount++;
@@ -99,7 +119,7 @@ public final class CommandPrefetcher
         final Instrument instrument = state.referenceData.instrument(command.target.instrumentId);
         if (null != instrument)
         {
-            addNewOrder(command.replacement, instrument);
+            addNewOrder(command.replacement.accountId, command.replacement.clientOrderId, instrument);
             books.onReplace(
                 orderId(command.target), instrument.instrumentId(), command.replacement.price / instrument.tickSize());
         }

@@ -36,8 +36,6 @@ import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
-import io.lockstep.sbe.common.OrderType;
-import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.WireValues;
 import io.lockstep.service.events.EventPublisher;
@@ -50,6 +48,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+import static org.agrona.UnsafeApi.putInt;
+import static org.agrona.UnsafeApi.putLong;
 
 /**
  * Turns events into execution reports and sends them.
@@ -77,7 +79,6 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     /** A follower encodes and drops the reports of one command in this many, so that it is warm when it leads. */
     private static final int FOLLOWER_SAMPLE_INTERVAL = 17;
 
-    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ExecutionReportEncoder report = new ExecutionReportEncoder();
     /** Off-heap, because C1 checks the array type on each copy from the heap. */
     private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH));
@@ -106,6 +107,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         this.sessions = sessions;
         this.eventPublisher = eventPublisher;
         this.egress = egress;
+        report.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).duplicate(Bool.FALSE);
     }
 
     public void beginCommand(final long clusterTimeNs)
@@ -353,39 +355,36 @@ public final class ExecutionReportPublisher implements ExchangeEvents
             .isMaker(order.side() == trade.takerSide() ? Bool.FALSE : Bool.TRUE);
     }
 
+    /** Writes the fields directly, because the generated setters would check the bounds of each. */
     private void encode(
         final Order order, final long accountSeq, final ExecType execType, final OrderStatus status)
     {
         final Instrument instrument = order.instrument();
-        report.wrapAndApplyHeader(buffer, 0, messageHeader)
-            .correlationId(ExecutionReportEncoder.correlationIdNullValue())
-            .eventSeq(eventPublisher.eventSeq())
-            .accountSeq(accountSeq)
-            .accountId(order.accountId())
-            .orderId(order.orderId())
-            .tradeId(ExecutionReportEncoder.tradeIdNullValue())
-            .clusterTimeNs(clusterTimeNs)
-            .createTimeNs(order.createTimeNs())
-            .price(WireValues.price(instrument, order.priceTicks()))
-            .quantity(WireValues.quantity(instrument, order.quantityLots()))
-            .quoteQuantity(order.quoteQuantity())
-            .lastPrice(ExecutionReportEncoder.lastPriceNullValue())
-            .lastQuantity(ExecutionReportEncoder.lastQuantityNullValue())
-            .lastQuoteAmount(ExecutionReportEncoder.lastQuoteAmountNullValue())
-            .cumQuantity(instrument.quantity(order.cumLots()))
-            .cumQuoteAmount(order.cumQuoteAmount())
-            .feeAmount(ExecutionReportEncoder.feeAmountNullValue())
-            .instrumentId(instrument.instrumentId())
-            .feeAssetId(ExecutionReportEncoder.feeAssetIdNullValue())
-            .side(io.lockstep.sbe.common.Side.get((short)order.side().code()))
-            .orderType(OrderType.get((short)order.orderType().code()))
-            .timeInForce(TimeInForce.get((short)order.timeInForce().code()))
-            .execType(execType)
-            .orderStatus(io.lockstep.sbe.common.OrderStatus.get((short)status.code()))
-            .closeReason(io.lockstep.sbe.common.CloseReason.NONE)
-            .isMaker(Bool.FALSE)
-            .lastOfCommand(Bool.FALSE)
-            .duplicate(Bool.FALSE);
+        final long body = buffer.addressOffset() + MessageHeaderEncoder.ENCODED_LENGTH;
+        putLong(body + ExecutionReportEncoder.correlationIdEncodingOffset(), NULL_VALUE);
+        putLong(body + ExecutionReportEncoder.eventSeqEncodingOffset(), eventPublisher.eventSeq());
+        putLong(body + ExecutionReportEncoder.accountSeqEncodingOffset(), accountSeq);
+        putLong(body + ExecutionReportEncoder.accountIdEncodingOffset(), order.accountId());
+        putLong(body + ExecutionReportEncoder.orderIdEncodingOffset(), order.orderId());
+        putLong(body + ExecutionReportEncoder.tradeIdEncodingOffset(), NULL_VALUE);
+        putLong(body + ExecutionReportEncoder.clusterTimeNsEncodingOffset(), clusterTimeNs);
+        putLong(body + ExecutionReportEncoder.createTimeNsEncodingOffset(), order.createTimeNs());
+        putLong(body + ExecutionReportEncoder.priceEncodingOffset(), WireValues.price(instrument, order.priceTicks()));
+        putLong(body + ExecutionReportEncoder.quantityEncodingOffset(),
+            WireValues.quantity(instrument, order.quantityLots()));
+        putLong(body + ExecutionReportEncoder.quoteQuantityEncodingOffset(), order.quoteQuantity());
+        putLong(body + ExecutionReportEncoder.lastPriceEncodingOffset(), NULL_VALUE);
+        putLong(body + ExecutionReportEncoder.lastQuantityEncodingOffset(), NULL_VALUE);
+        putLong(body + ExecutionReportEncoder.lastQuoteAmountEncodingOffset(), NULL_VALUE);
+        putLong(body + ExecutionReportEncoder.cumQuantityEncodingOffset(), instrument.quantity(order.cumLots()));
+        putLong(body + ExecutionReportEncoder.cumQuoteAmountEncodingOffset(), order.cumQuoteAmount());
+        putLong(body + ExecutionReportEncoder.feeAmountEncodingOffset(), NULL_VALUE);
+        putInt(body + ExecutionReportEncoder.instrumentIdEncodingOffset(), instrument.instrumentId());
+        putInt(body + ExecutionReportEncoder.feeAssetIdEncodingOffset(), ExecutionReportEncoder.feeAssetIdNullValue());
+        // One word has the eight fields from side to lastOfCommand. The last three are NONE and FALSE, which are 0.
+        putLong(body + ExecutionReportEncoder.sideEncodingOffset(), order.side().code() |
+            order.orderType().code() << 8 | order.timeInForce().code() << 16 | (long)execType.value() << 24 |
+            (long)status.code() << 32);
         AsciiFields.put(
             buffer,
             MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.clientOrderIdEncodingOffset(),

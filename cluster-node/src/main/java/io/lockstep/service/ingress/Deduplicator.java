@@ -18,6 +18,7 @@ import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -99,7 +100,7 @@ final class Deduplicator
         isEvicted = false;
         if (isKeyed)
         {
-            requestKey = stir(stir(secret(), KEY_SALT), idempotencyKey.high);
+            requestKey = requestKey(secret(), idempotencyKey.high);
             if (verdicts.requests.find(requestKey, idempotencyKey.low, first))
             {
                 return copy();
@@ -153,7 +154,7 @@ final class Deduplicator
             return false;
         }
         final int length = Scope.QUOTES == scope ? decoder.bodyLength() : decoder.kind().blockLength;
-        long hash = stirBlock(stir(secret(), decoder.templateId()), buffer, body, length);
+        long hash = blockHash(secret(), decoder, length);
         if (options.isPresent())
         {
             hash = options.mixGroup(stirBlock(hash, buffer, options.body(), options.blockLength()));
@@ -173,15 +174,30 @@ final class Deduplicator
         return true;
     }
 
+    /** The key of a verdict that is stored under an idempotency key. */
+    static long requestKey(final long secret, final long keyHigh)
+    {
+        return stir(stir(secret, KEY_SALT), keyHigh);
+    }
+
+    /** The key of the verdict of an order without envelopes. Other commands' keys begin with it. */
+    static long blockHash(final long secret, final CommandDecoder decoder, final int length)
+    {
+        return stirBlock(stir(secret, decoder.templateId()), decoder.buffer(), decoder.body(), length);
+    }
+
     /** Hashes a message's block, without the correlation id at its start. */
     private static long stirBlock(final long seed, final DirectBuffer buffer, final int body, final int blockLength)
     {
         final int limit = body + blockLength;
         long hash = seed;
         int at = body + Long.BYTES;
+        buffer.boundsCheck(body, blockLength);
+        final byte[] array = buffer.byteArray();
+        final long address = buffer.addressOffset();
         for (; at <= limit - Long.BYTES; at += Long.BYTES)
         {
-            hash = stir(hash, buffer.getLong(at, LITTLE_ENDIAN));
+            hash = stir(hash, UnsafeApi.getLongUnaligned(array, address + at, false));
         }
         for (; at < limit; at++)
         {

@@ -1,5 +1,6 @@
 package io.lockstep.service.ingress;
 
+import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.RejectCode;
@@ -28,7 +29,7 @@ public final class IngressAdapter
     private final CommandDecoder decoder = new CommandDecoder();
     private final OrderCommandDecoder messages = new OrderCommandDecoder();
     private final BatchReader batch = new BatchReader();
-    private final LogPrefetcher prefetcher;
+    private final BatchPrefetcher prefetcher;
     private final CommandHandlers handlers;
     private final AttributionHandler attribution;
     private final Deduplicator deduplicator;
@@ -55,7 +56,7 @@ public final class IngressAdapter
         this.replies = replies;
         final QuoteIngress quotes = new QuoteIngress(core, events, replies);
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options(), quotes);
-        this.prefetcher = new LogPrefetcher(core.prefetcher());
+        this.prefetcher = new BatchPrefetcher(core, verdicts);
         this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.attribution = new AttributionHandler(command, events);
         this.handlers = new CommandHandlers(decoder, core, events, replies, attribution, deduplicator,
@@ -118,7 +119,10 @@ public final class IngressAdapter
         }
         for (int i = 0; i < batch.count(); i++)
         {
-            prefetcher.onBatchedCommand(batch, i);
+            if (0 == i % CommandPrefetcher.MAX_COMMANDS)
+            {
+                prefetcher.prefetch(batch, i);
+            }
             onCommand(session, logPosition, timestampNs, batch.buffer(), batch.offset(i), batch.length(i));
         }
     }

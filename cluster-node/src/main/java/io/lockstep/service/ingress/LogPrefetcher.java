@@ -5,7 +5,6 @@ import io.lockstep.aeronpatch.LogFrameReader;
 import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.command.MoveOrder;
 import io.lockstep.core.types.RejectCode;
-import io.lockstep.sbe.batch.BatchReader;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
@@ -47,22 +46,6 @@ public final class LogPrefetcher
         }
     }
 
-    /** Call this before applying a batch's command. It prefetches for several of them at once. */
-    void onBatchedCommand(final BatchReader batch, final int index)
-    {
-        if (0 == index % CommandPrefetcher.MAX_COMMANDS && lookahead.isWorthwhile())
-        {
-            for (int i = index, end = Math.min(batch.count(), index + CommandPrefetcher.MAX_COMMANDS); i < end; i++)
-            {
-                if (decode(batch.buffer(), batch.offset(i), batch.length(i)))
-                {
-                    prefetchCommand(batch.buffer(), decoder.body());
-                }
-            }
-            lookahead.read();
-        }
-    }
-
     /** The log position up to which commands have been prefetched. */
     public long prefetchedPosition()
     {
@@ -95,7 +78,7 @@ public final class LogPrefetcher
             }
             if (isCommand(buffer, at, length))
             {
-                prefetchCommand(buffer, decoder.body());
+                announce(decoder);
             }
             at = LogFrameReader.nextFrame(at, length);
         }
@@ -112,40 +95,38 @@ public final class LogPrefetcher
         }
         int message = LogFrameReader.MESSAGE_OFFSET;
         message += proof.wrap(buffer, offset + message, frameLength - message) ? ProofEnvelope.LENGTH : 0;
-        return decode(buffer, offset + message, frameLength - message);
-    }
-
-    private boolean decode(final DirectBuffer buffer, final int offset, final int length)
-    {
-        return RejectCode.NONE == decoder.wrap(buffer, offset, length) &&
+        return RejectCode.NONE == decoder.wrap(buffer, offset + message, frameLength - message) &&
             (CommandKind.IDEMPOTENT_COMMAND != decoder.kind() || RejectCode.NONE == decoder.unwrap(buffer));
     }
 
-    private void prefetchCommand(final DirectBuffer buffer, final int body)
+    /** Announces a decoded command to the core's prefetcher. */
+    void announce(final CommandDecoder command)
     {
-        switch (decoder.templateId())
+        final DirectBuffer buffer = command.buffer();
+        final int body = command.body();
+        switch (command.templateId())
         {
             case NewOrderDecoder.TEMPLATE_ID:
             case NewOrderAgainDecoder.TEMPLATE_ID:
-                lookahead.onNewOrder(messages.newOrder(decoder, buffer, body));
+                lookahead.onNewOrder(messages.newOrder(command, buffer, body));
                 break;
 
             case CancelOrderDecoder.TEMPLATE_ID:
-                lookahead.onChange(messages.cancelOrder(decoder, buffer, body));
+                lookahead.onChange(messages.cancelOrder(command, buffer, body));
                 break;
 
             case AmendOrderQuantityDecoder.TEMPLATE_ID:
             case AmendAndRenameOrderDecoder.TEMPLATE_ID:
-                lookahead.onChange(messages.amendOrder(decoder, buffer, body).target);
+                lookahead.onChange(messages.amendOrder(command, buffer, body).target);
                 break;
 
             case MoveOrderDecoder.TEMPLATE_ID:
-                final MoveOrder move = messages.moveOrder(decoder, buffer, body);
+                final MoveOrder move = messages.moveOrder(command, buffer, body);
                 lookahead.onMove(move.target, move.price);
                 break;
 
             case ReplaceOrderDecoder.TEMPLATE_ID:
-                lookahead.onReplace(messages.replaceOrder(decoder, buffer, body));
+                lookahead.onReplace(messages.replaceOrder(command, buffer, body));
                 break;
 
             default:

@@ -127,6 +127,12 @@ public final class VerdictLog
         return true;
     }
 
+    /** Reads the key's bucket, so that it is in the cache for {@link #find}. The result means nothing. */
+    public long peek(final long key)
+    {
+        return null == buckets ? 0 : buckets.getLong(bucket(key));
+    }
+
     /** @param place the index from the oldest verdict, which is 0. */
     public void read(final int place, final Verdict verdict)
     {

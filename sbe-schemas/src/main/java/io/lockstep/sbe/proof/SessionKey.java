@@ -1,6 +1,7 @@
 package io.lockstep.sbe.proof;
 
 import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
@@ -15,7 +16,8 @@ public final class SessionKey
     public static final int LENGTH = 16;
 
     private static final int COMPRESSION_ROUNDS = 2;
-    private static final int FINALISATION_ROUNDS = 4;
+    /** The finalisation's four rounds are those of two words of zeros. */
+    private static final int FINALISATION_WORDS = 2;
     /** The session id and the counter precede the command. */
     private static final int PREFIX_WORDS = 2;
 
@@ -39,30 +41,31 @@ public final class SessionKey
         long v2 = k0 ^ 0x6c7967656e657261L;
         long v3 = k1 ^ 0x7465646279746573L;
         final int lastWord = length / Long.BYTES;
-        // The pass after the last word is the finalisation, so that the round is written once and stays in registers.
-        for (int i = -PREFIX_WORDS; i <= lastWord + 1; i++)
+        command.boundsCheck(offset, length);
+        final byte[] array = command.byteArray();
+        final long start = command.addressOffset() + offset;
+        // Every pass has the same rounds, so they are written once, are unrolled, and stay in registers.
+        for (int i = -PREFIX_WORDS; i <= lastWord + FINALISATION_WORDS; i++)
         {
             long word = 0;
-            int rounds = COMPRESSION_ROUNDS;
-            if (i < 0)
+            if (i >= 0 && i < lastWord)
+            {
+                word = UnsafeApi.getLongUnaligned(array, start + (long)i * Long.BYTES, false);
+            }
+            else if (i < 0)
             {
                 word = -PREFIX_WORDS == i ? sessionId : counter;
-            }
-            else if (i < lastWord)
-            {
-                word = command.getLong(offset + i * Long.BYTES, ByteOrder.LITTLE_ENDIAN);
             }
             else if (i == lastWord)
             {
                 word = paddedTail(command, offset, length);
             }
-            else
+            else if (i == lastWord + 1)
             {
                 v2 ^= 0xff;
-                rounds = FINALISATION_ROUNDS;
             }
             v3 ^= word;
-            for (int round = 0; round < rounds; round++)
+            for (int round = 0; round < COMPRESSION_ROUNDS; round++)
             {
                 v0 += v1;
                 v2 += v3;

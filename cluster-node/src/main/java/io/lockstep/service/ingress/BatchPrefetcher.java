@@ -1,0 +1,99 @@
+package io.lockstep.service.ingress;
+
+import io.lockstep.core.CommandPrefetcher;
+import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.sbe.batch.BatchReader;
+import io.lockstep.sbe.client.IdempotentCommandDecoder;
+import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.service.codec.AsciiFields;
+import io.lockstep.service.verdict.VerdictLog;
+import io.lockstep.service.verdict.VerdictStore;
+import org.agrona.DirectBuffer;
+
+import static io.lockstep.core.CommandPrefetcher.MAX_COMMANDS;
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+/**
+ * Reads what the next commands of a batch will need: their verdicts' buckets, accounts and balances. The reads are
+ * independent, so their cache misses overlap. No state or event depends on them. Allocates nothing.
+ */
+final class BatchPrefetcher
+{
+    private final CommandDecoder decoder = new CommandDecoder();
+    private final RequestId clientOrderId = new RequestId();
+    private final VerdictLog[] logs = new VerdictLog[MAX_COMMANDS];
+    private final long[] keys = new long[MAX_COMMANDS];
+    private final ExchangeStateMachine core;
+    private final VerdictStore verdicts;
+    private final CommandPrefetcher records;
+    private final LogPrefetcher books;
+    private int keyCount;
+    /** Keeps the JIT compiler from eliminating the reads. */
+    private long sum;
+
+    BatchPrefetcher(final ExchangeStateMachine core, final VerdictStore verdicts)
+    {
+        this.core = core;
+        this.verdicts = verdicts;
+        records = core.prefetcher();
+        books = new LogPrefetcher(records);
+    }
+
+    /** Prefetches for up to {@link CommandPrefetcher#MAX_COMMANDS} commands, from this one on. */
+    void prefetch(final BatchReader batch, final int first)
+    {
+        final DirectBuffer buffer = batch.buffer();
+        final boolean hasLargeBooks = records.isWorthwhile();
+        final boolean hasManyAccounts = records.hasManyAccounts();
+        for (int i = first, end = Math.min(batch.count(), first + MAX_COMMANDS); i < end; i++)
+        {
+            if (!decode(buffer, batch.offset(i), batch.length(i)))
+            {
+                continue;
+            }
+            if (hasLargeBooks)
+            {
+                books.announce(decoder);
+            }
+            else if (hasManyAccounts && CommandKind.NEW_ORDER == decoder.kind())
+            {
+                final int body = decoder.body();
+                AsciiFields.get(buffer, body + NewOrderDecoder.clientOrderIdEncodingOffset(), clientOrderId);
+                records.onAccount(decoder.accountId(),
+                    buffer.getInt(body + NewOrderDecoder.instrumentIdEncodingOffset(), LITTLE_ENDIAN), clientOrderId);
+            }
+        }
+        long read = 0;
+        for (int i = 0; i < keyCount; i++)
+        {
+            read += logs[i].peek(keys[i]);
+        }
+        sum += read;
+        keyCount = 0;
+        records.read();
+    }
+
+    /** Notes the key of the command's verdict. Returns false unless the decoder is then at a valid command. */
+    private boolean decode(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (RejectCode.NONE != decoder.wrap(buffer, offset, length))
+        {
+            return false;
+        }
+        if (CommandKind.IDEMPOTENT_COMMAND == decoder.kind())
+        {
+            logs[keyCount] = verdicts.requests;
+            keys[keyCount++] = Deduplicator.requestKey(core.chainId(),
+                buffer.getLong(decoder.body() + IdempotentCommandDecoder.keyHighEncodingOffset(), LITTLE_ENDIAN));
+            return RejectCode.NONE == decoder.unwrap(buffer);
+        }
+        if (DeduplicationRule.Scope.ORDER == decoder.kind().deduplication.scope())
+        {
+            logs[keyCount] = verdicts.commands;
+            keys[keyCount++] = Deduplicator.blockHash(core.chainId(), decoder, decoder.kind().blockLength);
+        }
+        return true;
+    }
+}
