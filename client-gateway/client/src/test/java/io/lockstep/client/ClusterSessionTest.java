@@ -47,12 +47,16 @@ class ClusterSessionTest
     void shouldHaveEveryCommandAnsweredOnceWhenLeaderIsLost()
     {
         cluster.start();
-        client = ExchangeClient.connect(context());
+        client = ExchangeClient.connect(context().batchThreshold(0));
         listener.lines.clear();
         int lost = -1;
         for (int i = 1; i <= COMMANDS; i++)
         {
             send(() -> client.createAccount(2, 0));
+            if (0 == i % 20)
+            {
+                client.poll();
+            }
             if (COMMANDS / 3 == i)
             {
                 lost = cluster.leader();
@@ -75,6 +79,7 @@ class ClusterSessionTest
         assertTrue(listener.lines.stream().anyMatch((line) -> line.startsWith("connected")), "no leader change seen");
         assertFalse(listener.lines.stream().anyMatch((line) -> line.startsWith("unknown")), "outcome unknown");
         assertTrue(client.resendCount() > 0);
+        assertTrue(client.batchCount() > 0);
     }
 
     @Test

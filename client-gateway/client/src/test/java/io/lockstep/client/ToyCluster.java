@@ -15,7 +15,12 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
+import io.lockstep.sbe.batch.BatchFormat;
+import io.lockstep.sbe.batch.BatchReader;
+import io.lockstep.sbe.batch.BatchWriter;
+import io.lockstep.sbe.client.CommandBatchEncoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
+import io.lockstep.sbe.client.ReplyBatchEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
@@ -127,6 +132,7 @@ final class ToyCluster implements AutoCloseable
     {
         private final Set<Long> applied = ConcurrentHashMap.newKeySet();
         private final ExpandableArrayBuffer reply = new ExpandableArrayBuffer();
+        private final BatchReader batch = new BatchReader();
         private final CommandResultEncoder result = new CommandResultEncoder();
         private final MessageHeaderEncoder header = new MessageHeaderEncoder();
         private final ClusteredMediaDriver driver;
@@ -207,6 +213,26 @@ final class ToyCluster implements AutoCloseable
             final int offset,
             final int length,
             final Header logHeader)
+        {
+            if (!BatchFormat.hasTemplate(CommandBatchEncoder.TEMPLATE_ID, buffer, offset, length))
+            {
+                onCommand(session, buffer, offset);
+            }
+            else if (batch.wrap(buffer, offset, length))
+            {
+                if (0 == batch.count())
+                {
+                    final BatchWriter empty = new BatchWriter(ReplyBatchEncoder.TEMPLATE_ID);
+                    session.offer(empty.buffer(), 0, empty.length());
+                }
+                for (int i = 0; i < batch.count(); i++)
+                {
+                    onCommand(session, batch.buffer(), batch.offset(i));
+                }
+            }
+        }
+
+        private void onCommand(final ClientSession session, final DirectBuffer buffer, final int offset)
         {
             // In every command the correlation id stands first.
             final long correlationId = buffer.getLong(offset + MessageHeaderEncoder.ENCODED_LENGTH);
