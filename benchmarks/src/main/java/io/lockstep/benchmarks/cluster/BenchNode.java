@@ -26,7 +26,7 @@ final class BenchNode
         final FlightTrace trace = BenchCluster.Kind.TRACED == kind ? new FlightTrace() : null;
         if (BenchCluster.Kind.ECHO == kind)
         {
-            ExchangeNode.launch(configuration, (status) -> new EchoService());
+            ExchangeNode.launch(configuration, EchoService::new);
         }
         else
         {

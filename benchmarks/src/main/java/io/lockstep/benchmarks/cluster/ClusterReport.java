@@ -1,131 +1,189 @@
 package io.lockstep.benchmarks.cluster;
 
-import io.lockstep.benchmarks.cluster.BenchCluster.Kind;
+import io.lockstep.benchmarks.cluster.DrivenCluster.Slice;
 import io.lockstep.benchmarks.compare.RoundValues;
+import io.lockstep.benchmarks.load.BenchResult;
 import org.HdrHistogram.Histogram;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Collects the rounds of {@link ClusterBench}, prints their table, and finds regressions against a baseline. */
+import static io.lockstep.benchmarks.cluster.BenchFigure.P99;
+
+/** Collects the slices of {@link ClusterBench}, prints their table, and finds regressions against a baseline. */
 final class ClusterReport
 {
     private static final double MICRO_NS = 1_000;
 
-    private final Map<Kind, List<Map<BenchLoad, BenchResult>>> rounds = new EnumMap<>(Kind.class);
-    private final List<Figure> figures = new ArrayList<>();
+    /** The slices of each round. */
+    private final Map<Cell, SortedMap<Integer, List<Double>>> cells = new HashMap<>();
+    private final Map<BenchSide, Histogram> plotted = new EnumMap<>(BenchSide.class);
+    private final List<String> notes = new ArrayList<>();
+    private final List<BenchCase> cases;
+    private final boolean areSlicesPaired;
+    private int round;
+    private long lost;
 
-    private enum Floor
+    private record Cell(BenchSide side, BenchCase slice, BenchFigure figure)
     {
-        NONE, LATENCY, RATE
     }
 
-    /** A row of the table. {@code floor} says how a baseline bounds it. */
-    private record Figure(String name, String format, Floor floor, ToDoubleFunction<Map<BenchLoad, BenchResult>> value)
+    /** A side's figures, or, unless {@code over} is null, their ratio to those of another side. */
+    record Column(String heading, BenchSide side, BenchSide over)
     {
     }
 
-    /** @param isSleeping false if threads yield or spin, which makes their processor time meaningless. */
-    ClusterReport(final boolean isSleeping)
+    /** @param areSlicesPaired false if the sides ran one after another, so that only whole rounds are pairs. */
+    ClusterReport(final List<BenchCase> cases, final boolean areSlicesPaired)
     {
-        for (final BenchLoad load : BenchLoad.values())
+        this.cases = cases;
+        this.areSlicesPaired = areSlicesPaired;
+    }
+
+    void beginRound()
+    {
+        round++;
+    }
+
+    /** Adds a line below the table. */
+    void note(final String line)
+    {
+        System.err.println(line);
+        notes.add(line);
+    }
+
+    void add(final BenchSide side, final BenchCase slice, final BenchResult result)
+    {
+        lost += result.lost();
+        add(side, slice, P99, result.micros(99));
+        if (!slice.load().isCold())
         {
-            final Floor floor = BenchLoad.LIGHT.contains(load) ? Floor.LATENCY : Floor.NONE;
-            if (load.isCold())
-            {
-                add(load, "p99, µs", floor, (result) -> micros(result, 99));
-                figures.add(new Figure(load.text + ": times the steady p99", "%.1f", floor,
-                    (round) -> micros(round.get(load), 99) / micros(round.get(BenchLoad.SLOW), 99)));
-            }
-            else
-            {
-                add(load, "p50, µs", floor, (result) -> micros(result, 50));
-                add(load, "p99, µs", floor, (result) -> micros(result, 99));
-            }
-            if (BenchLoad.MOST == load)
-            {
-                add(load, "orders/s", Floor.RATE, BenchResult::ratePerSecond);
-            }
-            if (BenchLoad.MOST == load && isSleeping)
-            {
-                // With a core per thread, the busiest thread limits throughput.
-                add(load, "busiest thread, ns an order", Floor.NONE, BenchResult::busiestNs);
-            }
+            add(side, slice, BenchFigure.P50, result.micros(50));
+        }
+        if (slice.load().inFlight > 1)
+        {
+            add(side, slice, BenchFigure.RATE, result.ratePerSecond());
+        }
+        if (BenchLoad.FAST == slice.load())
+        {
+            plotted.computeIfAbsent(side, (key) -> new Histogram(3)).add(result.latencies());
         }
     }
 
-    private static double micros(final BenchResult result, final double percentile)
+    void addCosts(final BenchSide side, final BenchCase each, final Slice slice)
     {
-        return result.latencies().getValueAtPercentile(percentile) / MICRO_NS;
+        final double orders = slice.result().orders();
+        add(side, each, BenchFigure.PROCESSOR, slice.all().processorNs() / MICRO_NS / orders);
+        add(side, each, BenchFigure.CLIENT_PROCESSOR, slice.client().processorNs() / MICRO_NS / orders);
+        add(side, each, BenchFigure.SWITCHES, slice.all().switches() / orders);
+        add(side, each, BenchFigure.CLIENT_SWITCHES, slice.client().switches() / orders);
+        if (each.load().inFlight > 1)
+        {
+            add(side, each, BenchFigure.BUSIEST, slice.nodes().busiestNs() / orders);
+        }
     }
 
-    private void add(
-        final BenchLoad load, final String name, final Floor floor, final ToDoubleFunction<BenchResult> value)
+    void add(final BenchSide side, final BenchCase slice, final BenchFigure figure, final double value)
     {
-        figures.add(
-            new Figure(load.text + ": " + name, "%,.0f", floor, (round) -> value.applyAsDouble(round.get(load))));
-    }
-
-    void addRound(final Kind kind, final Map<BenchLoad, BenchResult> results)
-    {
-        rounds.computeIfAbsent(kind, (key) -> new ArrayList<>()).add(results);
+        cells.computeIfAbsent(new Cell(side, slice, figure), (cell) -> new TreeMap<>())
+            .computeIfAbsent(round, (key) -> new ArrayList<>()).add(value);
     }
 
     /** The number of orders that were lost, rejected or sent again. */
     long lost()
     {
-        return rounds.values().stream().flatMap(List::stream).flatMap((round) -> round.values().stream())
-            .mapToLong((result) -> result.lost() + result.resends()).sum();
+        return lost;
     }
 
-    Histogram merged(final Kind kind, final BenchLoad load)
+    /** The latencies of all slices at 10,000 orders/s. */
+    Map<BenchSide, Histogram> plotted()
     {
-        final Histogram all = new Histogram(3);
-        rounds.get(kind).forEach((round) -> all.add(round.get(load).latencies()));
-        return all;
+        return plotted;
     }
 
-    void print(final PrintStream out)
+    void print(final List<Column> columns, final PrintStream out)
     {
-        final boolean hasBaseline = rounds.containsKey(Kind.BASELINE);
-        out.println("| | exchange | echo | ratio |" + (hasBaseline ? " baseline | its ratio |" : ""));
-        out.println("|---|---|---|---|" + (hasBaseline ? "---|---|" : ""));
-        for (final Figure figure : figures)
+        out.println(columns.stream().map(Column::heading).collect(Collectors.joining(" | ", "| | ", " |")));
+        out.println("|---".repeat(1 + columns.size()) + '|');
+        for (final BenchCase slice : cases)
         {
-            out.println("| " + figure.name + " | " + median(Kind.EXCHANGE, figure) + " | " + median(Kind.ECHO, figure) +
-                " | " + ratio(Kind.EXCHANGE, figure) + " |" +
-                (hasBaseline ? " " + median(Kind.BASELINE, figure) + " | " + ratio(Kind.BASELINE, figure) + " |" : ""));
+            for (final BenchFigure figure : BenchFigure.values())
+            {
+                if (null != values(BenchSide.EXCHANGE, slice, figure))
+                {
+                    out.println(columns.stream().map((column) -> text(column, slice, figure))
+                        .collect(Collectors.joining(" | ", "| " + slice + ": " + figure.text + " | ", " |")));
+                }
+            }
         }
+        out.println();
+        notes.forEach(out::println);
     }
 
-    /** The names of the figures that are worse than the baseline's beyond the noise. */
+    private String text(final Column column, final BenchCase slice, final BenchFigure figure)
+    {
+        final RoundValues values = values(column.side, slice, figure);
+        final RoundValues over = values(null == column.over ? column.side : column.over, slice, figure);
+        if (null == values || null == over)
+        {
+            return "";
+        }
+        final double median = values.median();
+        return null != column.over ? over.ratioOf(values).withInterval() :
+            String.format(Locale.ROOT, median < 1 ? "%.3f" : median < 100 ? "%.1f" : "%,.0f", median);
+    }
+
+    /** The names of the headline figures that are worse than the baseline's beyond the noise. */
     List<String> regressions()
     {
-        return figures.stream().filter((figure) -> rounds.containsKey(Kind.BASELINE) && switch (figure.floor)
+        final List<String> names = new ArrayList<>();
+        for (final BenchCase slice : cases)
         {
-            case LATENCY -> values(Kind.EXCHANGE, figure).isClearlyAbove(values(Kind.BASELINE, figure));
-            case RATE -> values(Kind.BASELINE, figure).isClearlyAbove(values(Kind.EXCHANGE, figure));
-            default -> false;
-        }).map(Figure::name).toList();
+            for (final BenchFigure figure : BenchFigure.values())
+            {
+                final RoundValues ours = values(BenchSide.EXCHANGE, slice, figure);
+                final RoundValues theirs = values(BenchSide.BASELINE, slice, figure);
+                if (null != theirs && figure.isHeadline(slice.load()) &&
+                    (BenchFigure.RATE == figure ? theirs.isClearlyAbove(ours) : ours.isClearlyAbove(theirs)))
+                {
+                    names.add(slice + ": " + figure.text);
+                }
+            }
+        }
+        return names;
     }
 
-    private RoundValues values(final Kind kind, final Figure figure)
+    /** Returns null if the figure was not measured. */
+    private RoundValues values(final BenchSide side, final BenchCase slice, final BenchFigure figure)
     {
-        return new RoundValues(rounds.get(kind).stream().mapToDouble(figure.value).toArray());
+        if (BenchFigure.TIMES_STEADY_P99 == figure && slice.load().isCold())
+        {
+            final RoundValues steady = byRound(new Cell(side, new BenchCase(slice.flow(), BenchLoad.SLOW), P99));
+            final RoundValues cold = byRound(new Cell(side, slice, P99));
+            return null == steady || null == cold ? null : steady.ratioOf(cold);
+        }
+        final Cell cell = new Cell(side, slice, figure);
+        return areSlicesPaired && cells.containsKey(cell) ?
+            of(cells.get(cell).values().stream().flatMap(List::stream)) : byRound(cell);
     }
 
-    private String median(final Kind kind, final Figure figure)
+    private RoundValues byRound(final Cell cell)
     {
-        return String.format(Locale.ROOT, figure.format, values(kind, figure).median());
+        return !cells.containsKey(cell) ? null :
+            of(cells.get(cell).values().stream().map((slices) -> of(slices.stream()).median()));
     }
 
-    private String ratio(final Kind kind, final Figure figure)
+    private static RoundValues of(final Stream<Double> values)
     {
-        return values(Kind.ECHO, figure).ratioOf(values(kind, figure)).withSpread();
+        return new RoundValues(values.mapToDouble(Double::doubleValue).toArray());
     }
 }

@@ -1,5 +1,8 @@
 package io.lockstep.benchmarks.cluster;
 
+import io.lockstep.benchmarks.load.ClosedLoopRun;
+import io.lockstep.benchmarks.load.OrderTransport;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -15,6 +18,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -28,34 +32,39 @@ import java.util.concurrent.TimeUnit;
 public class RoundTripBenchmark
 {
     private static final int DATAGRAM_BYTES = 8192;
+    private static final OrderFlow FLOW = OrderFlow.PLAIN;
 
     /** The nodes' profile and idle strategy. */
     @Param({"durable, backoff", "fast, yield"})
     public String nodes;
 
-    private BenchSession session;
+    private BenchCluster cluster;
+    private BenchClient client;
     private ClosedLoopRun orders;
 
     @Setup
     public void start() throws IOException
     {
         final String[] words = nodes.split(", ");
-        final ClusterSettings settings = new ClusterSettings(words[0], words[1], DATAGRAM_BYTES, Map.of(), null);
-        session = new BenchSession(BenchCluster.Kind.EXCHANGE, settings);
-        orders = new ClosedLoopRun(
-            1, BenchSession.ACCOUNTS, session.transport(), SystemNanoClock.INSTANCE, settings.newIdleStrategy());
-        session.transport().begin("jmh", orders);
+        final ClusterSettings settings =
+            new ClusterSettings(words[0], words[1], DATAGRAM_BYTES, Map.of(), List.of(), null);
+        cluster = new BenchCluster(BenchCluster.Kind.EXCHANGE, settings);
+        client =
+            new BenchClient(cluster.folder().address(), settings.isSleeping(), DATAGRAM_BYTES, List.of(FLOW));
+        final OrderTransport session = client.session(BenchSide.EXCHANGE, FLOW);
+        orders = new ClosedLoopRun(1, FLOW.accounts, session, SystemNanoClock.INSTANCE, client.newIdleStrategy());
+        session.begin("jmh", orders);
     }
 
     @Benchmark
     public void order()
     {
-        orders.roundTrip();
+        orders.roundTrip(1);
     }
 
     @TearDown
     public void stop()
     {
-        session.close();
+        CloseHelper.closeAll(client, cluster);
     }
 }

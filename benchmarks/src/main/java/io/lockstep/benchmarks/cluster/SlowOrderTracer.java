@@ -1,5 +1,7 @@
 package io.lockstep.benchmarks.cluster;
 
+import io.lockstep.benchmarks.load.OrderTransport;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -9,11 +11,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Runs the first orders and the light loads once on traced nodes, and prints the addresses of the orders above p99. */
 final class SlowOrderTracer
 {
+    private static final OrderFlow FLOW = OrderFlow.PLAIN;
+    /** Each takes other branches, and the first change of load deoptimises. */
+    private static final List<BenchLoad> WARM_UP = List.of(BenchLoad.MOST, BenchLoad.ONE, BenchLoad.FAST);
+
     private SlowOrderTracer()
     {
     }
@@ -22,26 +29,31 @@ final class SlowOrderTracer
         throws IOException
     {
         final FlightTrace clientTrace = new FlightTrace();
-        try (BenchSession session = new BenchSession(BenchCluster.Kind.TRACED, settings))
+        try (BenchCluster cluster = new BenchCluster(BenchCluster.Kind.TRACED, settings);
+            BenchClient client = new BenchClient(
+                cluster.folder().address(), settings.isSleeping(), settings.datagramBytes(), List.of(FLOW)))
         {
-            final BenchCluster cluster = session.cluster();
+            final OrderTransport session = client.session(BenchSide.EXCHANGE, FLOW);
             final int leaderId = cluster.leaderId();
             final Map<Long, String> processes = new HashMap<>(Map.of(ProcessHandle.current().pid(), "client"));
             BenchCluster.NODE_IDS.forEach(
-                (id) -> processes.put(cluster.pid(id), id == leaderId ? "leader" : "follower"));
+                (id) -> processes.put(cluster.pids().get(id), id == leaderId ? "leader" : "follower"));
 
-            final TracedTransport transport = new TracedTransport(session.transport());
+            final TracedTransport transport = new TracedTransport(session);
             final Map<BenchLoad, Integer> ends = new LinkedHashMap<>();
             final SchedulerSampler sampler = new SchedulerSampler(processes);
             final List<Activity> activities;
             try
             {
-                session.run(transport, BenchLoad.FIRST, durationS);
+                run(client, transport, BenchLoad.FIRST, 1);
                 ends.put(BenchLoad.FIRST, transport.dueNs.size());
-                session.warmUp(warmUpS);
+                for (int second = 0; second < warmUpS; second++)
+                {
+                    run(client, session, WARM_UP.get(second % WARM_UP.size()), 1);
+                }
                 for (final BenchLoad load : BenchLoad.LIGHT)
                 {
-                    session.run(transport, load, durationS);
+                    run(client, transport, load, durationS);
                     ends.put(load, transport.dueNs.size());
                 }
             }
@@ -50,7 +62,7 @@ final class SlowOrderTracer
                 activities = sampler.stop();
             }
 
-            final Path clientFile = cluster.keyFile().resolveSibling("client.jfr");
+            final Path clientFile = cluster.folder().resolve("client.jfr");
             clientTrace.finish(clientFile);
             final List<long[]> applied = new ArrayList<>();
             FlightTrace.read(clientFile, sampler::threadName, activities, applied);
@@ -62,6 +74,14 @@ final class SlowOrderTracer
             }
             print(new SlowOrderAnalyzer(activities), join(transport, applied), ends, out);
         }
+    }
+
+    private static void run(
+        final BenchClient client, final OrderTransport via, final BenchLoad load, final long seconds)
+    {
+        // Otherwise the client's own collections would be among the slowest orders.
+        System.gc();
+        client.run(via, new BenchCase(FLOW, load), TimeUnit.SECONDS.toNanos(seconds));
     }
 
     /** The leader applies one session's orders in the order in which they were sent. */
@@ -91,10 +111,7 @@ final class SlowOrderTracer
         int begin = 0;
         for (final Map.Entry<BenchLoad, Integer> end : ends.entrySet())
         {
-            final BenchLoad load = end.getKey();
-            // An open loop begins with an unmeasured second.
-            begin += load.isCold() ? 0 : (int)load.ratePerSecond;
-            analyzer.rows(load.text, orders.subList(begin, end.getValue())).forEach(out::println);
+            analyzer.rows(end.getKey().text, orders.subList(begin, end.getValue())).forEach(out::println);
             begin = end.getValue();
         }
     }

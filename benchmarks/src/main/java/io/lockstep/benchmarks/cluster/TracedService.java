@@ -1,10 +1,6 @@
 package io.lockstep.benchmarks.cluster;
 
-import io.aeron.ExclusivePublication;
-import io.aeron.Image;
-import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
-import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.Header;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.sbe.client.NewOrderDecoder;
@@ -12,35 +8,33 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.proof.ProofEnvelope;
 import io.lockstep.service.DeferringService;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.MutableLong;
 
 import java.nio.ByteOrder;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Times the leader's traced orders, and passes every call on to the exchange. It reads the clock on the service thread,
  * which a real node never does.
- *
- * @param lastCorrelationId of the newest traced order. The client resends after a stall, and copies are not timed.
- * @param proof a flyweight.
  */
-record TracedService(DeferringService service, MutableLong lastCorrelationId, ProofEnvelope proof)
-    implements DeferringService
+final class TracedService extends ForwardingService
 {
     /** The first character of the client order id of a traced order. */
     static final char PREFIX = 't';
 
+    private final ProofEnvelope proof = new ProofEnvelope();
+    /** Of the newest traced order. The client resends after a stall, and copies are not timed. */
+    private long lastCorrelationId = Long.MIN_VALUE;
+
     TracedService(final DeferringService service)
     {
-        this(service, new MutableLong(Long.MIN_VALUE), new ProofEnvelope());
+        super(service);
     }
 
     private boolean isFirstCopy(final DirectBuffer buffer, final int body)
     {
         final long correlationId =
             buffer.getLong(body + NewOrderDecoder.correlationIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
-        final boolean isFirst = correlationId > lastCorrelationId.get();
-        lastCorrelationId.set(Math.max(correlationId, lastCorrelationId.get()));
+        final boolean isFirst = correlationId > lastCorrelationId;
+        lastCorrelationId = Math.max(correlationId, lastCorrelationId);
         return isFirst;
     }
 
@@ -68,74 +62,5 @@ record TracedService(DeferringService service, MutableLong lastCorrelationId, Pr
             event.appendedNs = event.endNs - (SlewedClock.INSTANCE.timeNs() - timestamp);
             event.commit();
         }
-    }
-
-    @Override
-    public void onStart(final Cluster cluster, final Image snapshotImage)
-    {
-        service.onStart(cluster, snapshotImage);
-    }
-
-    @Override
-    public void onSessionOpen(final ClientSession session, final long timestamp)
-    {
-        service.onSessionOpen(session, timestamp);
-    }
-
-    @Override
-    public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason)
-    {
-        service.onSessionClose(session, timestamp, closeReason);
-    }
-
-    @Override
-    public void onTimerEvent(final long correlationId, final long timestamp)
-    {
-        service.onTimerEvent(correlationId, timestamp);
-    }
-
-    @Override
-    public void onNewLeadershipTermEvent(
-        final long termId,
-        final long position,
-        final long timestamp,
-        final long termBasePosition,
-        final int leaderId,
-        final int logSessionId,
-        final TimeUnit timeUnit,
-        final int appVersion)
-    {
-        service.onNewLeadershipTermEvent(
-            termId, position, timestamp, termBasePosition, leaderId, logSessionId, timeUnit, appVersion);
-    }
-
-    @Override
-    public void onTakeSnapshot(final ExclusivePublication snapshotPublication)
-    {
-        service.onTakeSnapshot(snapshotPublication);
-    }
-
-    @Override
-    public void onRoleChange(final Cluster.Role newRole)
-    {
-        service.onRoleChange(newRole);
-    }
-
-    @Override
-    public int doBackgroundWork(final long nowNs)
-    {
-        return service.doBackgroundWork(nowNs);
-    }
-
-    @Override
-    public boolean hasUnsentOutput()
-    {
-        return service.hasUnsentOutput();
-    }
-
-    @Override
-    public void onTerminate(final Cluster cluster)
-    {
-        service.onTerminate(cluster);
     }
 }

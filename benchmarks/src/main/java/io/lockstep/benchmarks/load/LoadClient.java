@@ -7,6 +7,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
@@ -33,6 +35,9 @@ public final class LoadClient implements Callable<Integer>
 
     @Mixin
     private final LoadOptions options = new LoadOptions();
+    @Option(names = "--in-flight", paramLabel = "N",
+        description = "Instead of a fixed rate, keep this many matching orders in flight, and print their rate.")
+    private Integer inFlight;
     @Spec
     private CommandSpec spec;
 
@@ -76,10 +81,16 @@ public final class LoadClient implements Callable<Integer>
     public Integer call() throws IOException
     {
         options.validate(spec.commandLine());
+        if (null != inFlight && (inFlight < 1 || options.isFindingMax))
+        {
+            throw new ParameterException(
+                spec.commandLine(), "--in-flight: must be 1 or more and without --find-max, not " + inFlight);
+        }
         try (LoadSession session = new LoadSession(options, progress))
         {
             session.open();
-            return options.isFindingMax ? findMax(session) : runOnce(session);
+            return null != inFlight ? runClosedLoop(session) :
+                options.isFindingMax ? findMax(session) : runOnce(session);
         }
     }
 
@@ -88,6 +99,21 @@ public final class LoadClient implements Callable<Integer>
         final LoadSession.Outcome outcome = session.run(options.rate);
         outcome.lines().print(out);
         return outcome.voidReasons().isEmpty() ? VALID : VOID;
+    }
+
+    private int runClosedLoop(final LoadSession session)
+    {
+        final BenchResult result = session.runClosedLoop(inFlight);
+        new ResultCollector()
+            .add("transport", options.transport.name())
+            .add("in_flight", inFlight)
+            .add("rate_per_s", Math.round(result.ratePerSecond()))
+            .add("ack_p50_us", result.micros(50))
+            .add("ack_p99_us", result.micros(99))
+            .add("lost", result.lost())
+            .add("result", 0 == result.lost() ? "valid" : "void")
+            .print(out);
+        return 0 == result.lost() ? VALID : VOID;
     }
 
     private int findMax(final LoadSession session)

@@ -30,6 +30,8 @@ public final class LoadSession implements AutoCloseable
     private static final long ROW_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int BASE_36 = 36;
+    /** The orders a second for which a closed loop is funded. */
+    private static final long HIGHEST_RATE = 1_000_000;
 
     /**
      * The outcome of one run.
@@ -98,7 +100,7 @@ public final class LoadSession implements AutoCloseable
         {
             setup = new SbeSetup(options.clientContext(), options.firstAccountId, options.accounts);
             setup.create();
-            transport = new SbeTransport(options.clientContext(), options.firstAccountId);
+            transport = new SbeTransport(options.clientContext(), new PlainOrderSender(options.firstAccountId));
         }
         else
         {
@@ -142,7 +144,7 @@ public final class LoadSession implements AutoCloseable
      */
     public Outcome run(final long ratePerSecond) throws IOException
     {
-        final String runId = "ld" + Long.toString(startMs, BASE_36) + '.' + ++runCount;
+        final String runId = nextRunId();
         final LoadPlan plan = options.plan(runId, ratePerSecond);
         setup.fund(runId, plan.orders());
         progress.println("running " + runId + ": " + ratePerSecond + " orders/s over " + options.transport + " for " +
@@ -204,6 +206,25 @@ public final class LoadSession implements AutoCloseable
         return new Outcome(
             lines, voidReasons, rejectCount, catchUpNs, result.ack, result.trade,
             null == readers ? null : readers.ages());
+    }
+
+    /** Funds the accounts, and keeps a number of orders in flight through the warm-up and the measured time. */
+    BenchResult runClosedLoop(final int inFlight)
+    {
+        setup.fund(nextRunId(), HIGHEST_RATE * (options.warmUpS + options.durationS));
+        BenchResult result = null;
+        for (final long seconds : List.of(options.warmUpS, options.durationS))
+        {
+            result = new ClosedLoopRun(
+                inFlight, options.accounts, transport, SystemNanoClock.INSTANCE, options.idleStrategy())
+                .run(nextRunId(), TimeUnit.SECONDS.toNanos(seconds), options.answerTimeoutNs());
+        }
+        return result;
+    }
+
+    private String nextRunId()
+    {
+        return "ld" + Long.toString(startMs, BASE_36) + '.' + ++runCount;
     }
 
     /**

@@ -2,31 +2,33 @@ package io.lockstep.benchmarks.load;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.NoOpListener;
-import io.lockstep.client.OrderRequest;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
-import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
-import io.lockstep.sbe.common.TimeInForce;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Sends the load's orders over one SBE session. Unsolicited reports, such as fills of resting orders, are ignored. */
 public final class SbeTransport extends NoOpListener implements OrderTransport
 {
     private final Long2ObjectHashMap<ScheduledCommand> commands = new Long2ObjectHashMap<>();
-    private final OrderRequest request = new OrderRequest();
-    private final long firstAccountId;
     private final ExchangeClient client;
+    private OrderSender sender;
     private CommandOutcomeListener listener;
     private String runId;
 
     /** Opens the session, and blocks until it is connected. This constructor sets the context's listener. */
-    public SbeTransport(final ExchangeClient.Context context, final long firstAccountId)
+    public SbeTransport(final ExchangeClient.Context context, final OrderSender sender)
     {
-        this.firstAccountId = firstAccountId;
+        this.sender = sender;
         this.client = ExchangeClient.connect(context.listener(this));
+    }
+
+    /** Changes the orders of the next runs. */
+    public void sender(final OrderSender newSender)
+    {
+        sender = newSender;
     }
 
     public boolean hasProofOfSender()
@@ -45,26 +47,7 @@ public final class SbeTransport extends NoOpListener implements OrderTransport
     @Override
     public boolean send(final ScheduledCommand command)
     {
-        final long accountId = firstAccountId + command.accountIndex;
-        final String clientOrderId = LoadPlan.clientOrderId(runId, command.sequence);
-        final long correlationId;
-        if (OrderKind.CANCEL == command.kind)
-        {
-            correlationId = client.cancelOrder(
-                accountId, LoadInstrument.INSTRUMENT_ID, ExchangeClient.NULL_ID, clientOrderId);
-        }
-        else
-        {
-            correlationId = client.newOrder(request.reset()
-                .accountId(accountId)
-                .instrumentId(LoadInstrument.INSTRUMENT_ID)
-                .side(command.side)
-                .orderType(OrderType.LIMIT)
-                .timeInForce(TimeInForce.GTC)
-                .price(command.price)
-                .quantity(LoadInstrument.QUANTITY)
-                .clientOrderId(clientOrderId));
-        }
+        final long correlationId = sender.send(client, runId, command);
         if (correlationId < 0)
         {
             return false;

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -41,6 +42,7 @@ import java.util.concurrent.Callable;
         "sweep        one order that fills 100,000 resting orders",
         "capacity     10 million orders and 1 million accounts in 4 GiB",
         "profile      the core's hottest methods",
+        "instructions the instructions of a command, by kind and by method; needs Linux on x86-64, and cc",
         "",
         "Results are stored in one CSV file by Java version and part, and a new measurement replaces the old one. " +
             "The table and the plot show all stored results.",
@@ -52,7 +54,8 @@ public final class BenchCore implements Callable<Integer>
     /** The selectable parts of the benchmark. */
     enum Part
     {
-        BALANCES, THROUGHPUT, BOOKS, JOURNAL, PIPELINE, LATENCY, DEPTH, DISTANCE, INSTRUMENTS, SWEEP, CAPACITY, PROFILE;
+        BALANCES, THROUGHPUT, BOOKS, JOURNAL, PIPELINE, LATENCY, DEPTH, DISTANCE, INSTRUMENTS, SWEEP, CAPACITY, PROFILE,
+        INSTRUCTIONS;
 
         /** Returns the part's name in the results file. */
         String key()
@@ -62,8 +65,8 @@ public final class BenchCore implements Callable<Integer>
     }
 
     @Option(names = "--part", paramLabel = "PART", split = ",", description =
-        "Parts to run: ${COMPLETION-CANDIDATES}; default all.")
-    private List<Part> parts = List.of(Part.values());
+        "Parts to run: ${COMPLETION-CANDIDATES}; default all but the last.")
+    private List<Part> parts = List.copyOf(EnumSet.range(Part.BALANCES, Part.PROFILE));
 
     @Option(names = "--stream", paramLabel = "NAME", split = ",", description = "Run only these streams.")
     private List<String> only = List.of();
@@ -197,6 +200,7 @@ public final class BenchCore implements Callable<Integer>
             {
                 case BALANCES -> measurements.balances(name, stream, work.resolve("balances.csv"));
                 case PROFILE -> measurements.profile(name, stream, work.resolve(stream + ".jfr"));
+                case INSTRUCTIONS -> measurements.count(name, stream, enginesOf(part));
                 case LATENCY ->
                     measurements.interleave(name, stream, RunTimer.LATENCY, Engine.CORE, Engine.EXCHANGE_CORE);
                 default -> measurements.interleave(name, stream, RunTimer.RUN, enginesOf(part));

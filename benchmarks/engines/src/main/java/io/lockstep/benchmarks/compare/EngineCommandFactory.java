@@ -81,7 +81,13 @@ final class EngineCommandFactory
         {
             return lockstep(baseline.classpath(), heap, more, CoreWorker.class.getName(), arguments);
         }
-        return engine.isOurs ? ours(heap, more, CoreWorker.class.getName(), arguments) : exchangeCore(heap, arguments);
+        if (engine.isOurs)
+        {
+            return ours(heap, more, CoreWorker.class.getName(), arguments);
+        }
+        final List<String> command = exchangeCore(heap, arguments);
+        command.addAll(1, more);
+        return command;
     }
 
     private List<String> base(final String heap)

@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.compare;
 
+import io.lockstep.benchmarks.count.InstructionCounter;
 import io.lockstep.benchmarks.replay.CapacityRun;
 import io.lockstep.benchmarks.replay.Replay;
 import io.lockstep.benchmarks.replay.RunTimer;
@@ -73,33 +74,54 @@ final class MeasurementRunner
         progress.println(part + ": " + stream);
         final Path file = streams.file(stream);
         final List<Results.Row> rows = new ArrayList<>();
-        final List<EngineProcess> processes = new ArrayList<>();
+        final List<WorkerProcess> processes = new ArrayList<>();
         try
         {
             for (final Engine engine : engines)
             {
                 // Start them sequentially, because loading a stream keeps two processor cores busy.
-                processes.add(new EngineProcess(engine, java.worker(engine, heap(stream), file, List.of())));
+                processes.add(new WorkerProcess(engine.key(), java.worker(engine, heap(stream), file, List.of())));
             }
             for (int round = 1 - warmUpCount; round <= roundCount; round++)
             {
-                for (final EngineProcess process : processes)
+                for (final WorkerProcess process : processes)
                 {
                     final Map<String, String> values = process.ask(what);
                     if (round > 0)
                     {
-                        Results.add(rows, feature, part, stream, process.engine().key(), round, values);
-                        progress.println("  " + round + " " + process.engine().key() + " " + values);
+                        Results.add(rows, feature, part, stream, process.name(), round, values);
+                        progress.println("  " + round + " " + process.name() + " " + values);
                     }
                 }
             }
         }
         finally
         {
-            processes.forEach(EngineProcess::close);
+            processes.forEach(WorkerProcess::close);
         }
         Results.add(rows, feature, part, stream, "", 0, Map.of("load_average", String.format(
             Locale.ROOT, "%.1f", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage())));
+        results.replace(rows);
+    }
+
+    /** Counts the instructions of each engine over a stream. One round is enough, because other load changes none. */
+    void count(final String part, final String stream, final Engine... engines) throws IOException
+    {
+        InstructionCounter.requirePlatform();
+        final List<Results.Row> rows = new ArrayList<>();
+        for (final Engine engine : engines)
+        {
+            progress.println(part + ": " + stream + ", " + engine.key());
+            try (WorkerProcess process = new WorkerProcess(
+                engine.key(), java.worker(engine, heap(stream), streams.file(stream), InstructionCounter.JVM_OPTIONS)))
+            {
+                for (int round = 0; round < warmUpCount; round++)
+                {
+                    process.ask(RunTimer.RUN);
+                }
+                Results.add(rows, feature, part, stream, engine.key(), 1, process.ask(RunTimer.COUNT));
+            }
+        }
         results.replace(rows);
     }
 
@@ -146,7 +168,7 @@ final class MeasurementRunner
     /** Profiles Lockstep's core with Flight Recorder, writing the recording to {@code samples}. */
     void profile(final String part, final String stream, final Path samples) throws IOException
     {
-        try (EngineProcess process = new EngineProcess(Engine.CORE, java.worker(
+        try (WorkerProcess process = new WorkerProcess(Engine.CORE.key(), java.worker(
             Engine.CORE, heap(stream), streams.file(stream), List.of(
                 "-XX:+UnlockDiagnosticVMOptions", "-XX:+DebugNonSafepoints",
                 "-XX:StartFlightRecording=filename=" + samples + ",settings=profile"))))

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Runs a child process to completion. Stateless. */
-final class ProcessRunner
+public final class ProcessRunner
 {
     private ProcessRunner()
     {
@@ -15,7 +15,7 @@ final class ProcessRunner
      *
      * @throws IOException if the exit code is not 0.
      */
-    static List<String> run(final List<String> command) throws IOException
+    public static List<String> run(final List<String> command) throws IOException
     {
         final Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (var out = process.inputReader())

@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 /**
  * Renders all stored results as a Markdown table and an SVG plot. A figure is the median over rounds. A ratio is the
- * median of the per-round ratios, with their minimum and maximum.
+ * median of the per-round ratios, with its 95 % interval.
  */
 final class Report
 {
@@ -62,12 +62,17 @@ final class Report
             rows(java, Part.THROUGHPUT, ", no prefetch", "cpu_ns", Engine.CORE_ONE_BY_ONE, Engine.EXCHANGE_CORE, table);
             rows(java, Part.THROUGHPUT, ", random ids", "cpu_ns", Engine.CORE_RANDOM_IDS, Engine.EXCHANGE_CORE, table);
             rows(java, Part.THROUGHPUT, ", baseline", "cpu_ns", Engine.BASELINE, Engine.EXCHANGE_CORE, table);
+            rows(java, Part.THROUGHPUT, ", beside the baseline instead", "cpu_ns",
+                Engine.CORE, Engine.BASELINE, table);
             rows(java, Part.BOOKS, ", events disabled", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
             rows(java, Part.JOURNAL, ", on disk", "wall_ns",
                 Engine.CORE_RECORDED, Engine.EXCHANGE_CORE_JOURNAL, table);
             rows(java, Part.PIPELINE, ", their threads", "wall_ns", Engine.CORE, Engine.EXCHANGE_CORE_PIPELINE, table);
             rows(java, Part.SWEEP, "", "cpu_ns", Engine.CORE, Engine.EXCHANGE_CORE, table);
             rows(java, Part.SWEEP, ", events disabled", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
+            rows(java, Part.INSTRUCTIONS, ", instructions", "instructions", Engine.CORE, Engine.EXCHANGE_CORE, table);
+            KINDS.forEach((kind, name) -> rows(java, Part.INSTRUCTIONS, ", " + name + ", instructions",
+                kind + ".instructions", Engine.CORE, Engine.EXCHANGE_CORE, table));
             serviceTimes(java, table);
             for (final String name : results.values(java, Part.CAPACITY.key(), "", "", "heap_used_mb.changes"))
             {
@@ -110,7 +115,7 @@ final class Report
                 final RoundValues ratio = RoundValues.of(our).ratioOf(RoundValues.of(their));
                 table.append(String.format(Locale.ROOT, "| %s%s | %,.0f | %,.0f | %s |%n",
                     stream, suffix, RoundValues.of(our).median(), RoundValues.of(their).median(),
-                    ratio.withSpread()));
+                    ratio.withInterval()));
             }
         }
     }

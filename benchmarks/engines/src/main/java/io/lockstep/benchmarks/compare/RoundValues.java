@@ -7,9 +7,11 @@ import java.util.Locale;
 /** The values of one measurement, one per round and at least one. Immutable. */
 public final class RoundValues
 {
-    private static final double TOLERANCE = 1.1;
+    /** Half of the loss that must be found, so that noise rarely moves a result to the wrong side. */
+    private static final double TOLERANCE = 1.05;
     /** Noise alone exceeds this many standard errors in under 1 % of the runs with five rounds. */
     private static final double STANDARD_ERRORS = 4;
+    private static final double INTERVAL_TAIL = 0.025;
 
     private final double[] values;
 
@@ -35,7 +37,7 @@ public final class RoundValues
     }
 
     /**
-     * Whether these values are over 10 % above the other's on average, and beyond the noise. This is a paired t-test
+     * Whether these values are over 5 % above the other's on average, and beyond the noise. This is a paired t-test
      * of the rounds' log ratios, so more rounds detect a smaller or less steady loss. It needs at least two rounds.
      */
     public boolean isClearlyAbove(final RoundValues other)
@@ -46,10 +48,32 @@ public final class RoundValues
         return mean > Math.log(TOLERANCE) && mean > STANDARD_ERRORS * Math.sqrt(variance / logs.length);
     }
 
-    /** The median in bold, then the minimum and the maximum. */
-    public String withSpread()
+    /**
+     * The median in bold, and its 95 % interval. That lies between two of the sorted values, whatever their
+     * distribution. Fewer than six values cannot give 95 %, and the brackets then hold the minimum and the maximum.
+     */
+    public String withInterval()
     {
-        return String.format(Locale.ROOT, "**%.2f** (%.2f–%.2f)", median(), min(), max());
+        final double[] sorted = values.clone();
+        Arrays.sort(sorted);
+        final int outside = countOutsideInterval(sorted.length);
+        return String.format(Locale.ROOT, 1 == sorted.length ? "**%.2f**" : "**%.2f** (%.2f–%.2f)",
+            median(), sorted[outside], sorted[sorted.length - 1 - outside]);
+    }
+
+    /** Each value is below the true median with a chance of a half, so their number is binomial. */
+    private static int countOutsideInterval(final int count)
+    {
+        double logChance = -count * Math.log(2);
+        double tail = Math.exp(logChance);
+        int below = 0;
+        while (tail <= INTERVAL_TAIL)
+        {
+            below++;
+            logChance += Math.log((count - below + 1.0) / below);
+            tail += Math.exp(logChance);
+        }
+        return Math.max(0, below - 1);
     }
 
     public double median()
@@ -59,12 +83,12 @@ public final class RoundValues
         return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
-    double min()
+    public double min()
     {
         return Arrays.stream(values).min().orElseThrow();
     }
 
-    double max()
+    public double max()
     {
         return Arrays.stream(values).max().orElseThrow();
     }

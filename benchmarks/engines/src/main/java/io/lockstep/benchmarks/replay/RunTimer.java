@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Times an engine, each run over fresh state. The request is {@value #RUN} or {@value #LATENCY}, and the response is a
- * line of space-separated {@code name=value} pairs. Single-threaded.
+ * Times an engine, each run over fresh state. The request is {@value #RUN}, {@value #LATENCY} or {@value #COUNT},
+ * and the response is a line of space-separated {@code name=value} pairs. Single-threaded.
  */
 public final class RunTimer implements UnaryOperator<String>
 {
@@ -21,6 +21,8 @@ public final class RunTimer implements UnaryOperator<String>
     public static final String RUN = "run";
     /** Requests service times by kind of command. Each includes the overhead of two clock reads. */
     public static final String LATENCY = "latency";
+    /** Requests the instructions per command, of the mix and by kind. Timed runs must have warmed the engine. */
+    public static final String COUNT = "count";
 
     /** Allocation is measured over the last fifth of a run, when the tables have stopped growing. */
     private static final int STEADY_SHARE = 5;
@@ -51,6 +53,10 @@ public final class RunTimer implements UnaryOperator<String>
         if (LATENCY.equals(what))
         {
             latency();
+        }
+        else if (COUNT.equals(what))
+        {
+            new RunCounter(timed).count().forEach((name, value) -> add(name, decimal(value)));
         }
         else
         {

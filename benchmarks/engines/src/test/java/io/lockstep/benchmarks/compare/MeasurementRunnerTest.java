@@ -123,7 +123,7 @@ class MeasurementRunnerTest
 
         final String text = Files.readString(page);
         assertTrue(text.startsWith("Before.\n") && text.endsWith("After.\n"), text);
-        assertTrue(text.contains("| single-1m | 50 | 25 | **0.50** (0.50–0.50) |\n"), text);
+        assertTrue(text.contains("| single-1m | 50 | 25 | **0.50** |\n"), text);
         assertTrue(!text.contains("2.25"), text);
         assertTrue(text.contains("| single-1m, move, p50 / p99 / p99.9 | 1,200 | 1,100 | |\n"), text);
         final String svg = Files.readString(folder.resolve("performance/core.svg"));

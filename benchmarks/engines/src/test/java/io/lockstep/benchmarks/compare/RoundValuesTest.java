@@ -11,9 +11,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class RoundValuesTest
 {
+    /** The ranks are those of the published tables of the sign test. */
+    @ParameterizedTest
+    @CsvSource({"2, 1, 2", "6, 1, 6", "8, 1, 8", "9, 2, 8", "20, 6, 15", "100, 40, 61", "2000, 956, 1045"})
+    void shouldGiveTheIntervalOfTheMedian(final int count, final int low, final int high)
+    {
+        final double[] ranks = new double[count];
+        Arrays.setAll(ranks, (index) -> count - index);
+        assertEquals("(" + low + ".00–" + high + ".00)", new RoundValues(ranks).withInterval().split(" ")[1]);
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "1.05 1.05 1.05 1.05 1.05, 3, false",
+        "1.04 1.04 1.04 1.04 1.04, 3, false",
+        "1.10 1.00 1.20 1.05 1.12, 4, true",
         "1.30 1.25 1.08 1.35 1.28, 1, true",
         "1.60 0.95 1.40 1.05 1.45, 1, false",
         "1.60 0.95 1.40 1.05 1.45, 3, true",

@@ -36,19 +36,10 @@ public final class ToolCommandFactory
         return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.cluster.ClusterBench", arguments);
     }
 
-    /**
-     * Like {@link #cluster}, but on few cores all JVMs keep to C1, as the nodes of {@code up} do there. C1 is done
-     * within seconds, so the rounds can be short.
-     */
-    public static List<String> clusterAsUp(final SourceTree sources, final List<String> arguments)
+    /** Runs the benchmark that compares whole exchanges, as {@code up} starts them in this checkout and another. */
+    public static List<String> exchanges(final SourceTree sources, final List<String> arguments)
     {
-        final List<String> command = cluster(sources, arguments);
-        if (JvmCommandBuilder.hasFewCores())
-        {
-            command.add(1, JvmCommandBuilder.C1_ONLY);
-            command.addAll(List.of("--warm-up=3", "--duration=2"));
-        }
-        return command;
+        return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.exchange.ExchangeComparison", arguments);
     }
 
     /** Runs the JMH latency benchmarks. */

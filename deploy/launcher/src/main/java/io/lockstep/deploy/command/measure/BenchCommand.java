@@ -233,11 +233,15 @@ public final class BenchCommand extends BaseCommand
     @Command(name = "isolation", description = "Measure one user's latency while another floods the gateway.")
     static final class Isolation extends Forwarder
     {
+        /** For {@code bench regression}, which starts the exchanges itself. */
+        @Option(names = "--running", hidden = true)
+        private boolean isOnRunning;
+
         @Override
         public Integer call()
         {
-            // Always a temporary exchange, because the flood would disturb the users of a running one.
-            return asksForHelp() ?
+            // A temporary exchange, because the flood would disturb the users of a running one.
+            return asksForHelp() || isOnRunning ?
                 run(new ExchangeParts(SourceTree.find(), bench.instance()).isolationBenchCommand(arguments)) :
                 runOnOwn("isolation", NODES_AND_GATEWAY, AS_IT_IS, (parts) -> parts.isolationBenchCommand(arguments));
         }

@@ -2,57 +2,109 @@ package io.lockstep.deploy.command.measure;
 
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
+import io.lockstep.deploy.process.LauncherScript;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** Runs the headline benchmarks with a baseline, and fails if one of them does. */
 @Command(
     name = "regression",
-    description = "Compare this checkout with another, such as the last release, in interleaved rounds: the core's " +
-        "throughput, then the cluster with durable and backoff, and with fast and yield. The exit code is 1 if a " +
-        "headline figure is over 10 %% worse, beyond the noise. It takes 15 to 30 minutes.")
+    sortOptions = false,
+    description = {
+        "Compare this checkout with another, such as the last release, in pairs of rounds or slices. The exit code " +
+            "is 1 if a headline figure is over 5 %% worse beyond the noise, or a count is over 3 %% higher.",
+        "",
+        "counts     instructions and bytes of one order; needs Linux on x86-64, and cc",
+        "core       the core's time on each stream",
+        "cluster    latency, rate and processor time of three durable nodes",
+        "stores     up with its stores, at 1,000 orders/s",
+        "gateway    the rate over HTTP and over FIX",
+        "isolation  another user's p99 beside the largest order",
+        ""})
 final class RegressionBench implements Callable<Integer>
 {
+    /** The benchmarks that take a baseline. */
+    enum Part
+    {
+        COUNTS, CORE, CLUSTER, STORES, GATEWAY, ISOLATION;
+
+        @Override
+        public String toString()
+        {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private static final int MIN_ROUNDS = 5;
+    /** A round of the core takes a second, so it can have many, and it needs them to show a loss of 10 %. */
+    private static final int CORE_ROUNDS_PER_ROUND = 5;
+    private static final int CLUSTER_SECONDS_PER_ROUND = 2;
+
     @Parameters(paramLabel = "DIR", description = "The other checkout, built with mvn -DskipTests package.")
     private Path baseline;
 
-    @Option(names = "--rounds", defaultValue = "5", paramLabel = "N",
-        description = "Rounds of each benchmark, at least 5 (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--part", paramLabel = "PART", split = ",", defaultValue = "counts,core,cluster",
+        description = "Parts to run; each takes 2 to 6 minutes (default: ${DEFAULT-VALUE}).")
+    private List<Part> parts;
+
+    @Option(names = "--rounds", defaultValue = "6", paramLabel = "N",
+        description = "Rounds of each timed benchmark, at least 5. For each the core runs five times, and the " +
+            "cluster eight slices (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean isHelp;
 
+    @Spec
+    private CommandSpec spec;
+
     @Override
     public Integer call()
     {
-        final SourceTree sources = SourceTree.find();
-        // A folder of its own keeps these rounds out of the results that bench core --publish writes.
-        final String work = "--work=" + sources.benchFolder().resolve("regression");
-        int worst = 0;
-        for (final List<String> command : List.of(
-            ToolCommandFactory.comparison(sources, arguments("--part=throughput", work)),
-            ToolCommandFactory.clusterAsUp(sources, arguments("--profile=durable", "--idle=backoff")),
-            ToolCommandFactory.clusterAsUp(sources, arguments("--profile=fast", "--idle=yield"))))
+        if (rounds < MIN_ROUNDS)
         {
-            // A regression does not hide the later benchmarks, but a usage error would only repeat.
-            if (worst < CommandLine.ExitCode.USAGE)
-            {
-                worst = Math.max(worst, BenchCommand.run(command));
-            }
+            throw new ParameterException(
+                spec.commandLine(), "--rounds: must be at least " + MIN_ROUNDS + ", not " + rounds);
+        }
+        int worst = 0;
+        // A regression does not hide the later benchmarks, but a usage error would only repeat.
+        for (int i = 0; i < parts.size() && worst < CommandLine.ExitCode.USAGE; i++)
+        {
+            worst = Math.max(worst, BenchCommand.run(command(parts.get(i), SourceTree.find())));
         }
         return worst;
     }
 
+    private List<String> command(final Part part, final SourceTree sources)
+    {
+        // A folder of its own keeps these rounds out of the results that bench core --publish writes.
+        final String work = "--work=" + sources.benchFolder().resolve("regression");
+        return switch (part)
+        {
+            case COUNTS -> ToolCommandFactory.cluster(sources, arguments("--counts"));
+            case CORE -> ToolCommandFactory.comparison(
+                sources, arguments("--part=throughput", "--rounds=" + CORE_ROUNDS_PER_ROUND * rounds, work));
+            case CLUSTER -> ToolCommandFactory.cluster(sources, arguments(
+                "--profile=durable", "--idle=backoff", "--no-echo", "--load=1,1000/s,10000/s,512,4096",
+                "--duration=" + CLUSTER_SECONDS_PER_ROUND * rounds));
+            default -> ToolCommandFactory.exchanges(sources,
+                arguments("--part=" + part, "--rounds=" + rounds, "--launcher=" + LauncherScript.program(), work));
+        };
+    }
+
     private List<String> arguments(final String... own)
     {
-        return Stream.concat(Stream.of("--baseline=" + baseline, "--rounds=" + rounds), Stream.of(own)).toList();
+        return Stream.concat(Stream.of("--baseline=" + baseline), Stream.of(own)).toList();
     }
 }

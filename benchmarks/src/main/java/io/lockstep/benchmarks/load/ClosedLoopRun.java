@@ -1,9 +1,5 @@
-package io.lockstep.benchmarks.cluster;
+package io.lockstep.benchmarks.load;
 
-import io.lockstep.benchmarks.load.CommandOutcomeListener;
-import io.lockstep.benchmarks.load.OrderMixGenerator;
-import io.lockstep.benchmarks.load.OrderTransport;
-import io.lockstep.benchmarks.load.ScheduledCommand;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
@@ -14,7 +10,7 @@ import java.util.ArrayDeque;
  * A closed-loop run: keeps a fixed number of orders in flight, and sends the next when one is answered. It measures the
  * latency of a single order, or peak throughput. Single-threaded; use one instance per run.
  */
-final class ClosedLoopRun implements CommandOutcomeListener
+public final class ClosedLoopRun implements CommandOutcomeListener
 {
     private final Histogram latencies = new Histogram(3);
     private final ArrayDeque<ScheduledCommand> free = new ArrayDeque<>();
@@ -32,7 +28,7 @@ final class ClosedLoopRun implements CommandOutcomeListener
      * @param limit number of orders in flight.
      * @param accounts number of accounts that trade.
      */
-    ClosedLoopRun(
+    public ClosedLoopRun(
         final int limit,
         final int accounts,
         final OrderTransport transport,
@@ -52,30 +48,50 @@ final class ClosedLoopRun implements CommandOutcomeListener
      * @param runId prefix of the client order ids.
      * @param answerTimeoutNs after which unanswered orders count as lost.
      */
-    BenchResult run(final String runId, final long durationNs, final long answerTimeoutNs)
+    public BenchResult run(final String runId, final long durationNs, final long answerTimeoutNs)
     {
         final long resendsBefore = transport.resendCount();
         transport.begin(runId, this);
         final long startNs = clock.nanoTime();
         long nowNs = startNs;
-        while (nowNs - startNs < durationNs || inFlight > 0 && nowNs - startNs < durationNs + answerTimeoutNs)
+        while ((isSending(nowNs - startNs, durationNs) || inFlight > 0) &&
+            nowNs - startNs < durationNs + answerTimeoutNs)
         {
             int workCount = 0;
-            while (inFlight < limit && nowNs - startNs < durationNs && send(nowNs))
+            while (inFlight < limit && isSending(nowNs - startNs, durationNs))
             {
+                send(nowNs);
                 workCount++;
             }
             idle.idle(workCount + transport.poll());
             nowNs = clock.nanoTime();
         }
         return new BenchResult(
-            latencies, answered * 1e9 / (nowNs - startNs), lost + inFlight, transport.resendCount() - resendsBefore);
+            latencies, answered * 1e9 / (nowNs - startNs), lost + inFlight + transport.resendCount() - resendsBefore);
     }
 
-    /** Sends one order, and waits for its last response. The transport must have begun a run with this listener. */
-    void roundTrip()
+    /** A run ends with a whole pair, so that the next one finds an empty book. */
+    private boolean isSending(final long elapsedNs, final long durationNs)
     {
-        send(clock.nanoTime());
+        return elapsedNs < durationNs || 1 == (sequence & 1);
+    }
+
+    /**
+     * Sends the limit of orders, and waits for their last responses. The transport must have begun a run with this
+     * listener.
+     *
+     * @param gathered the orders between two polls.
+     */
+    public void roundTrip(final int gathered)
+    {
+        for (int sent = 1; sent <= limit; sent++)
+        {
+            send(clock.nanoTime());
+            if (0 == sent % gathered)
+            {
+                transport.poll();
+            }
+        }
         while (inFlight > 0)
         {
             idle.idle(transport.poll());
@@ -86,7 +102,7 @@ final class ClosedLoopRun implements CommandOutcomeListener
         }
     }
 
-    private boolean send(final long nowNs)
+    private void send(final long nowNs)
     {
         final ScheduledCommand command = free.isEmpty() ? new ScheduledCommand() : free.pop();
         command.isAccepted = false;
@@ -103,7 +119,6 @@ final class ClosedLoopRun implements CommandOutcomeListener
         }
         sequence++;
         inFlight++;
-        return true;
     }
 
     @Override

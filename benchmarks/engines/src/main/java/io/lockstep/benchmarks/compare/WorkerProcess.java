@@ -11,25 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A child process that runs a {@link EngineRequestLoop} and idles between requests. Single-threaded. */
-final class EngineProcess implements AutoCloseable
+/** A child process that answers lines, as a {@link EngineRequestLoop} does. Single-threaded. */
+public final class WorkerProcess implements AutoCloseable
 {
     private static final long END_TIMEOUT_S = 30;
 
-    private final Engine engine;
+    private final String name;
     private final Process process;
     private final PrintStream in;
     private final BufferedReader out;
 
     /**
-     * Starts the process, and blocks until the engine has loaded its stream. Lockstep's core also verifies the stream's
-     * expected results first. The child inherits standard error.
+     * Starts the process, and blocks until it is ready. The child inherits standard error.
      *
      * @throws IOException if the process cannot be started, or exits.
      */
-    EngineProcess(final Engine engine, final List<String> command) throws IOException
+    public WorkerProcess(final String name, final List<String> command) throws IOException
     {
-        this.engine = engine;
+        this.name = name;
         process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         in = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         out = process.inputReader(StandardCharsets.UTF_8);
@@ -39,9 +38,14 @@ final class EngineProcess implements AutoCloseable
         }
     }
 
-    Engine engine()
+    String name()
     {
-        return engine;
+        return name;
+    }
+
+    public long pid()
+    {
+        return process.pid();
     }
 
     private String readLine() throws IOException
@@ -49,7 +53,7 @@ final class EngineProcess implements AutoCloseable
         final String line = out.readLine();
         if (null == line)
         {
-            throw new IOException(engine.key() + " exited; see its standard error");
+            throw new IOException(name + " exited; see its standard error");
         }
         return line;
     }
@@ -62,8 +66,14 @@ final class EngineProcess implements AutoCloseable
      */
     Map<String, String> ask(final String what) throws IOException
     {
-        in.println(what);
-        return RunTimer.parse(readLine());
+        return RunTimer.parse(request(what));
+    }
+
+    /** @throws IOException if the process exits instead of answering. */
+    public String request(final String line) throws IOException
+    {
+        in.println(line);
+        return readLine();
     }
 
     @Override

@@ -1,0 +1,132 @@
+package io.lockstep.benchmarks.cluster;
+
+import io.aeron.driver.Configuration;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.lockstep.benchmarks.load.BenchResult;
+import io.lockstep.benchmarks.load.ClosedLoopRun;
+import io.lockstep.benchmarks.load.LoadPlan;
+import io.lockstep.benchmarks.load.LoadResult;
+import io.lockstep.benchmarks.load.LoadRun;
+import io.lockstep.benchmarks.load.OrderEventListener;
+import io.lockstep.benchmarks.load.OrderSender;
+import io.lockstep.benchmarks.load.OrderTransport;
+import io.lockstep.benchmarks.load.SbeTransport;
+import io.lockstep.client.ExchangeClient;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SystemEpochNanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.YieldingIdleStrategy;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sets up a new cluster's market and accounts, and runs loads on it. It uses only released methods of the SBE client,
+ * so it also runs on a baseline's classes.
+ */
+final class BenchClient implements AutoCloseable
+{
+    private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Map<OrderFlow, OrderSender> senders = new EnumMap<>(OrderFlow.class);
+    private final ClusterAddress address;
+    private final boolean isSleeping;
+    /** Null while threads sleep. Each session then embeds a driver, as it does by default. */
+    private final MediaDriver driver;
+    private SbeTransport transport;
+    private BenchSide side;
+    private long runCount;
+
+    /** @param isSleeping false if the threads yield instead. */
+    BenchClient(
+        final ClusterAddress address, final boolean isSleeping, final int datagramBytes, final List<OrderFlow> flows)
+    {
+        this.address = address;
+        this.isSleeping = isSleeping;
+        System.setProperty(Configuration.MTU_LENGTH_PROP_NAME, Integer.toString(datagramBytes));
+        driver = isSleeping ? null : MediaDriver.launchEmbedded(new MediaDriver.Context()
+            .dirDeleteOnShutdown(true)
+            .threadingMode(ThreadingMode.SHARED)
+            .sharedIdleStrategy(newIdleStrategy()));
+        try
+        {
+            OrderFlow.setUp(flows, this::context);
+        }
+        catch (final RuntimeException ex)
+        {
+            close();
+            throw ex;
+        }
+        flows.forEach((flow) -> senders.put(flow, flow.newSender(SystemEpochNanoClock.INSTANCE)));
+    }
+
+    /** Returns an idle strategy for one of the client's threads. */
+    IdleStrategy newIdleStrategy()
+    {
+        return isSleeping ?
+            new BackoffIdleStrategy(10, 1, TimeUnit.MICROSECONDS.toNanos(50), TimeUnit.MICROSECONDS.toNanos(250)) :
+            YieldingIdleStrategy.INSTANCE;
+    }
+
+    private ExchangeClient.Context context()
+    {
+        return address.newContext()
+            .aeronDirectoryName(null == driver ? null : driver.aeronDirectoryName())
+            .replyTimeoutNs(ANSWER_TIMEOUT_NS);
+    }
+
+    /** Returns the session of a side, which sends a flow's orders. It replaces the session of another side. */
+    OrderTransport session(final BenchSide newSide, final OrderFlow flow)
+    {
+        if (newSide != side)
+        {
+            CloseHelper.close(transport);
+            side = newSide;
+            transport = new SbeTransport(side.configure(context()), senders.get(flow));
+            if (BenchSide.BASELINE != side && side.hasProof() != transport.hasProofOfSender())
+            {
+                throw new IllegalStateException("the cluster did not offer proof of sender");
+            }
+        }
+        transport.sender(senders.get(flow));
+        return transport;
+    }
+
+    /** Keeps the session alive between runs. */
+    void keepAlive()
+    {
+        if (null != transport)
+        {
+            transport.poll();
+        }
+    }
+
+    /** @param via this client's session, or a wrapper of it. */
+    BenchResult run(final OrderTransport via, final BenchCase slice, final long durationNs)
+    {
+        final String runId = "r" + ++runCount;
+        final int accounts = slice.flow().accounts;
+        if (slice.load().isClosedLoop())
+        {
+            return new ClosedLoopRun(slice.load().inFlight, accounts, via, SystemNanoClock.INSTANCE, newIdleStrategy())
+                .run(runId, durationNs, ANSWER_TIMEOUT_NS);
+        }
+        final LoadPlan plan =
+            new LoadPlan(runId, slice.load().ratePerSecond, 0, durationNs, accounts, 0, 0, ANSWER_TIMEOUT_NS);
+        final LoadResult result = new LoadRun(
+            plan, System.nanoTime(), via, SystemNanoClock.INSTANCE, newIdleStrategy(), OrderEventListener.NONE).run();
+        return new BenchResult(result.ack, result.achievedRatePerSecond(),
+            result.unanswered + result.unsent + result.unknown + result.errors + result.rejected() + result.resends);
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(transport, driver);
+    }
+}

@@ -1,0 +1,153 @@
+package io.lockstep.benchmarks.cluster;
+
+import org.agrona.IoUtil;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The temporary directories, keys and free ports of a benchmark's cluster. Closing it deletes the directories. */
+final class ClusterFolder implements AutoCloseable
+{
+    private static final int INGRESS_OFFSET = 2;
+    private static final int HTTP_OFFSET = 6;
+    private static final int PORTS_PER_NODE = 10;
+    private static final int FIRST_PORT = 20_000;
+    private static final int LAST_PORT = 32_000;
+    private static final int SECRET_BYTES = 32;
+    private static final String HOST = "127.0.0.1";
+
+    private final int nodeCount;
+    private final Path dir;
+    private final Path shared;
+    private final Path principals;
+    private final int basePort;
+
+    ClusterFolder(final int nodeCount) throws IOException
+    {
+        this.nodeCount = nodeCount;
+        dir = Files.createTempDirectory("lockstep-bench-");
+        final Path memory = Path.of("/dev/shm");
+        shared = Files.createTempDirectory(Files.isWritable(memory) ? memory : dir, "lockstep-bench-");
+        basePort = findPorts();
+        principals = writeKeys();
+    }
+
+    private Path writeKeys() throws IOException
+    {
+        final byte[] secret = new byte[SECRET_BYTES];
+        ThreadLocalRandom.current().nextBytes(secret);
+        final String text = Base64.getEncoder().encodeToString(secret);
+        write(keyFile(), "bench:" + text + '\n');
+        return write(dir.resolve("principals.properties"), """
+            principal.node.roles=NODE
+            principal.node.secret=%s
+            principal.bench.roles=GATEWAY,CASHIER,ADMIN
+            principal.bench.secret=%s
+            """.formatted(text, text));
+    }
+
+    private static Path write(final Path file, final String text) throws IOException
+    {
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        return Files.writeString(file, text);
+    }
+
+    /** Writes a node's configuration with some further lines, and returns the file. */
+    Path configure(final int nodeId, final String lines) throws IOException
+    {
+        return write(dir.resolve("node" + nodeId + ".properties"), """
+            node.id=%d
+            cluster.members=%s
+            data.dir=%s
+            aeron.dir=%s
+            principals.file=%s
+            snapshot.interval.minutes=0
+            %s""".formatted(
+            nodeId, ofAllNodes((id) -> HOST + ':' + port(id)), dir.resolve("node" + nodeId), nodeDriver(nodeId),
+            principals, lines));
+    }
+
+    ClusterAddress address()
+    {
+        return new ClusterAddress(
+            ofAllNodes((id) -> id + "=" + HOST + ':' + (port(id) + INGRESS_OFFSET)), keyFile());
+    }
+
+    private String ofAllNodes(final IntFunction<String> text)
+    {
+        return IntStream.range(0, nodeCount).mapToObj(text).collect(Collectors.joining(","));
+    }
+
+    URI statusPage(final int nodeId)
+    {
+        return URI.create("http://" + HOST + ':' + (port(nodeId) + HTTP_OFFSET) + "/status");
+    }
+
+    Path resolve(final String file)
+    {
+        return dir.resolve(file);
+    }
+
+    Path nodeDriver(final int nodeId)
+    {
+        return shared.resolve("node" + nodeId);
+    }
+
+    private Path keyFile()
+    {
+        return dir.resolve("bench.key");
+    }
+
+    private int port(final int nodeId)
+    {
+        return basePort + PORTS_PER_NODE * nodeId;
+    }
+
+    private int findPorts()
+    {
+        final int block = nodeCount * PORTS_PER_NODE;
+        int port;
+        do
+        {
+            port = FIRST_PORT + block * ThreadLocalRandom.current().nextInt((LAST_PORT - FIRST_PORT) / block);
+        }
+        while (!areFree(port, block));
+        return port;
+    }
+
+    private static boolean areFree(final int first, final int count)
+    {
+        for (int port = first; port < first + count; port++)
+        {
+            try (DatagramSocket udp = new DatagramSocket(port, InetAddress.getLoopbackAddress());
+                ServerSocket tcp = new ServerSocket())
+            {
+                tcp.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), udp.getLocalPort()));
+            }
+            catch (final IOException ex)
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void close()
+    {
+        IoUtil.delete(shared.toFile(), true);
+        IoUtil.delete(dir.toFile(), true);
+    }
+}

@@ -1,0 +1,141 @@
+package io.lockstep.benchmarks.cluster;
+
+import io.aeron.cluster.codecs.CloseReason;
+import io.aeron.cluster.service.ClientSession;
+import io.aeron.logbuffer.Header;
+import io.lockstep.benchmarks.count.InstructionCounter;
+import io.lockstep.service.DeferringService;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.EpochNanoClock;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Counts the exchange's instructions for each log entry and for the background work after it. It keeps real time from
+ * the exchange, so that every run makes the same calls: time stands still between turns, and the timer never fires.
+ */
+final class CountedService extends ForwardingService implements EpochNanoClock
+{
+    /** So long that verdicts expire within the warm-up, as they do in a node that has run for minutes. */
+    private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(200) + 1_237;
+    /** Entries differ in their time, which packing could otherwise leave out. */
+    private static final long ENTRY_NS = 7_919;
+    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private volatile long turnNs = TimeUnit.DAYS.toNanos(20_000);
+    private volatile boolean isCounting;
+    private volatile boolean isApplying;
+    private volatile long entryCount;
+    private volatile long logPosition;
+    private volatile int entriesToDrop;
+    private long clusterTimeNs;
+    private long appliedAtNs;
+
+    CountedService(final DeferringService service)
+    {
+        super(service);
+    }
+
+    /** The client's time. */
+    @Override
+    public long nanoTime()
+    {
+        return turnNs;
+    }
+
+    /** Advances the time. The client calls it while it has nothing in flight. */
+    void beginTurn(final boolean isCounted)
+    {
+        isCounting = isCounted;
+        turnNs += TURN_NS;
+    }
+
+    /** Keeps the next entries from the exchange. */
+    void dropEntries(final int count)
+    {
+        entriesToDrop = count;
+    }
+
+    /** A reply can reach the client before its entry has ended. */
+    void awaitApplied()
+    {
+        while (isApplying)
+        {
+            LockSupport.parkNanos(1);
+        }
+    }
+
+    long entryCount()
+    {
+        return entryCount;
+    }
+
+    long logPosition()
+    {
+        return logPosition;
+    }
+
+    private long nextTimeNs()
+    {
+        clusterTimeNs = Math.max(turnNs, clusterTimeNs + ENTRY_NS);
+        return clusterTimeNs;
+    }
+
+    @Override
+    public void onSessionMessage(
+        final ClientSession session,
+        final long timestamp,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final Header header)
+    {
+        if (entriesToDrop > 0)
+        {
+            entriesToDrop--;
+            return;
+        }
+        isApplying = true;
+        final long timeNs = nextTimeNs();
+        InstructionCounter.begin(isCounting);
+        service.onSessionMessage(session, timeNs, buffer, offset, length, header);
+        service.doBackgroundWork(timeNs);
+        InstructionCounter.end();
+        appliedAtNs = System.nanoTime();
+        entryCount++;
+        logPosition = header.position();
+        isApplying = false;
+    }
+
+    /** Only replies that met back pressure need more background work than their entry's. */
+    @Override
+    public int doBackgroundWork(final long nowNs)
+    {
+        return System.nanoTime() - appliedAtNs > STALL_NS ? service.doBackgroundWork(clusterTimeNs) : 0;
+    }
+
+    @Override
+    public boolean hasUnsentOutput()
+    {
+        return false;
+    }
+
+    @Override
+    public void onSessionOpen(final ClientSession session, final long timestamp)
+    {
+        service.onSessionOpen(session, nextTimeNs());
+    }
+
+    @Override
+    public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason)
+    {
+        service.onSessionClose(session, nextTimeNs(), closeReason);
+    }
+
+    @Override
+    public void onTimerEvent(final long correlationId, final long timestamp)
+    {
+        // The exchange does not learn of the first tick, and so schedules no second one.
+    }
+}

@@ -1,0 +1,183 @@
+package io.lockstep.benchmarks.cluster;
+
+import io.lockstep.benchmarks.cluster.BenchCluster.Kind;
+import io.lockstep.benchmarks.cluster.DrivenCluster.Slice;
+import io.lockstep.benchmarks.cluster.ThreadSample.Usage;
+import io.lockstep.benchmarks.compare.ProcessRunner;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Runs one round of some sides: it starts and warms their clusters, and then lets the sides take turns in short slices.
+ * Noise that lasts longer than a slice meets all sides alike, and leaves their ratio alone.
+ */
+final class SliceRunner implements AutoCloseable
+{
+    private static final int SLICES_PER_SECOND = 4;
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SLICE_NS = SECOND_NS / SLICES_PER_SECOND;
+    /** The fewest that give an interval of 95 %. */
+    private static final int SYSTEM_CALL_SLICES = 6;
+    /** The compilers rest if they take less than this share of the processor time, in two passes in a row. */
+    private static final double RESTING_SHARE = 0.03;
+
+    private final Map<Kind, DrivenCluster> clusters = new EnumMap<>(Kind.class);
+    private final List<BenchSide> sides;
+    private final List<BenchCase> cases;
+    private final ClusterSettings settings;
+    private final ClusterReport report;
+
+    SliceRunner(
+        final List<BenchSide> sides, final List<BenchCase> cases, final ClusterSettings settings,
+        final ClusterReport report)
+    {
+        this.sides = sides;
+        this.cases = cases;
+        this.settings = settings;
+        this.report = report;
+    }
+
+    /**
+     * @param warmUpS the most time for the warm-up of one cluster.
+     * @param durationS the sum of one side's slices of a case.
+     */
+    void run(final long warmUpS, final long durationS, final boolean countsSystemCalls) throws IOException
+    {
+        for (final Kind kind : sides.stream().map((side) -> side.kind).distinct().toList())
+        {
+            start(kind, warmUpS);
+        }
+        flushFiles();
+        final long slices = SLICES_PER_SECOND * durationS;
+        for (int slice = 0; slice < slices; slice++)
+        {
+            System.err.println("slice " + (slice + 1) + " of " + slices);
+            takeTurns(slice, (load) -> !load.isCold(), (side, each) -> measure(side, each, SLICE_NS));
+        }
+        for (int slice = 0; countsSystemCalls && slice < Math.min(slices, SYSTEM_CALL_SLICES); slice++)
+        {
+            System.err.println("counting system calls");
+            takeTurns(slice, BenchLoad::isClosedLoop, (side, each) -> report.add(
+                side, each, BenchFigure.SYSTEM_CALLS, clusters.get(side.kind).countSystemCalls(side, each, SLICE_NS)));
+        }
+        for (final Kind kind : clusters.keySet())
+        {
+            measureCold(kind, BenchLoad.FAIL_OVER);
+        }
+    }
+
+    private interface Turn
+    {
+        void take(BenchSide side, BenchCase slice) throws IOException;
+    }
+
+    /** The order of the sides is reversed in every second pass, because a slice leaves some work to the next one. */
+    private void takeTurns(final int pass, final Predicate<BenchLoad> loads, final Turn turn) throws IOException
+    {
+        for (final BenchCase each : casesOf(loads))
+        {
+            for (int i = 0; i < sides.size(); i++)
+            {
+                final BenchSide side = sides.get(0 == pass % 2 ? i : sides.size() - 1 - i);
+                if (side.runs(each.load()))
+                {
+                    turn.take(side, each);
+                }
+            }
+        }
+    }
+
+    private List<BenchCase> casesOf(final Predicate<BenchLoad> loads)
+    {
+        return cases.stream().filter((each) -> loads.test(each.load())).toList();
+    }
+
+    private List<BenchSide> sidesOf(final Kind kind)
+    {
+        return sides.stream().filter((side) -> kind == side.kind).toList();
+    }
+
+    private void start(final Kind kind, final long warmUpS) throws IOException
+    {
+        final String name = kind.name().toLowerCase(Locale.ROOT);
+        System.err.println("starting and warming: " + name);
+        clusters.put(kind, new DrivenCluster(kind, settings, cases.stream().map(BenchCase::flow).distinct().toList()));
+        measureCold(kind, BenchLoad.FIRST);
+        final long beginNs = System.nanoTime();
+        int restingPasses = 0;
+        while (restingPasses < 2 && System.nanoTime() - beginNs < warmUpS * SECOND_NS)
+        {
+            final Usage usage = warmOnce(kind);
+            final boolean isResting = usage.compilerNs() <= RESTING_SHARE * (usage.compilerNs() + usage.processorNs());
+            restingPasses = isResting ? restingPasses + 1 : 0;
+        }
+        report.note(name + (2 == restingPasses ? ": the compilers rested after " : ": NOT WARM after ") +
+            (System.nanoTime() - beginNs) / SECOND_NS + " s");
+    }
+
+    /**
+     * Runs every case, because each takes other branches, and the first one that is taken deoptimises. A heavy load is
+     * always among them: a light one would need minutes to reach the compilers' thresholds.
+     */
+    private Usage warmOnce(final Kind kind) throws IOException
+    {
+        final Set<BenchCase> warmed = new LinkedHashSet<>(casesOf((load) -> !load.isCold()));
+        cases.forEach((each) -> warmed.add(new BenchCase(each.flow(), BenchLoad.MOST)));
+        Usage usage = Usage.NONE;
+        for (final BenchSide side : sidesOf(kind))
+        {
+            for (final BenchCase each : warmed)
+            {
+                usage = usage.plus(clusters.get(kind).run(side, each, SLICE_NS).all());
+            }
+        }
+        return usage;
+    }
+
+    /** A cluster starts and fails over once, so only its first side measures that. */
+    private void measureCold(final Kind kind, final BenchLoad load) throws IOException
+    {
+        final BenchSide side = sidesOf(kind).get(0);
+        for (final BenchCase each : casesOf(load::equals))
+        {
+            flushFiles();
+            if (BenchLoad.FAIL_OVER == load)
+            {
+                clusters.get(kind).failOver(side, each.flow());
+            }
+            measure(side, each, SECOND_NS);
+        }
+    }
+
+    private void measure(final BenchSide side, final BenchCase each, final long durationNs) throws IOException
+    {
+        final Slice slice = clusters.get(side.kind).run(side, each, durationNs);
+        report.add(side, each, slice.result());
+        // Without /proc there are no costs.
+        if (settings.isSleeping() && each.load().isClosedLoop() && slice.all().processorNs() > 0)
+        {
+            report.addCosts(side, each, slice);
+        }
+    }
+
+    /** Flushes dirty pages and deletions, whose write-back would disturb the next measurement. */
+    private static void flushFiles() throws IOException
+    {
+        ProcessRunner.run(List.of("sync"));
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(clusters.values());
+    }
+}

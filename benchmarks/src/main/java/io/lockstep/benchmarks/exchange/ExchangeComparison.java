@@ -1,0 +1,118 @@
+package io.lockstep.benchmarks.exchange;
+
+import io.lockstep.benchmarks.compare.Baseline;
+import io.lockstep.benchmarks.compare.RoundValues;
+import io.lockstep.benchmarks.exchange.ExchangeScenario.Bound;
+import io.lockstep.benchmarks.exchange.ExchangeScenario.Figure;
+import io.lockstep.benchmarks.exchange.ExchangeScenario.Run;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/**
+ * The parts of {@code bench regression} that need a whole exchange. Both checkouts run one with their own defaults, and
+ * the two take turns.
+ */
+@Command(name = "bench regression")
+public final class ExchangeComparison implements Callable<Integer>
+{
+    private static final int ROUND_S = 4;
+
+    @Option(names = "--part", required = true)
+    private ExchangeScenario scenario;
+
+    @Option(names = "--launcher", required = true)
+    private Path launcher;
+
+    @Option(names = "--baseline", required = true)
+    private Path baseline;
+
+    @Option(names = "--rounds", required = true)
+    private int rounds;
+
+    @Option(names = "--work", required = true)
+    private Path work;
+
+    @Spec
+    private CommandSpec spec;
+
+    private ExchangeComparison()
+    {
+    }
+
+    public static void main(final String[] args)
+    {
+        System.exit(new CommandLine(new ExchangeComparison())
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .setExecutionExceptionHandler((failure, commandLine, parsed) ->
+            {
+                System.err.println("bench: " + (failure instanceof IOException ? failure.getMessage() : failure));
+                return CommandLine.ExitCode.SOFTWARE;
+            })
+            .execute(args));
+    }
+
+    @Override
+    public Integer call() throws IOException
+    {
+        Baseline.of(baseline, "benchmarks", rounds, spec.commandLine());
+        final List<Map<Figure, Double>> ours = new ArrayList<>();
+        final List<Map<Figure, Double>> theirs = new ArrayList<>();
+        try (LaunchedExchange our = new LaunchedExchange(launcher, work);
+            LaunchedExchange their = new LaunchedExchange(baseline.resolve("deploy/lockstep"), work))
+        {
+            for (final LaunchedExchange exchange : List.of(our, their))
+            {
+                System.err.println("starting and warming: " + (our == exchange ? "exchange" : "baseline"));
+                exchange.run(scenario.upCommand);
+                scenario.measure(exchange, launcher, new Run(0, scenario.warmUpS));
+            }
+            for (int round = 1; round <= rounds; round++)
+            {
+                System.err.println("round " + round + " of " + rounds);
+                for (final LaunchedExchange exchange : 0 == round % 2 ? List.of(our, their) : List.of(their, our))
+                {
+                    (our == exchange ? ours : theirs)
+                        .add(scenario.measure(exchange, launcher, new Run(round, ROUND_S)));
+                }
+            }
+        }
+        return print(ours, theirs);
+    }
+
+    private static int print(final List<Map<Figure, Double>> ourRounds, final List<Map<Figure, Double>> theirRounds)
+    {
+        final List<String> worse = new ArrayList<>();
+        System.out.println("| | exchange | baseline | to baseline |\n|---|---|---|---|");
+        ourRounds.get(0).keySet().stream().sorted(Comparator.comparing(Figure::name)).forEach((figure) ->
+        {
+            final RoundValues ours = values(ourRounds, figure);
+            final RoundValues theirs = values(theirRounds, figure);
+            System.out.println("| " + figure.name() + " | " + ours.withInterval() + " | " + theirs.withInterval() +
+                " | " + theirs.ratioOf(ours).withInterval() + " |");
+            if (Bound.ABOVE == figure.bound() && ours.isClearlyAbove(theirs) ||
+                Bound.BELOW == figure.bound() && theirs.isClearlyAbove(ours))
+            {
+                worse.add(figure.name());
+            }
+        });
+        System.out.println();
+        worse.forEach((name) -> System.out.println("worse than the baseline: " + name));
+        return worse.isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+    }
+
+    private static RoundValues values(final List<Map<Figure, Double>> rounds, final Figure figure)
+    {
+        return new RoundValues(rounds.stream().mapToDouble((round) -> round.get(figure)).toArray());
+    }
+}
