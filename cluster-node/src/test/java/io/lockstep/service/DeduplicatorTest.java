@@ -5,6 +5,7 @@ import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.feature.Feature;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.ReplyOptions;
 import io.lockstep.sbe.client.AmendOrderQuantityEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
@@ -50,6 +51,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -276,6 +279,26 @@ class DeduplicatorTest
 
         assertEquals("FILLED #4", send(isKeyed ? keyed(1, sweep) : sweep));
         assertEquals(reportCount, service.egress.replies.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 0", "1, 17, 39", "-1, 17, 39", "64, 0, 0"})
+    void shouldOmitTheLaterFillsOfALargeOrderOnlyOnRequest(
+        final byte replyOptions, final long firstOmitted, final long lastOmitted)
+    {
+        IntStream.range(0, 40).forEach((i) -> send(sell("s" + i)));
+        final byte[] sweep = keyed(1, bytes(service.limit(BUYER, Side.BUY, PRICE, 4_000, "sweep")));
+        final int end = HEADER + ReplyOptions.OFFSET;
+        final byte[] message = Arrays.copyOf(sweep, sweep.length + 1);
+        System.arraycopy(sweep, end, message, end + 1, sweep.length - end);
+        message[0]++;
+        message[end] = replyOptions;
+
+        assertEquals("FILLED #41", send(message));
+        assertEquals(
+            LongStream.rangeClosed(1, 40).filter((id) -> id < firstOmitted || id > lastOmitted).boxed().toList(),
+            service.egress.replies.stream().skip(1).map((reply) -> new ExecutionReportDecoder()
+                .wrap(reply, HEADER, ExecutionReportDecoder.BLOCK_LENGTH, 0).tradeId()).toList());
     }
 
     @Test

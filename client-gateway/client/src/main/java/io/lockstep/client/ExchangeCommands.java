@@ -1,5 +1,6 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.ReplyOptions;
 import io.lockstep.sbe.client.AdjustBalanceEncoder;
 import io.lockstep.sbe.client.AmendAndRenameOrderEncoder;
 import io.lockstep.sbe.client.AmendOrderQuantityEncoder;
@@ -115,7 +116,14 @@ public abstract class ExchangeCommands extends ControlCommands
      */
     public final long idempotent(final RequestKey key, final ToLongFunction<ExchangeCommands> command)
     {
-        tracker.requestKey().begin(key);
+        return idempotent(key, ReplyOptions.NONE, command);
+    }
+
+    /** As {@link #idempotent(RequestKey, ToLongFunction)}, with the bits of {@link ReplyOptions}. */
+    public final long idempotent(
+        final RequestKey key, final int replyOptions, final ToLongFunction<ExchangeCommands> command)
+    {
+        tracker.requestKey().begin(key, replyOptions);
         try
         {
             return command.applyAsLong(this);

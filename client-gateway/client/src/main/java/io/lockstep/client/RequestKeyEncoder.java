@@ -1,5 +1,6 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.ReplyOptions;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
@@ -12,19 +13,22 @@ import org.agrona.MutableDirectBuffer;
  */
 final class RequestKeyEncoder
 {
-    /** The envelope's length in bytes. */
+    /** The envelope's length in bytes, without reply options. */
     static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + IdempotentCommandEncoder.BLOCK_LENGTH;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final IdempotentCommandEncoder envelope = new IdempotentCommandEncoder();
     private final RejectRequestEncoder reject = new RejectRequestEncoder();
     private RequestKey key;
+    private int replyOptions;
 
-    void begin(final RequestKey requestKey)
+    void begin(final RequestKey requestKey, final int options)
     {
+        Arguments.range("replyOptions", options, 0, Byte.MAX_VALUE);
         Arguments.given("key", requestKey, null);
         Arguments.given("clientOrderIdReuse", requestKey.clientOrderIdReuse(), ClientOrderIdReuse.NULL_VAL);
         key = requestKey;
+        replyOptions = options;
     }
 
     void end()
@@ -35,7 +39,7 @@ final class RequestKeyEncoder
     /** The length of the next command's envelope; 0 if the command has no key. */
     int length()
     {
-        return null == key ? 0 : LENGTH;
+        return null == key ? 0 : ReplyOptions.NONE == replyOptions ? LENGTH : LENGTH + 1;
     }
 
     void encode(final MutableDirectBuffer buffer, final int offset, final long correlationId)
@@ -48,6 +52,11 @@ final class RequestKeyEncoder
                 .keyLow(key.low())
                 .requestTimeNs(key.requestTimeNs())
                 .clientOrderIdReuse(key.clientOrderIdReuse());
+            if (ReplyOptions.NONE != replyOptions)
+            {
+                header.blockLength(ReplyOptions.OFFSET + 1);
+                buffer.putByte(envelope.offset() + ReplyOptions.OFFSET, (byte)replyOptions);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.ReplyOptions;
 import io.lockstep.sbe.client.AttributedCommandDecoder;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
 import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
@@ -103,9 +104,11 @@ class AttributionTest
     void shouldTakeOffOneEnvelopeAfterTheOtherForAnOlderExchange()
     {
         final RequestKey key = new RequestKey(1, 2, 3, ClientOrderIdReuse.AS_COMMAND);
-        final long correlationId =
-            client.idempotent(key, (keyed) -> keyed.attributed("alice", null, AttributionTest::setFees));
+        final long correlationId = client.idempotent(
+            key, ReplyOptions.OMIT_FILLS, (keyed) -> keyed.attributed("alice", null, AttributionTest::setFees));
         final byte[] whole = transport.sent.get(0);
+        final int keyLength = RequestKeyEncoder.LENGTH + 1;
+        assertEquals(ReplyOptions.OMIT_FILLS, whole[keyLength - 1]);
         assertEquals(2, new IdempotentCommandDecoder().wrapAndApplyHeader(new UnsafeBuffer(whole), 0, header).keyLow());
 
         for (final int templateId : List.of(IdempotentCommandDecoder.TEMPLATE_ID, AttributedCommandDecoder.TEMPLATE_ID))
@@ -114,9 +117,9 @@ class AttributionTest
             client.poll();
         }
 
-        assertArrayEquals(Arrays.copyOfRange(whole, RequestKeyEncoder.LENGTH, whole.length), transport.sent.get(1));
+        assertArrayEquals(Arrays.copyOfRange(whole, keyLength, whole.length), transport.sent.get(1));
         assertArrayEquals(
-            Arrays.copyOfRange(whole, RequestKeyEncoder.LENGTH + AttributionEncoder.LENGTH, whole.length),
+            Arrays.copyOfRange(whole, keyLength + AttributionEncoder.LENGTH, whole.length),
             transport.sent.get(2));
         assertEquals(List.of(), listener.lines);
     }

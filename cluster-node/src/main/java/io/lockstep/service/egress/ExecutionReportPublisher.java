@@ -21,6 +21,7 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
+import io.lockstep.sbe.ReplyOptions;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
@@ -93,9 +94,11 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     private long keptBackOrderId;
     private long clusterTimeNs;
     private int commandCount;
+    private int takerFillCount;
     private boolean isSending;
     private boolean isEncoding;
     private boolean isKeptBack;
+    private boolean isKeptBackTakerFill;
 
     public ExecutionReportPublisher(
         final CommandContext command,
@@ -117,6 +120,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         commandOrderId = NO_ORDER;
         lastCommandOrderId = NO_ORDER;
         isKeptBack = false;
+        takerFillCount = 0;
         isSending = egress.isSending();
         isEncoding = isSending || 0 == ++commandCount % FOLLOWER_SAMPLE_INTERVAL;
     }
@@ -329,9 +333,9 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         if (isEncoding)
         {
             encodeFill(trade, trade.buyer());
-            route(trade.buyer());
+            route(trade.buyer(), Side.BUY == trade.takerSide());
             encodeFill(trade, trade.seller());
-            route(trade.seller());
+            route(trade.seller(), Side.SELL == trade.takerSide());
         }
     }
 
@@ -391,17 +395,24 @@ public final class ExecutionReportPublisher implements ExchangeEvents
             order.clientOrderId());
     }
 
-    /** Holds the report back for the command's sender, and sends it to the account's other trader sessions. */
     private void route(final Order order)
+    {
+        route(order, false);
+    }
+
+    /** Holds the report back for the command's sender, and sends it to the account's other trader sessions. */
+    private void route(final Order order, final boolean isTakerFill)
     {
         if (null != commander &&
             (isOfCommand(order.orderId()) || commander.principal().tradesFor(order.accountId())))
         {
-            if (!isKeptBackDispensable(order))
+            if (!isKeptBackDispensable(order, isTakerFill))
             {
                 sendKeptBack(Bool.FALSE);
             }
             keptBackOrderId = order.orderId();
+            isKeptBackTakerFill = isTakerFill;
+            takerFillCount += isTakerFill ? 1 : 0;
             keptBack.putBytes(0, buffer, 0, REPORT_LENGTH);
             keptBack.putLong(CORRELATION_ID_OFFSET, command.correlationId, ByteOrder.LITTLE_ENDIAN);
             isKeptBack = true;
@@ -418,13 +429,19 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     /**
-     * Whether the held-back report may be dropped: a gateway's backlog is nearly full, and the next report is for the
-     * same order. Otherwise one order with very many fills could overflow the backlog and close the session that all
-     * the gateway's users share. The next report has the cumulative quantity, and the event stream has every fill.
+     * Whether a gateway can do without the held-back report, because the next one is for the same order and has the
+     * cumulative quantity. The event stream has every fill. All of the gateway's users wait behind these reports, so it
+     * may ask to omit fills. Reports are also dropped if they could overflow its backlog and close its session.
      */
-    private boolean isKeptBackDispensable(final Order next)
+    private boolean isKeptBackDispensable(final Order next, final boolean isTakerFill)
     {
-        return command.isForwarded && keptBackOrderId == next.orderId() && egress.isNearlyFull(commander);
+        if (!command.isForwarded || keptBackOrderId != next.orderId())
+        {
+            return false;
+        }
+        final boolean isOmittedFill = takerFillCount > ReplyOptions.REPORTED_FILLS && isTakerFill &&
+            isKeptBackTakerFill && 0 != (command.replyOptions & ReplyOptions.OMIT_FILLS);
+        return isOmittedFill || egress.isNearlyFull(commander);
     }
 
     @Override

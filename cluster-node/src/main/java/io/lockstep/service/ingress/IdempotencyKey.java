@@ -1,6 +1,7 @@
 package io.lockstep.service.ingress;
 
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.sbe.ReplyOptions;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
@@ -19,6 +20,7 @@ final class IdempotencyKey
     long low;
     long requestTimeNs;
     boolean isIdFreedByClose;
+    int replyOptions;
     /** Set only for a RejectRequest. */
     RejectCode rejectCode;
 
@@ -26,6 +28,7 @@ final class IdempotencyKey
     {
         isPresent = false;
         isIdFreedByClose = false;
+        replyOptions = ReplyOptions.NONE;
         return this;
     }
 
@@ -37,6 +40,10 @@ final class IdempotencyKey
         high = envelope.keyHigh();
         low = envelope.keyLow();
         requestTimeNs = envelope.requestTimeNs();
+        if (decoder.blockLength() > ReplyOptions.OFFSET)
+        {
+            replyOptions = buffer.getByte(decoder.body() + ReplyOptions.OFFSET);
+        }
         final int reuse = envelope.clientOrderIdReuseRaw();
         isIdFreedByClose = ClientOrderIdReuse.AFTER_CLOSE.value() == reuse;
         final RejectCode code = decoder.unwrap(buffer);

@@ -157,6 +157,7 @@ public final class IngressAdapter
             return;
         }
         command.isForwarded = deduplicator.idempotencyKey().isPresent;
+        command.replyOptions = deduplicator.idempotencyKey().replyOptions;
         advanceTime(timestampNs);
         reports.beginAnswer();
         switch (deduplicator.identify(decoder, buffer))

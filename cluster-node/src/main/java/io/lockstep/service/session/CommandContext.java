@@ -18,6 +18,8 @@ public final class CommandContext
      * such as a gateway's.
      */
     public boolean isForwarded;
+    /** The bits of {@link io.lockstep.sbe.ReplyOptions} that the sender has set. */
+    public int replyOptions;
     /** The command's result, filled in as the reply is built. */
     public final Verdict verdict = new Verdict();
 }

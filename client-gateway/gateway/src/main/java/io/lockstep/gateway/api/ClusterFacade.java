@@ -39,7 +39,7 @@ public final class ClusterFacade
         return port.submit(call.caller(), command, call.requestKey(command), call.expiresAtUs(), call.handOff())
             .thenCompose((outcome) ->
             {
-                call.chargeFills(outcome.fills().size());
+                call.chargeFills(outcome.fillCount());
                 if (outcome.isDuplicate() || outcome.isReplay())
                 {
                     call.markDuplicate();

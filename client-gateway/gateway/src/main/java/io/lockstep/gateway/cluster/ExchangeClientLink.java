@@ -2,12 +2,15 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.RequestKey;
+import io.lockstep.sbe.ReplyOptions;
 
 /** Implements {@link ClusterLink} with the SBE client, {@link ExchangeClient}. Single-threaded. */
 final class ExchangeClientLink implements ClusterLink
 {
     /** This account exists from genesis, so the probe can always query it. */
     private static final long REVENUE_ACCOUNT_ID = 1;
+    /** The read model has the fills of a large order. */
+    private static final int REPLY_OPTIONS = ReplyOptions.OMIT_FILLS;
 
     private final ExchangeClient client;
 
@@ -38,7 +41,7 @@ final class ExchangeClientLink implements ClusterLink
     public long send(final ClusterCommand command, final RequestKey key)
     {
         final ClusterCommand.Request request = command.request();
-        return null == key ? request.sendTo(client) : client.idempotent(key, request::sendTo);
+        return null == key ? request.sendTo(client) : client.idempotent(key, REPLY_OPTIONS, request::sendTo);
     }
 
     @Override

@@ -59,6 +59,17 @@ public record Outcome(
         return isDuplicate && !isReplay;
     }
 
+    /** The number of the command's fills, including those that the reply has omitted. */
+    public int fillCount()
+    {
+        int count = fills.size();
+        for (final FillReport fill : fills)
+        {
+            count += fill.omittedBefore();
+        }
+        return count;
+    }
+
     /** Whether the command had an effect. */
     public enum Kind
     {

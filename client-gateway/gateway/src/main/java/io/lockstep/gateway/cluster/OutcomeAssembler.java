@@ -222,7 +222,7 @@ final class OutcomeAssembler implements ExchangeListener
             }
             else if (ExecType.TRADE == report.execType())
             {
-                request.fills.add(fillOf(report));
+                addFill(request, report);
             }
         }
     }
@@ -237,14 +237,20 @@ final class OutcomeAssembler implements ExchangeListener
         if (ExecType.TRADE == report.execType() && Bool.FALSE == report.isMaker() &&
             request.command.accountId() == report.accountId())
         {
-            request.fills.add(fillOf(report));
+            addFill(request, report);
         }
     }
 
-    private static FillReport fillOf(final ExecutionReportDecoder report)
+    /** A taker's trades have consecutive ids, so a gap after its previous fill is the fills that the reply omits. */
+    private static void addFill(final PendingRequest request, final ExecutionReportDecoder report)
     {
-        return new FillReport(
-            report.tradeId(), report.lastPrice(), report.lastQuantity(), report.feeAmount(), report.feeAssetId());
+        final boolean isTaker = Bool.FALSE == report.isMaker();
+        final long omittedCount = isTaker && request.takerOrderId == report.orderId() && !request.fills.isEmpty() ?
+            report.tradeId() - request.fills.get(request.fills.size() - 1).tradeId() - 1 : 0;
+        request.takerOrderId = isTaker ? report.orderId() : 0;
+        request.fills.add(new FillReport(
+            report.tradeId(), report.lastPrice(), report.lastQuantity(), report.feeAmount(), report.feeAssetId(),
+            (int)Math.max(0, omittedCount)));
     }
 
     /**

@@ -23,6 +23,8 @@ final class PendingRequest
     /** Null unless the cluster has reported the command as a copy of an earlier one. */
     FirstCopy firstCopy;
     OrderReport order;
+    /** The order of the last of the fills, if it was the taker; otherwise 0. */
+    long takerOrderId;
     Outcome outcome;
 
     /**

@@ -57,6 +57,19 @@ class OutcomeAssemblerTest extends AgentFixture
     }
 
     @Test
+    void shouldCountTheFillsThatTheReplyOmits()
+    {
+        ready();
+        submit(ORDER, FOREVER, outcomes::add);
+        agent.doWork();
+        report(link.lastId, 10, "c1", ExecType.NEW, OrderStatus.NEW, false);
+        report(link.lastId, 11, "c1", ExecType.TRADE, OrderStatus.PARTIALLY_FILLED, false);
+        report(link.lastId, 510, "c1", ExecType.TRADE, OrderStatus.FILLED, true);
+        assertEquals(2, only().fills().size());
+        assertEquals(500, only().fillCount());
+    }
+
+    @Test
     void shouldTakeTheResultForTheAnswerToACommandOnManyOrders()
     {
         ready();

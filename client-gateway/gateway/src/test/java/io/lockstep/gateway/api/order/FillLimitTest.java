@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 
 import static io.lockstep.gateway.api.AuthenticationTest.assertError;
@@ -42,7 +42,7 @@ class FillLimitTest
         http = new HttpFixture(
             directory, new WebSocketLimits(8, 8, 8, 1_024, 1 << 16), new RateLimits(0, 0, 0, fillsPerSecond));
         http.cluster.answer = (command) -> applied(
-            command, OrderStatus.FILLED, fills, Collections.nCopies(fills, new FillReport(7, 5_000_000, 1, 1, 2)));
+            command, OrderStatus.FILLED, fills, List.of(new FillReport(7, 5_000_000, 1, 1, 2, fills - 1)));
     }
 
     @AfterEach
