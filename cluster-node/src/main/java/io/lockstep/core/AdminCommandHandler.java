@@ -159,6 +159,27 @@ final class AdminCommandHandler
         return outcome;
     }
 
+    CommandOutcome setFillLimit(final int instrumentId, final int maxFills)
+    {
+        final RejectCode code =
+            FillLimits.EXCHANGE_WIDE != instrumentId && null == state.referenceData.instrument(instrumentId) ?
+            RejectCode.UNKNOWN_INSTRUMENT :
+            FillLimits.isValid(instrumentId, maxFills) ? RejectCode.NONE : RejectCode.INVALID_REFERENCE_DATA;
+        if (RejectCode.NONE != code)
+        {
+            events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, instrumentId, 0, NO_REQUEST_ID);
+            return outcome.reject(code);
+        }
+        if (maxFills == state.fillLimits.get(instrumentId))
+        {
+            return outcome.duplicate();
+        }
+
+        state.fillLimits.set(instrumentId, maxFills);
+        events.onFillLimitChanged(instrumentId, maxFills, state.orderCounts.limits(instrumentId));
+        return outcome;
+    }
+
     private RejectCode checkFees(
         final int feeGroupId, final int instrumentId, final int makerFeePpm, final int takerFeePpm)
     {

@@ -75,6 +75,9 @@ public interface ExchangeEvents
     /** The limits on open orders changed. Instrument id 0 stands for the limits over all instruments. */
     void onOrderLimitsChanged(int instrumentId, OrderLimits limits);
 
+    /** The limit on an order's fills changed. Instrument id 0 is exchange-wide. The other limits are unchanged. */
+    void onFillLimitChanged(int instrumentId, int maxFills, OrderLimits others);
+
     void onApiKeyChanged(ApiKeyState key, ApiKeyAction action);
 
     void onApiKeyRevoked(ApiKeyState key);

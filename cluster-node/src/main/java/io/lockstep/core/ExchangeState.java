@@ -30,6 +30,7 @@ final class ExchangeState
     final DeadMansSwitches countdowns = new DeadMansSwitches(ubs, ExchangeLimits.MAX_COUNTDOWNS);
     final OrderRateLimiter orderRates = new OrderRateLimiter();
     final OrderCountLimiter orderCounts = new OrderCountLimiter(memory, lists);
+    final FillLimits fillLimits = new FillLimits();
     final ApiKeyTable apiKeys = new ApiKeyTable();
     final Approvals approvals = new Approvals();
     final TransferLog transfers;

@@ -466,6 +466,16 @@ public final class ExchangeStateMachine
     }
 
     /**
+     * Limits the fills of one incoming order. A limit of 0 is unlimited; -1 selects the exchange-wide limit.
+     *
+     * @param instrumentId 0 to set the exchange-wide limit.
+     */
+    public CommandOutcome setFillLimit(final int instrumentId, final int maxFills)
+    {
+        return beginChange() ? administration.setFillLimit(instrumentId, maxFills) : outcome;
+    }
+
+    /**
      * Stores a new or changed API key.
      *
      * @param action null for an unknown enum code.

@@ -10,7 +10,7 @@ import org.agrona.collections.LongHashSet;
 /**
  * Simulates the fills of an incoming order without trading. A MARKET order needs the result to compute its hold, and a
  * FOK order needs it to learn whether it can fill. The result must equal the trades of {@link MatchingEngine},
- * self-trade prevention included.
+ * self-trade prevention included. Only {@link #isWhole} knows the limit on fills.
  * <p>
  * A rejected FOK or MARKET order pays no fee, so planning must stay cheap. The planner therefore reads the total volume
  * of each price level where it can. Self-trade prevention requires it to read single orders at the levels where the
@@ -20,6 +20,7 @@ import org.agrona.collections.LongHashSet;
 final class FillPlanner
 {
     private final ExchangeState state;
+    private final FillCounter counter;
     private final Order order;
     private final LongHashSet ownPrices = new LongHashSet();
     private boolean areOwnPricesKnown;
@@ -34,6 +35,7 @@ final class FillPlanner
     FillPlanner(final ExchangeState state)
     {
         this.state = state;
+        counter = new FillCounter(state);
         order = state.memory.newView();
     }
 
@@ -46,6 +48,12 @@ final class FillPlanner
     long quoteAmount()
     {
         return quoteAmount;
+    }
+
+    /** Whether the planned order gets its whole quantity, within the instrument's limit on fills. */
+    boolean isWhole(final OrderDraft draft)
+    {
+        return lots == draft.quantityLots && counter.fitsLimit(draft);
     }
 
     /** Simulates an incoming order. {@code isOpen} says whether it already counts among its account's open orders. */

@@ -94,6 +94,7 @@ final class MatchingEngine
     {
         final Instrument instrument = taker.instrument();
         final int owner = taker.accountIndex();
+        long leftFills = state.fillLimits.inForce(taker.instrumentId());
         while ((taker.leavesLots() > 0 || taker.isByQuote()) && opposite.isReachedBy(limitTicks))
         {
             final long priceTicks = opposite.bestTicks();
@@ -101,6 +102,10 @@ final class MatchingEngine
             if (0 == wantedLots)
             {
                 return CloseReason.BUDGET_SPENT;
+            }
+            if (0 == leftFills--)
+            {
+                return CloseReason.FILL_LIMIT;
             }
             maker.at(opposite.firstOrder());
             if (maker.accountIndex() == owner && SelfTradePrevention.NONE != taker.selfTradePrevention())
@@ -299,7 +304,8 @@ final class MatchingEngine
     }
 
     /**
-     * Trades two resting orders with each other at the auction price. Filled orders leave the book.
+     * Trades two resting orders with each other at the auction price. Filled orders leave the book. The limit on fills
+     * does not apply, because the book must not stay crossed.
      *
      * @param lots from 1 to the smaller open quantity.
      * @param priceTicks within the limits of both orders.

@@ -169,6 +169,11 @@ public class NoEvents implements ExchangeEvents
     }
 
     @Override
+    public void onFillLimitChanged(final int instrumentId, final int maxFills, final OrderLimits others)
+    {
+    }
+
+    @Override
     public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
     {
     }

@@ -373,7 +373,7 @@ final class OrderRules
             return true;
         }
         planner.plan(draft, false);
-        isUnfillable = isAllOrNothing && (planner.lots() != draft.quantityLots || (isCapped &&
+        isUnfillable = isAllOrNothing && (!planner.isWhole(draft) || (isCapped &&
             (Side.BUY == draft.side ? planner.quoteAmount() > draft.quoteQuantity :
                 planner.quoteAmount() < draft.quoteQuantity)));
         return isAllOrNothing || planner.lots() > 0 || Quantities.OVERFLOW == planner.quoteAmount();

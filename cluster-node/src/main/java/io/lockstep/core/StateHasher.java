@@ -197,6 +197,12 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
+    public void onFillLimit(final int instrumentId, final int maxFills)
+    {
+        mix(44).mix(instrumentId).mix(maxFills);
+    }
+
+    @Override
     public void onOrderLimits(final int instrumentId, final OrderLimits limits)
     {
         mix(31).mix(instrumentId).mix(limits.maxOrders()).mix(limits.maxAlgoOrders()).mix(limits.maxIcebergOrders())

@@ -369,6 +369,14 @@ public final class StateRestorer
         state.orderCounts.set(instrumentId, limits);
     }
 
+    public void fillLimit(final int instrumentId, final int maxFills)
+    {
+        Invariants.require(
+            FillLimits.EXCHANGE_WIDE == instrumentId || null != referenceData.instrument(instrumentId),
+            "a restored limit on fills refers to a known instrument");
+        state.fillLimits.set(instrumentId, maxFills);
+    }
+
     public void orderRates(
         final long accountId, final int perTenSeconds, final int perDay, final int inTenSeconds, final int inDay)
     {

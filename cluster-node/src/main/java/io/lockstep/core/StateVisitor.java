@@ -94,6 +94,9 @@ public interface StateVisitor
     /** Called in instrument id order for the limits that are set. Id 0 stands for those over all instruments. */
     void onOrderLimits(int instrumentId, OrderLimits limits);
 
+    /** Called in instrument id order for the limits on fills that are set. Id 0 is exchange-wide. */
+    void onFillLimit(int instrumentId, int maxFills);
+
     /**
      * Called last, and only if an order rate limit was ever set: first for the exchange-wide limits (account id
      * NULL_VALUE), then by account id for each account with its own limits or with orders today. A limit of 0 is

@@ -87,6 +87,7 @@ final class StateWalker
         visitApiKeys(visitor);
         visitControl(visitor);
         visitOrderLimits(visitor);
+        visitFillLimits(visitor);
         if (state.orderRates.isOn())
         {
             visitOrderRates(accounts, visitor);
@@ -131,6 +132,17 @@ final class StateWalker
             if (!OrderLimits.NONE.equals(limits))
             {
                 visitor.onOrderLimits(instrumentId, limits);
+            }
+        }
+    }
+
+    private void visitFillLimits(final StateVisitor visitor)
+    {
+        for (int instrumentId = 0; instrumentId <= ExchangeLimits.MAX_INSTRUMENTS; instrumentId++)
+        {
+            if (state.fillLimits.isSet(instrumentId))
+            {
+                visitor.onFillLimit(instrumentId, state.fillLimits.get(instrumentId));
             }
         }
     }

@@ -185,6 +185,6 @@ final class StopTrigger
         planned.quantityLots = order.quantityLots();
         planned.quoteQuantity = order.quoteQuantity();
         planner.plan(planned, true);
-        return planner.lots() == order.quantityLots();
+        return planner.isWhole(planned);
     }
 }

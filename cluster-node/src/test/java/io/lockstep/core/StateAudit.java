@@ -365,6 +365,12 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
+    public void onFillLimit(final int instrumentId, final int maxFills)
+    {
+        assertTrue(maxFills >= (0 == instrumentId ? 1 : 0), "a limit on fills is set");
+    }
+
+    @Override
     public void onOrderLimits(final int instrumentId, final OrderLimits limits)
     {
         assertTrue(limits.isValid(0 == instrumentId), "limits are valid");

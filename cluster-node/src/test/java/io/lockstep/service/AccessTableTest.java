@@ -72,6 +72,7 @@ class AccessTableTest
         SET_FEES                aGO    aGO     aO        aO
         SET_ORDER_RATES         aGO    aGO     aO        aO
         SET_ORDER_LIMITS        aGO    aGO     aO        aO
+        SET_FILL_LIMIT          aGO    aGO     aO        aO
         CLOSE_EXCHANGE          aGO    aGO     aGO       aGO
         OPEN_EXCHANGE           aGO    aGO     aO        aO
         SET_APPROVAL_RULE       aGO    aGO     aO        aO

@@ -51,8 +51,13 @@ public final class IsolationBench implements Callable<Integer>
     private int rounds;
 
     @Option(names = "--fills", defaultValue = "80000", paramLabel = "N",
-        description = "Fills of the other user's large order, a multiple of 100 (default: ${DEFAULT-VALUE}).")
+        description = "Fills of the other user's large order, a multiple of 100, unless the market allows fewer " +
+        "(default: ${DEFAULT-VALUE}).")
     private int fills;
+
+    @Option(names = "--max-fills", paramLabel = "N",
+        description = "Set the market's limit on the fills of one order; 0 is unlimited (default: the exchange's).")
+    private Integer maxFills;
 
     @Spec
     private CommandSpec spec;
@@ -103,7 +108,7 @@ public final class IsolationBench implements Callable<Integer>
             new Scenario("nothing", false, false), new Scenario("bad requests", true, false),
             new Scenario("bad requests and large orders", true, true));
         try (LoadSession session = new LoadSession(options, System.err);
-            SweepFlood sweeps = new SweepFlood(options, fills))
+            SweepFlood sweeps = new SweepFlood(options, fills, maxFills))
         {
             session.open();
             // Warm up with all floods, so that the JIT has compiled every path before the measurement.
@@ -121,7 +126,7 @@ public final class IsolationBench implements Callable<Integer>
                     measure(scenario, session, sweeps);
                 }
             }
-            print(scenarios, sweeps.reports());
+            print(scenarios, sweeps);
             if (0 == scenarios.get(2).sweeps)
             {
                 faults.add("no large order was placed");
@@ -182,7 +187,7 @@ public final class IsolationBench implements Callable<Integer>
         }
     }
 
-    private void print(final List<Scenario> scenarios, final long reports)
+    private void print(final List<Scenario> scenarios, final SweepFlood sweeps)
     {
         System.out.println("| " + options.rate + " orders/s, while the other user sends | p50, ms | p99, ms | " +
             "p99 to alone | slowest, ms | rejected | bad requests/s | large orders |\n" +
@@ -198,6 +203,7 @@ public final class IsolationBench implements Callable<Integer>
                 scenario.sweeps);
         }
         System.out.printf(
-            Locale.ROOT, "%nfills of a large order: %,d; stream messages read by its owner: %,d%n", fills, reports);
+            Locale.ROOT, "%nfills of a large order: %,d; stream messages read by its owner: %,d%n", sweeps.fills(),
+            sweeps.reports());
     }
 }

@@ -47,16 +47,29 @@ final class SweepFlood implements AutoCloseable
     /**
      * Uses the four account ids that follow those of the main load. Every second of these accounts is funded as a
      * buyer.
+     *
+     * @param fills of a sweep, unless the market allows fewer.
+     * @param maxFills the limit to set for the market; null leaves it as it is.
      */
-    SweepFlood(final LoadOptions options, final int fills)
+    SweepFlood(final LoadOptions options, final int fills, final Integer maxFills)
     {
         url = options.gatewayUrl;
-        icebergs = fills / ICEBERG_PARTS;
+        final ApiKey admin = ApiKey.read(options.adminKeyFile);
         accounts = new GatewaySetup(
-            url, ApiKey.read(options.adminKeyFile), ApiKey.read(options.cashierKeyFile), null,
-            options.firstAccountId + options.accounts, 4);
+            url, admin, ApiKey.read(options.cashierKeyFile), null, options.firstAccountId + options.accounts, 4);
         accounts.create();
         accounts.createInstrument(INSTRUMENT_ID, SYMBOL);
+        if (null != maxFills)
+        {
+            accounts.post(admin, "/api/v1/admin/fill-limit", "symbol=" + SYMBOL + "&maxFills=" + maxFills);
+        }
+        final int limit = Integer.parseInt(accounts.get("/api/v3/exchangeInfo", "symbol=" + SYMBOL)
+            .getOrDefault("maxFills", Integer.toString(fills)));
+        if (limit < ICEBERG_PARTS)
+        {
+            throw new ToolException("the market allows " + limit + " fills; set --max-fills to 100 or more");
+        }
+        icebergs = Math.min(fills, limit) / ICEBERG_PARTS;
         accounts.fund("sweep" + System.currentTimeMillis(), FUNDED_ORDERS);
         maker = accounts.keys().get(0);
         taker = accounts.keys().get(1);
@@ -139,6 +152,12 @@ final class SweepFlood implements AutoCloseable
             }
             throw ex;
         }
+    }
+
+    /** The fills of each sweep. */
+    int fills()
+    {
+        return icebergs * ICEBERG_PARTS;
     }
 
     /** The number of messages that the taker's stream has delivered. */

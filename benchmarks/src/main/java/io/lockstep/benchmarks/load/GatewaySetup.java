@@ -132,19 +132,35 @@ public final class GatewaySetup implements AccountSetup
     /** Posts a signed form, and returns the fields of the response. Any status but 200 throws. */
     public Map<String, String> post(final ApiKey key, final String path, final String params)
     {
+        return fieldsOf("POST " + path, () -> http.postForm(key, path, params));
+    }
+
+    /** As {@link #post}, for a public query. */
+    public Map<String, String> get(final String path, final String query)
+    {
+        return fieldsOf("GET " + path, () -> http.get(path, query));
+    }
+
+    private interface Request
+    {
+        SignedHttpClient.Response send() throws IOException;
+    }
+
+    private static Map<String, String> fieldsOf(final String name, final Request request)
+    {
         try
         {
-            final SignedHttpClient.Response response = http.postForm(key, path, params);
+            final SignedHttpClient.Response response = request.send();
             final Map<String, String> fields = response.fields();
             if (!response.isOk())
             {
-                throw new ToolException("POST " + path + ": " + response.status() + " " + fields);
+                throw new ToolException(name + ": " + response.status() + " " + fields);
             }
             return fields;
         }
         catch (final IOException ex)
         {
-            throw new ToolException("POST " + path + ": " + ex, ex);
+            throw new ToolException(name + ": " + ex, ex);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.client;
 
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.IdFloor;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
@@ -14,6 +15,7 @@ import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
+import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
@@ -37,6 +39,7 @@ public abstract class ControlCommands extends ApiKeyCommands
     private final ResumeTradingEncoder resumeTrading = new ResumeTradingEncoder();
     private final UpdateInstrumentEncoder updateInstrument = new UpdateInstrumentEncoder();
     private final SetOrderLimitsEncoder setOrderLimits = new SetOrderLimitsEncoder();
+    private final SetFillLimitEncoder setFillLimit = new SetFillLimitEncoder();
     private final CloseExchangeEncoder closeExchange = new CloseExchangeEncoder();
     private final OpenExchangeEncoder openExchange = new OpenExchangeEncoder();
     private final SetApprovalRuleEncoder setApprovalRule = new SetApprovalRuleEncoder();
@@ -130,6 +133,25 @@ public abstract class ControlCommands extends ApiKeyCommands
             .maxOrderLists(maxOrderLists)
             .maxAmendments(maxAmendments);
         return tracker.sendExclusive(setOrderLimits, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Limits the fills of one incoming order, whose rest then expires. Needs feature level 8.
+     *
+     * @param instrumentId 0 for the exchange-wide limit, which applies to instruments without their own.
+     * @param maxFills positive, {@link FillLimit#UNLIMITED}, or for one instrument {@link FillLimit#EXCHANGE_WIDE}.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setFillLimit(final int instrumentId, final int maxFills)
+    {
+        Arguments.range("instrumentId", instrumentId, 0, Integer.MAX_VALUE);
+        Arguments.range(
+            "maxFills", maxFills, 0 == instrumentId ? FillLimit.UNLIMITED : FillLimit.EXCHANGE_WIDE, Integer.MAX_VALUE);
+
+        tracker.begin(setFillLimit)
+            .instrumentId(0 == instrumentId ? SetFillLimitEncoder.instrumentIdNullValue() : instrumentId)
+            .maxFills(maxFills);
+        return tracker.sendExclusive(setFillLimit, Conversation.ADMINISTRATION);
     }
 
     /**

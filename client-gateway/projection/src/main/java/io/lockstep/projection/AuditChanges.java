@@ -143,9 +143,14 @@ public final class AuditChanges
     private static Change limits(final OrderLimitsChangedDecoder event, final ReferenceData names)
     {
         final boolean isEverywhere = OrderLimitsChangedDecoder.instrumentIdNullValue() == event.instrumentId();
+        final Change change = new Change("OrderLimitsChanged")
+            .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol());
+        if (OrderLimitsChangedDecoder.maxFillsNullValue() != event.maxFills())
+        {
+            return change.with("maxFills", event.maxFills());
+        }
 
-        return new Change("OrderLimitsChanged")
-            .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol())
+        return change
             .with("maxOrders", event.maxOrders())
             .with("maxAlgoOrders", event.maxAlgoOrders())
             .with("maxIcebergOrders", event.maxIcebergOrders())

@@ -1,5 +1,6 @@
 package io.lockstep.projection;
 
+import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -332,7 +333,7 @@ public final class OrderView implements OrderInfo
     {
         cumQuantity = closed.cumQuantity();
         cumQuoteAmount = closed.cumQuoteAmount();
-        close(closed.orderStatus(), closed.closeReason());
+        close(closed.orderStatus(), FillLimit.exactReason(closed));
     }
 
     void close(final OrderStatus finalStatus, final CloseReason reason)

@@ -1,5 +1,6 @@
 package io.lockstep.projection;
 
+import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
@@ -97,11 +98,30 @@ public final class ReferenceData
 
     public ReferenceData with(final OrderLimitsChangedDecoder event)
     {
-        return with(
-            OrderLimitsChangedDecoder.instrumentIdNullValue() == event.instrumentId() ? 0 : event.instrumentId(),
-            new OrderLimits(
-                event.maxOrders(), event.maxAlgoOrders(), event.maxIcebergOrders(), event.maxOrderLists(),
-                event.maxAmendments()));
+        final int instrumentId =
+            OrderLimitsChangedDecoder.instrumentIdNullValue() == event.instrumentId() ? 0 : event.instrumentId();
+        if (OrderLimitsChangedDecoder.maxFillsNullValue() != event.maxFills())
+        {
+            return withMaxFills(instrumentId, event.maxFills());
+        }
+        return with(instrumentId, new OrderLimits(
+            event.maxOrders(), event.maxAlgoOrders(), event.maxIcebergOrders(), event.maxOrderLists(),
+            event.maxAmendments(), orderLimits(instrumentId).maxFills()));
+    }
+
+    /** Sets an instrument's limit on the fills of one order, or with id 0 the exchange-wide one. */
+    public ReferenceData withMaxFills(final int instrumentId, final int maxFills)
+    {
+        // A snapshot has no record for this case, and must lead to an equal model.
+        final boolean isUnset = 0 == instrumentId && FillLimit.UNLIMITED == maxFills;
+        return with(instrumentId, orderLimits(instrumentId).withMaxFills(isUnset ? FillLimit.EXCHANGE_WIDE : maxFills));
+    }
+
+    /** Returns the limit on the fills of one order that applies in an instrument; 0 is unlimited. */
+    public int maxFills(final int instrumentId)
+    {
+        final int own = orderLimits(instrumentId).maxFills();
+        return FillLimit.EXCHANGE_WIDE == own ? Math.max(FillLimit.UNLIMITED, orderLimits(0).maxFills()) : own;
     }
 
     /** Sets the limits of an instrument, or with id 0 those over all instruments. */

@@ -25,9 +25,11 @@ public enum CloseReason
     /** A pending LIMIT_MAKER order would have crossed the book at its activation. */
     WOULD_TAKE_LIQUIDITY(17),
     /** The size of a pending order or a pegged stop was outside the instrument's limits when it became known. */
-    NOTIONAL(18);
+    NOTIONAL(18),
+    /** The order made as many fills as its instrument allows, and could have made another. */
+    FILL_LIMIT(19);
 
-    private static final CloseReason[] BY_CODE = new CloseReason[19];
+    private static final CloseReason[] BY_CODE = new CloseReason[20];
 
     static
     {
@@ -47,6 +49,12 @@ public enum CloseReason
     public int code()
     {
         return code;
+    }
+
+    /** Returns the nearest reason that the programs of release 0.6.0 know. */
+    public CloseReason released()
+    {
+        return FILL_LIMIT == this ? IOC_REMAINDER : this;
     }
 
     /** Whether the order's owner closed it, by a cancel, a mass cancel or a replace. */

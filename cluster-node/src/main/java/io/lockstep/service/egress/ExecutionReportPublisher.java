@@ -74,6 +74,8 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.correlationIdEncodingOffset();
     private static final int LAST_OF_COMMAND_OFFSET =
         MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.lastOfCommandEncodingOffset();
+    private static final int CLOSE_REASON_OFFSET =
+        MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.closeReasonEncodingOffset();
     private static final int REPORT_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.BLOCK_LENGTH;
     private static final long NO_ORDER = 0;
@@ -259,8 +261,13 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         {
             final ExecType execType = OrderStatus.CANCELED == status ? ExecType.CANCELED : ExecType.EXPIRED;
             encode(order, accountSeq, execType, status);
-            report.leavesQuantity(0).closeReason(io.lockstep.sbe.common.CloseReason.get((short)reason.code()));
+            report.leavesQuantity(0)
+                .closeReason(io.lockstep.sbe.common.CloseReason.get((short)reason.released().code()));
             route(order);
+            if (isKeptBack && keptBackOrderId == order.orderId())
+            {
+                keptBack.putByte(CLOSE_REASON_OFFSET, (byte)command.shown(reason).code());
+            }
         }
     }
 
@@ -457,6 +464,11 @@ public final class ExecutionReportPublisher implements ExchangeEvents
 
     @Override
     public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    {
+    }
+
+    @Override
+    public void onFillLimitChanged(final int instrumentId, final int maxFills, final OrderLimits others)
     {
     }
 

@@ -249,7 +249,7 @@ public final class ResultPublisher
             .timeInForce(TimeInForce.get((short)order.timeInForce().code()))
             .execType(ExecType.STATUS)
             .orderStatus(OrderStatus.get((short)order.status().code()))
-            .closeReason(CloseReason.get((short)order.closeReason().code()))
+            .closeReason(CloseReason.get((short)command.shown(order.closeReason()).code()))
             .isMaker(Bool.FALSE)
             .lastOfCommand(isLast ? Bool.TRUE : Bool.FALSE)
             .duplicate(isDuplicate ? Bool.TRUE : Bool.FALSE);

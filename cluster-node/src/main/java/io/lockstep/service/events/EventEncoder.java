@@ -299,8 +299,23 @@ public final class EventEncoder implements ExchangeEvents
     @Override
     public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
     {
-        final int body = openInBuffer(OrderLimitsChangedEncoder.TEMPLATE_ID, OrderLimitsChangedEncoder.BLOCK_LENGTH);
-        orderLimitsChanged.wrap(events.buffer(), body)
+        openInBuffer(OrderLimitsChangedEncoder.TEMPLATE_ID,
+            OrderLimitsChangedEncoder.chainHashEncodingOffset() + EventChain.HASH_LENGTH);
+        putLimits(instrumentId, limits);
+    }
+
+    @Override
+    public void onFillLimitChanged(final int instrumentId, final int maxFills, final OrderLimits others)
+    {
+        events.openExtended(OrderLimitsChangedEncoder.TEMPLATE_ID, OrderLimitsChangedEncoder.maxFillsSinceVersion(),
+            OrderLimitsChangedEncoder.maxFillsEncodingOffset() + Integer.BYTES,
+            OrderLimitsChangedEncoder.chainHashEncodingOffset());
+        putLimits(instrumentId, others).maxFills(maxFills);
+    }
+
+    private OrderLimitsChangedEncoder putLimits(final int instrumentId, final OrderLimits limits)
+    {
+        return orderLimitsChanged.wrap(events.buffer(), EventPublisher.BODY_OFFSET)
             .instrumentId(0 == instrumentId ? OrderLimitsChangedEncoder.instrumentIdNullValue() : instrumentId)
             .maxOrders(limits.maxOrders())
             .maxAlgoOrders(limits.maxAlgoOrders())
@@ -569,8 +584,10 @@ public final class EventEncoder implements ExchangeEvents
         put(body + OrderClosedEncoder.balanceEncodingOffset(), after);
         putLong(body + OrderClosedEncoder.holdAssetIdEncodingOffset(),
             join(holdAsset, order.instrument().instrumentId()));
+        final CloseReason released = reason.released();
+        final int reasons = released == reason ? reason.code() : released.code() | reason.code() << 8;
         EventWordPacker.put(body + OrderClosedEncoder.sideEncodingOffset(),
-            order.sideCode() | status.code() << 8 | reason.code() << 16, order.clientOrderId());
+            order.sideCode() | status.code() << 8 | reasons << 16, order.clientOrderId());
     }
 
     @Override

@@ -120,6 +120,13 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
+    public void onFillLimitChanged(final int instrumentId, final int maxFills, final OrderLimits others)
+    {
+        first.onFillLimitChanged(instrumentId, maxFills, others);
+        second.onFillLimitChanged(instrumentId, maxFills, others);
+    }
+
+    @Override
     public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
     {
         first.onOrderLimitsChanged(instrumentId, limits);

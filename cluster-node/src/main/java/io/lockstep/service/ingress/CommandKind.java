@@ -52,6 +52,8 @@ import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
+import io.lockstep.sbe.client.SetFillLimitDecoder;
+import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsDecoder;
@@ -266,6 +268,9 @@ public enum CommandKind
             core.setOrderLimits(instrumentIdOrAll(message.instrumentId()), AdminFields.limits(message)))
         .sample((script) -> script.begin(new SetOrderLimitsEncoder())
             .instrumentId(INSTRUMENT).maxAlgoOrders(10).maxAmendments(10))),
+    SET_FILL_LIMIT(administration(SetFillLimitDecoder::new).level(8)
+        .answered((core, message) -> core.setFillLimit(instrumentIdOrAll(message.instrumentId()), message.maxFills()))
+        .sample((script) -> script.begin(new SetFillLimitEncoder()).instrumentId(INSTRUMENT).maxFills(1_000))),
     CLOSE_EXCHANGE(administration(CloseExchangeDecoder::new).level(7)
         .answered((core, message) -> core.closeExchange(ClosureReason.of(message.reasonRaw()), message.idFloor()))
         .sample((script) ->

@@ -1,5 +1,7 @@
 package io.lockstep.service.session;
 
+import io.lockstep.core.types.CloseReason;
+import io.lockstep.sbe.ReplyOptions;
 import io.lockstep.service.verdict.Verdict;
 
 /** Holds the command being processed, for its events and replies to refer to. The object is reused. */
@@ -18,8 +20,14 @@ public final class CommandContext
      * such as a gateway's.
      */
     public boolean isForwarded;
-    /** The bits of {@link io.lockstep.sbe.ReplyOptions} that the sender has set. */
+    /** The bits of {@link ReplyOptions} that the sender has set. */
     public int replyOptions;
     /** The command's result, filled in as the reply is built. */
     public final Verdict verdict = new Verdict();
+
+    /** Returns the close reason for a reply. A sender may not know the later reasons, unless it has asked for them. */
+    public CloseReason shown(final CloseReason reason)
+    {
+        return 0 == (replyOptions & ReplyOptions.EXACT_REASONS) ? reason.released() : reason;
+    }
 }

@@ -44,6 +44,7 @@ import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
+import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
@@ -102,6 +103,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final PendingOrderRecordDecoder pendingOrderRecord = new PendingOrderRecordDecoder();
     private final OrderExtrasRecordDecoder orderExtrasRecord = new OrderExtrasRecordDecoder();
     private final OrderLimitsRecordDecoder orderLimitsRecord = new OrderLimitsRecordDecoder();
+    private final FillLimitRecordDecoder fillLimitRecord = new FillLimitRecordDecoder();
     /** The restorer reads them when the order's own record comes. */
     private final OrderFieldValues options = new OrderFieldValues();
     private final ApiKeyRecordDecoder apiKeyRecord = new ApiKeyRecordDecoder();
@@ -178,6 +180,7 @@ public final class SnapshotLoader implements FragmentHandler
             case ApprovalRuleRecordDecoder.TEMPLATE_ID -> onApprovalRule(buffer, body);
             case ApprovalRecordDecoder.TEMPLATE_ID -> onApproval(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
+            case FillLimitRecordDecoder.TEMPLATE_ID -> onFillLimit(buffer, body);
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(buffer, body);
             case OrderExtrasRecordDecoder.TEMPLATE_ID -> onOrderExtras(buffer, body);
             case OrderFieldsRecordDecoder.TEMPLATE_ID -> Invariants.require(
@@ -473,6 +476,15 @@ public final class SnapshotLoader implements FragmentHandler
         approval.keyPersonId = record.keyPersonId();
         ApprovalCodec.get(record.approval(), approval);
         restore.approval(approval);
+    }
+
+    private void onFillLimit(final DirectBuffer buffer, final int body)
+    {
+        fillLimitRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final int instrumentId = fillLimitRecord.instrumentId();
+        restore.fillLimit(
+            FillLimitRecordDecoder.instrumentIdNullValue() == instrumentId ? 0 : instrumentId,
+            fillLimitRecord.maxFills());
     }
 
     private void onOrderLimits(final DirectBuffer buffer, final int body)

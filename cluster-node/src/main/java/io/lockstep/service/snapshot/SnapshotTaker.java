@@ -44,6 +44,7 @@ import io.lockstep.sbe.snapshot.ControlRecordEncoder;
 import io.lockstep.sbe.snapshot.CountdownRecordEncoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordEncoder;
 import io.lockstep.sbe.snapshot.FeeRecordEncoder;
+import io.lockstep.sbe.snapshot.FillLimitRecordEncoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
@@ -98,6 +99,7 @@ public final class SnapshotTaker implements StateVisitor
     private final OrderExtrasRecordEncoder orderExtrasRecord = new OrderExtrasRecordEncoder();
     private final OrderFieldsRecordEncoder orderFieldsRecord = new OrderFieldsRecordEncoder();
     private final OrderLimitsRecordEncoder orderLimitsRecord = new OrderLimitsRecordEncoder();
+    private final FillLimitRecordEncoder fillLimitRecord = new FillLimitRecordEncoder();
     private final ApiKeyRecordEncoder apiKeyRecord = new ApiKeyRecordEncoder();
     private final VarDataEncodingEncoder sealedHeader = new VarDataEncodingEncoder();
     private final VerdictRecordEncoder verdictRecord = new VerdictRecordEncoder();
@@ -510,6 +512,16 @@ public final class SnapshotTaker implements StateVisitor
             .personId(approval.personId)
             .keyPersonId(approval.keyPersonId);
         ApprovalCodec.put(record.approval(), approval);
+        claim.commit();
+    }
+
+    @Override
+    public void onFillLimit(final int instrumentId, final int maxFills)
+    {
+        claim(FillLimitRecordEncoder.BLOCK_LENGTH);
+        fillLimitRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .instrumentId(0 == instrumentId ? FillLimitRecordEncoder.instrumentIdNullValue() : instrumentId)
+            .maxFills(maxFills);
         claim.commit();
     }
 

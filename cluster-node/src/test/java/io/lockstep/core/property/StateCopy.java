@@ -197,6 +197,12 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
+    public void onFillLimit(final int instrumentId, final int maxFills)
+    {
+        restore.fillLimit(instrumentId, maxFills);
+    }
+
+    @Override
     public void onOrderLimits(final int instrumentId, final OrderLimits limits)
     {
         restore.orderLimits(instrumentId, limits);

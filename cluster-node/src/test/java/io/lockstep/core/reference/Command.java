@@ -28,6 +28,7 @@ import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.HaltTradingEncoder;
 import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
+import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
@@ -180,6 +181,14 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
             .core((core, c) -> core.setOrderLimits(c.instrumentId, c.limits))
             .model((model, c) -> model.administer(Subject.instrument(c.instrumentId),
                 () -> model.counts.set(c.instrumentId, c.limits)))),
+        FILL_LIMIT(form(NewFillLimit.class)
+            .parse("fill-limit", (words) ->
+                new NewFillLimit("*".equals(words[1]) ? 0 : parseInt(words[1]), parseInt(words[2])))
+            .encode((wire, c) -> wire.end(wire.begin(new SetFillLimitEncoder()).maxFills(c.maxFills)
+                .instrumentId(0 == c.instrumentId ? SetFillLimitEncoder.instrumentIdNullValue() : c.instrumentId)))
+            .core((core, c) -> core.setFillLimit(c.instrumentId, c.maxFills))
+            .model((model, c) -> model.administer(Subject.instrument(c.instrumentId),
+                () -> model.counts.setFillLimit(c.instrumentId, c.maxFills)))),
         RESTART(pause("restart")),
         CLOSE(form(NewClosure.class)
             .core((core, c) -> core.closeExchange(c.reason, c.idFloor))
@@ -270,6 +279,10 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
      * @param perDay        most orders.
      */
     public record NewRates(long accountId, int perTenSeconds, int perDay)
+    {
+    }
+
+    public record NewFillLimit(int instrumentId, int maxFills)
     {
     }
 

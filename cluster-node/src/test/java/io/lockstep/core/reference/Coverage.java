@@ -202,6 +202,11 @@ final class Coverage
         {
             count("triggered by the opening");
         }
+        if (events.stream().anyMatch(line -> line.contains("reason=FILL_LIMIT")))
+        {
+            count("limit on fills in " + command.kind());
+            count("limit on fills " + (isSelfTrade ? "with" : "without") + " self-trade prevention");
+        }
         if (triggered > 1)
         {
             count("cascade");

@@ -86,6 +86,7 @@ final class CoverageGoals
         UPDATE_INSTRUMENT UNKNOWN_INSTRUMENT INVALID_REFERENCE_DATA
         FEES INVALID_REFERENCE_DATA INVALID_COMBINATION UNKNOWN_INSTRUMENT
         ORDER_LIMITS INVALID_REFERENCE_DATA UNKNOWN_INSTRUMENT
+        FILL_LIMIT INVALID_REFERENCE_DATA UNKNOWN_INSTRUMENT
         ORDER_RATES INVALID_REFERENCE_DATA UNKNOWN_ACCOUNT
         ASSET INVALID_REFERENCE_DATA ALREADY_EXISTS
         INSTRUMENT INVALID_REFERENCE_DATA UNKNOWN_ASSET ALREADY_EXISTS
@@ -186,6 +187,8 @@ final class CoverageGoals
             "order by quote BUY", "order by quote SELL", "order with a cap BUY", "order with a cap SELL",
             "order with a display quantity", "iceberg came again", "cascade", "auction trade", "auction without trades",
             "ended by time before a command", "self trade", "triggered by the opening"));
+        List.of("in PLACE", "in REPLACE", "with self-trade prevention", "without self-trade prevention")
+            .forEach(where -> goals.add("limit on fills " + where));
         goals.addAll(List.of("quote ORDER_ACCEPTED", "quote ORDER_REDUCED", "quote ORDER_CLOSED", "quote left out"));
         for (final SelfTradePrevention mode : SelfTradePrevention.values())
         {
@@ -287,7 +290,7 @@ final class CoverageGoals
         for (final String kind : List.of("GENESIS", "ASSET", "INSTRUMENT", "ACCOUNT", "PLACE", "CANCEL", "REPLACE",
             "AMEND", "MOVE", "PLACE_LIST", "CANCEL_LIST", "UPDATE_ACCOUNT", "INSTRUMENT_STATUS", "HALT", "FEES",
             "ORDER_RATES", "DEPOSIT", "WITHDRAW", "TRANSFER", "HOLD", "ADJUST", "COMPLETE", "UPDATE_INSTRUMENT",
-            "RESUME", "CLOSE", "OPEN", "APPROVAL_RULE", "DECIDE", "PUT_KEY", "REVOKE_KEY"))
+            "RESUME", "CLOSE", "OPEN", "APPROVAL_RULE", "DECIDE", "PUT_KEY", "REVOKE_KEY", "FILL_LIMIT"))
         {
             goals.add(kind + " duplicate");
         }

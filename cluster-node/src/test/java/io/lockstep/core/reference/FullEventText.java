@@ -289,6 +289,13 @@ public final class FullEventText implements ExchangeEvents
     }
 
     @Override
+    public void onFillLimitChanged(final int instrumentId, final int maxFills, final OrderLimits others)
+    {
+        add(new Line("FILL_LIMIT_CHANGED").with("instrument", instrumentId).with("maxFills", maxFills)
+            .with("others", others));
+    }
+
+    @Override
     public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
     {
         add(new Line("ORDER_LIMITS_CHANGED").with("instrument", instrumentId).with("limits", limits));

@@ -18,14 +18,20 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  */
 final class IncomingOrders
 {
+    private final ModelCatalog catalog;
     private final OrderChecks checks;
     private final ModelClosure closure;
     private final Settlement settlement;
     private final ModelEvents events;
 
     IncomingOrders(
-        final OrderChecks checks, final ModelClosure closure, final Settlement settlement, final ModelEvents events)
+        final ModelCatalog catalog,
+        final OrderChecks checks,
+        final ModelClosure closure,
+        final Settlement settlement,
+        final ModelEvents events)
     {
+        this.catalog = catalog;
         this.checks = checks;
         this.closure = closure;
         this.settlement = settlement;
@@ -117,12 +123,14 @@ final class IncomingOrders
     {
         final ModelInstrument instrument = order.instrument;
         final long limitTicks = order.hasPrice() ? order.priceTicks : instrument.edgeTicks(order.side);
-        if (isAllOrNothing(order) && !isFillable(order, limitTicks))
+        final int maxFills = catalog.fillLimits.getOrDefault(
+            instrument.definition.instrumentId(), catalog.fillLimits.getOrDefault(0, 0));
+        if (isAllOrNothing(order) && !isFillable(order, limitTicks, maxFills))
         {
             settlement.close(order, OrderStatus.EXPIRED, CloseReason.FOK_NOT_FILLABLE);
             return;
         }
-        final Matching.Stop stop = Matching.run(order, limitTicks, instrument, settlement);
+        final Matching.Stop stop = Matching.run(order, limitTicks, maxFills, instrument, settlement);
         if (null != order.endStatus)
         {
             return;
@@ -130,6 +138,10 @@ final class IncomingOrders
         if (Matching.Stop.SELF_TRADE == stop)
         {
             settlement.close(order, OrderStatus.EXPIRED, CloseReason.SELF_TRADE);
+        }
+        else if (Matching.Stop.FILL_LIMIT == stop)
+        {
+            settlement.close(order, OrderStatus.EXPIRED, CloseReason.FILL_LIMIT);
         }
         else if (Matching.Stop.DONE == stop ||
             (Matching.Stop.AFFORDS_NONE == stop && order.isByQuote() && order.cum > 0))
@@ -167,9 +179,9 @@ final class IncomingOrders
         return NULL_VALUE != order.lots && NULL_VALUE != order.quoteQuantity;
     }
 
-    private static boolean isFillable(final ModelOrder order, final long limitTicks)
+    private static boolean isFillable(final ModelOrder order, final long limitTicks, final int maxFills)
     {
-        final Trial trial = new Trial(order, limitTicks);
+        final Trial trial = new Trial(order, limitTicks, maxFills);
         if (!trial.isWhole() || !isCapped(order))
         {
             return trial.isWhole();

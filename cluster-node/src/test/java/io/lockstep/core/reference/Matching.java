@@ -20,7 +20,9 @@ final class Matching
         /** No resting order remains within the taker's limit. */
         OUT_OF_REACH,
         /** What it may spend does not buy a lot at the next price. */
-        AFFORDS_NONE
+        AFFORDS_NONE,
+        /** It has met as many resting orders as it may. */
+        FILL_LIMIT
     }
 
     /** What a meeting brings about. Quantities of both orders and the queue are kept by the caller. */
@@ -43,11 +45,16 @@ final class Matching
     {
     }
 
+    /** @param maxFills 0 for no limit. */
     static Stop run(
-        final ModelOrder taker, final long limitTicks, final ModelInstrument instrument, final Effects effects)
+        final ModelOrder taker,
+        final long limitTicks,
+        final int maxFills,
+        final ModelInstrument instrument,
+        final Effects effects)
     {
         final List<ModelOrder> makers = instrument.opposite(taker.side);
-        while (!taker.isDone())
+        for (long met = 0; !taker.isDone(); met++)
         {
             if (makers.isEmpty() || !taker.accepts(makers.get(0).priceTicks, limitTicks))
             {
@@ -58,6 +65,10 @@ final class Matching
             if (0 == wanted)
             {
                 return Stop.AFFORDS_NONE;
+            }
+            if (0 != maxFills && met == maxFills)
+            {
+                return Stop.FILL_LIMIT;
             }
             final boolean isOwn = maker.account == taker.account;
             final SelfTradePrevention mode = isOwn ? taker.selfTradePrevention : SelfTradePrevention.NONE;

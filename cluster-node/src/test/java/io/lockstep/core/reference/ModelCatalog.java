@@ -17,6 +17,8 @@ final class ModelCatalog
     final Map<Integer, Asset> assets = new TreeMap<>();
     final Map<Integer, ModelInstrument> instruments = new TreeMap<>();
     final Map<Long, ModelAccount> accounts = new TreeMap<>();
+    /** By instrument id, and 0 for those without their own; only the limits that are set. 0 is unlimited. */
+    final Map<Integer, Integer> fillLimits = new TreeMap<>();
     final ModelClosure closure;
     private final Limits limits;
     private final ModelLedger ledger;

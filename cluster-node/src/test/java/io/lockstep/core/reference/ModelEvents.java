@@ -231,6 +231,12 @@ final class ModelEvents
         add(new Line("ORDER_LIMITS_CHANGED").with("instrument", instrumentId).with("limits", limits));
     }
 
+    void fillLimitChanged(final int instrumentId, final int maxFills, final OrderLimits others)
+    {
+        add(new Line("FILL_LIMIT_CHANGED").with("instrument", instrumentId).with("maxFills", maxFills)
+            .with("others", others));
+    }
+
     void orderOptionsSet(final ModelOrder order)
     {
         add(identity(new Line("ORDER_OPTIONS_SET"), order).with("fields", order.options));

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The reference model's limits on counts of open orders and on amendments. */
+/** The reference model's limits on counts of open orders, on amendments and on fills. */
 final class ModelOrderLimits
 {
     /** By instrument id, and 0 over all instruments; only those that are set. */
@@ -49,6 +49,25 @@ final class ModelOrderLimits
         limits.put(instrumentId, wanted);
         limits.remove(instrumentId, OrderLimits.NONE);
         events.orderLimitsChanged(instrumentId, wanted);
+        return Answer.done();
+    }
+
+    Answer setFillLimit(final int instrumentId, final int wanted)
+    {
+        final int unset = 0 == instrumentId ? 0 : -1;
+        if (0 != instrumentId)
+        {
+            catalog.instrument(instrumentId);
+        }
+        Refused.when(wanted < 0 && wanted != unset, RejectCode.INVALID_REFERENCE_DATA);
+        if (wanted == catalog.fillLimits.getOrDefault(instrumentId, unset))
+        {
+            return Answer.duplicate();
+        }
+
+        catalog.fillLimits.put(instrumentId, wanted);
+        catalog.fillLimits.remove(instrumentId, unset);
+        events.fillLimitChanged(instrumentId, wanted, of(instrumentId));
         return Answer.done();
     }
 

@@ -71,7 +71,7 @@ public final class ReferenceExchange
         rates = new ModelRates(catalog, events);
         counts = new ModelOrderLimits(catalog, orders, events);
         final Settlement settlement = new Settlement(limits, ledger, orders, fees, rates, events);
-        incoming = new IncomingOrders(new OrderChecks(limits, ledger, orders), closure, settlement, events);
+        incoming = new IncomingOrders(catalog, new OrderChecks(limits, ledger, orders), closure, settlement, events);
         desk = new ModelOrderHandler(limits, catalog, ledger, orders, rates, counts, settlement, incoming);
         states = new ModelStates(featureLevel, catalog, orders, desk, settlement, incoming, events);
         instrumentUpdates = new ModelInstrumentUpdates(catalog, orders, settlement, events);

@@ -42,6 +42,66 @@ final class SequenceGenerator
         chance.of(all).accept(instrument);
     }
 
+    /** Returns a tight limit on fills. The script has orders that reach it, and usually ends by lifting it. */
+    Command underAFillLimit(final ModelInstrument instrument)
+    {
+        final int instrumentId = chance.oneIn(12) ? chance.intEdge() :
+            chance.oneIn(3) ? 0 : instrument.definition.instrumentId();
+        final int maxFills = chance.oneIn(12) ? chance.intEdge() : 1 + chance.below(chance.oneIn(2) ? 2 : 9);
+        chance.<Consumer<ModelInstrument>>of(List.of(this::meetOneself, this::icebergs, this::stops, this::stops,
+            this::auction, this::replaceIntoCrossing)).accept(instrument);
+        killAtTheLimit(instrument, maxFills);
+        workload.then(() -> fillLimit(instrumentId, chance.of(0, 0, 0, -1, -1, 12)));
+        return fillLimit(instrumentId, maxFills);
+    }
+
+    private Command fillLimit(final int instrumentId, final int maxFills)
+    {
+        return workload.command(Command.Kind.FILL_LIMIT, new Command.NewFillLimit(instrumentId, maxFills));
+    }
+
+    /** Icebergs, and two FOK orders: for one lot more than the allowed fills get, and for exactly that. */
+    private void killAtTheLimit(final ModelInstrument instrument, final int maxFills)
+    {
+        final long own = workload.account();
+        final long ticks = maker.nearTicks(instrument);
+        for (int i = chance.below(3) + 2; i > 0; i--)
+        {
+            order(instrument, chance.oneIn(4) ? own : workload.account(), Side.SELL, ticks + chance.below(2),
+                maker.lots(instrument), order -> display(order, instrument));
+        }
+        for (final int excessLots : List.of(1, 0))
+        {
+            order(instrument, own, Side.BUY, ticks + 1, 1, order ->
+            {
+                order.timeInForce = TimeInForce.FOK;
+                order.selfTradePrevention = chance.of(SelfTradePrevention.NONE, SelfTradePrevention.EXPIRE_MAKER);
+                order.quantity = OrderGenerator.quantity(instrument, excessLots + lotsOfFirstFills(
+                    instrument, maxFills, SelfTradePrevention.NONE == order.selfTradePrevention ? 0 : own));
+            });
+        }
+    }
+
+    private static long lotsOfFirstFills(final ModelInstrument instrument, final int fills, final long skippedAccountId)
+    {
+        final ModelInstrument book = instrument.copy();
+        long lots = 0;
+        for (int i = 0; i < Math.min(fills, 20) && !book.asks.isEmpty(); i++)
+        {
+            final ModelOrder ask = book.asks.remove(0);
+            if (ask.account.accountId != skippedAccountId)
+            {
+                lots += ask.shown;
+                ask.leaves -= ask.shown;
+                if (ask.leaves > 0)
+                {
+                    book.rest(ask);
+                }
+            }
+        }
+        return lots;
+    }
+
     private void order(
         final ModelInstrument instrument,
         final long accountId,

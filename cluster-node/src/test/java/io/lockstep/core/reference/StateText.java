@@ -188,6 +188,12 @@ final class StateText implements StateVisitor
     }
 
     @Override
+    public void onFillLimit(final int instrumentId, final int maxFills)
+    {
+        add(new Line("FILL_LIMIT").with("instrument", instrumentId).with("is", maxFills));
+    }
+
+    @Override
     public void onOrderLimits(final int instrumentId, final OrderLimits limits)
     {
         add(new Line("LIMITS").with("instrument", instrumentId).with("are", limits));
@@ -247,6 +253,7 @@ final class StateText implements StateVisitor
             countdown -> onCountdown(countdown.accountId(), countdown.instrumentId(), countdown.deadlineNs()));
         showControl(exchange);
         exchange.counts.limits.forEach(this::onOrderLimits);
+        exchange.catalog.fillLimits.forEach(this::onFillLimit);
         exchange.rates.show(exchange.nowNs(), this);
     }
 

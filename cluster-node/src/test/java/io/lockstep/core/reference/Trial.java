@@ -9,10 +9,16 @@ final class Trial implements Matching.Effects
     private BigInteger quoteAmount = BigInteger.ZERO;
     private final boolean isWhole;
 
+    /** For the checks and the hold of a market order, which ignore the limit on fills. */
     Trial(final ModelOrder order, final long limitTicks)
     {
+        this(order, limitTicks, 0);
+    }
+
+    Trial(final ModelOrder order, final long limitTicks, final int maxFills)
+    {
         final ModelOrder copy = order.copy();
-        Matching.run(copy, limitTicks, order.instrument.copy(), this);
+        Matching.run(copy, limitTicks, maxFills, order.instrument.copy(), this);
         isWhole = !order.isByQuote() && 0 == copy.leaves;
     }
 

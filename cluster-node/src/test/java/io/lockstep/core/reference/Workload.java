@@ -163,6 +163,10 @@ final class Workload
         {
             return quotes.next();
         }
+        if (exchange.limits.featureLevel >= 8 && chance.oneIn(250))
+        {
+            return plays.underAFillLimit(instrument());
+        }
         return exchange.limits.isLevel6() && chance.oneIn(6) ? options.next() : chooseOfLevel5();
     }
 

@@ -256,6 +256,12 @@ public final class EventText extends NoEvents
     }
 
     @Override
+    public void onFillLimitChanged(final int instrumentId, final int maxFills, final OrderLimits others)
+    {
+        lines.add("FILL_LIMIT " + (0 == instrumentId ? "*" : instrumentId) + " " + maxFills);
+    }
+
+    @Override
     public void onOrderLimitsChanged(final int instrumentId, final OrderLimits limits)
     {
         lines.add("ORDER_LIMITS " + (0 == instrumentId ? "*" : instrumentId) + " orders " + limits.maxOrders() +

@@ -77,6 +77,9 @@ final class Mutants
             "if (order.accountIndex() == draft.accountIndex)", "if (order.accountIndex() == -1)");
         add("fok counts hidden quantity before an own order", "FillPlanner.java",
             "take(priceTicks, order.shownLots(), draft, unit)", "take(priceTicks, order.leavesLots(), draft, unit)");
+        add("one fill too many", "MatchingEngine.java", "0 == leftFills--", "-1 == leftFills--");
+        add("fok forgets an iceberg's later slices", "FillCounter.java",
+            "leftFills--;\n            wantedLots -= Math.min(", "wantedLots -= Math.min(");
         add("auction picks the wrong of two prices", "Auction.java",
             "Math.max(fromTicks, Math.min(toTicks, anchorTicks))", "toTicks");
         add("auction without an anchor takes the highest price", "Auction.java",

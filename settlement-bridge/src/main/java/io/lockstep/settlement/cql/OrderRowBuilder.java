@@ -1,6 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import io.lockstep.client.OrderTypes;
+import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.PegPriceType;
@@ -237,7 +238,13 @@ final class OrderRowBuilder
         final Row history = history(order.accountId(), order.accountSeq(), order.orderId(), "CLOSED")
             .set("instrument_id", order.instrumentId())
             .set("side", batch.word(order.side()));
-        for (final Row row : List.of(history, order(order.orderId())))
+        final Row current = order(order.orderId());
+        final CloseReason exactReason = FillLimit.exactReason(order);
+        if (exactReason != order.closeReason())
+        {
+            current.set("exact_close_reason", batch.word(exactReason));
+        }
+        for (final Row row : List.of(history, current))
         {
             row.set("status", batch.word(order.orderStatus()))
                 .set("close_reason", batch.word(order.closeReason()))

@@ -63,7 +63,8 @@ public enum Table
         "replaces_order_id:bigint replaced_by_order_id:bigint event_seq:bigint created_at:timestamp " +
         "triggered_at:timestamp updated_at:timestamp self_trade_prevention:text pending_trailing_delta:int " +
         "expire_at_ns:bigint created_at_ns:bigint triggered_at_ns:bigint updated_at_ns:bigint " +
-        "strategy_id:bigint strategy_type:int peg_price_type:text peg_offset:int" + OrderField.IN_STORE.stream()
+        "strategy_id:bigint strategy_type:int peg_price_type:text peg_offset:int exact_close_reason:text" +
+        OrderField.IN_STORE.stream()
         .map((field) -> " " + field.column + (field.isLong() ? ":bigint" : ":int")).collect(Collectors.joining())),
     /** One row per order list. */
     ORDER_LISTS(1, 1, "order_list_id:bigint user_id:bigint client_list_id:text instrument_id:int " +

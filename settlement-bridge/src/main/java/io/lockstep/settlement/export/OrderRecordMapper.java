@@ -181,7 +181,7 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
             case USER_REQUEST, MASS_CANCEL, DISCONNECT, REPLACED, COUNTDOWN -> OrderEvent.CANCELLED;
             case GTD_EXPIRED, IOC_REMAINDER, FOK_NOT_FILLABLE, NO_LIQUIDITY, BUDGET_SPENT, ORDER_LIST ->
                 OrderEvent.EXPIRED;
-            case SELF_TRADE, INSTRUMENT_STATUS, ACCOUNT_STATUS, PRICE_BAND -> OrderEvent.CANCELLED_BY_VENUE;
+            case SELF_TRADE, INSTRUMENT_STATUS, ACCOUNT_STATUS, PRICE_BAND, FILL_LIMIT -> OrderEvent.CANCELLED_BY_VENUE;
             case INSUFFICIENT_BALANCE, WOULD_TAKE_LIQUIDITY, NOTIONAL -> OrderEvent.REJECTED;
             case NONE, NON_REPRESENTABLE, SBE_UNKNOWN, NULL_VAL -> throw new IllegalStateException(
                 "an order closed with reason " + reason + ", which this version does not know");

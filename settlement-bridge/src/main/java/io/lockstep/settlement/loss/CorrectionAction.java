@@ -49,6 +49,7 @@ enum CorrectionAction
     SET_ORDER_LIMITS((to, it) -> to.setOrderLimits(it.integer("instrumentId"), it.integer("maxOrders"),
         it.integer("maxAlgoOrders"), it.integer("maxIcebergOrders"), it.integer("maxOrderLists"),
         it.integer("maxAmendments"))),
+    SET_FILL_LIMIT((to, it) -> to.setFillLimit(it.integer("instrumentId"), it.integer("maxFills"))),
     UPDATE_MARKET((to, it) -> to.updateInstrument(new InstrumentUpdateRequest().instrumentId(it.integer("instrumentId"))
         .tickSize(it.number("tickSize")).minPrice(it.number("minPrice")).maxPrice(it.number("maxPrice"))
         .lotSize(it.number("lotSize")).minQuantity(it.number("minQuantity")).maxQuantity(it.number("maxQuantity"))

@@ -177,6 +177,11 @@ final class CorrectionPlanner
     {
         final int instrumentId = OrderLimitsChangedDecoder.instrumentIdNullValue() == it.instrumentId() ?
             0 : it.instrumentId();
+        if (OrderLimitsChangedDecoder.maxFillsNullValue() != it.maxFills())
+        {
+            return correction(event, CorrectionAction.SET_FILL_LIMIT, 0, names.symbol(instrumentId),
+                "instrumentId", instrumentId, "maxFills", it.maxFills());
+        }
         return correction(event, CorrectionAction.SET_ORDER_LIMITS, 0, names.symbol(instrumentId),
             "instrumentId", instrumentId, "maxOrders", it.maxOrders(), "maxAlgoOrders", it.maxAlgoOrders(),
             "maxIcebergOrders", it.maxIcebergOrders(), "maxOrderLists", it.maxOrderLists(),

@@ -14,6 +14,7 @@ import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderFollowingDecoder;
 import io.lockstep.sbe.event.OrderHoldRaisedDecoder;
+import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.sbe.event.OrderOptionsSetDecoder;
@@ -45,6 +46,7 @@ public final class EventModel
     private final Ledger ledger = new Ledger(tables);
     private final MoneyMovementModel money = new MoneyMovementModel(ledger);
     private final OrderModel orders = new OrderModel(ledger, reference);
+    private final FillLimitChecks fillLimits = new FillLimitChecks(orders.fills());
     private final TradeChecks tradeChecks = new TradeChecks(ledger, reference);
     private final ExpectedReference referenceRows = new ExpectedReference(tables);
     private final ExpectedOrders orderRows = new ExpectedOrders(tables, orders.orders());
@@ -82,6 +84,7 @@ public final class EventModel
         {
             tradeChecks.endCommand(eventSeq);
             orders.endCommand();
+            fillLimits.endCommand();
         }
     }
 
@@ -118,13 +121,22 @@ public final class EventModel
             case OrderHoldRaisedDecoder.TEMPLATE_ID -> orders.raised(view.holdRaised());
             case OrderOptionsSetDecoder.TEMPLATE_ID -> orders.options(view.options());
             case OrderPeggedDecoder.TEMPLATE_ID -> orders.pegged(view.pegged());
-            case SelfTradePreventedDecoder.TEMPLATE_ID -> orders.prevented(view.prevented());
+            case SelfTradePreventedDecoder.TEMPLATE_ID ->
+            {
+                orders.prevented(view.prevented());
+                fillLimits.prevented(view.prevented());
+            }
             case CancelRequestedDecoder.TEMPLATE_ID -> orders.cancelRequested(view.cancelRequested());
             case OrderMovedDecoder.TEMPLATE_ID -> orders.moved(view, view.moved());
             case OrderReducedDecoder.TEMPLATE_ID -> orders.reduced(view, view.reduced());
             case OrderRenamedDecoder.TEMPLATE_ID -> orders.renamed(view.renamed());
             case OrderReplacedDecoder.TEMPLATE_ID -> orders.replaced(view, view.replaced());
-            case OrderClosedDecoder.TEMPLATE_ID -> orders.closed(view, view.closed());
+            case OrderClosedDecoder.TEMPLATE_ID ->
+            {
+                orders.closed(view, view.closed());
+                fillLimits.closed(view.closed());
+            }
+            case OrderLimitsChangedDecoder.TEMPLATE_ID -> fillLimits.changed(view.orderLimits());
             case TradeDecoder.TEMPLATE_ID -> trade(view.trade());
             default ->
             {
@@ -196,6 +208,7 @@ public final class EventModel
         final int quote = trade.quoteAssetId();
         final long paid = Math.addExact(trade.quoteAmount(), trade.buyerRefund());
         tradeChecks.trade(trade);
+        fillLimits.trade(trade);
         orders.filled(view, trade, paid);
 
         final long buyer = trade.buyerAccountId();

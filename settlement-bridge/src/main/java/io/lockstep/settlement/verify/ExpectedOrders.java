@@ -1,5 +1,6 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderFieldsDecoder;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
@@ -165,7 +166,8 @@ final class ExpectedOrders
 
     void closed(final OrderClosedDecoder event)
     {
-        report(order(event.orderId()), event.accountSeq(), "CLOSED",
+        final CloseReason exactReason = 0 == event.reserved() ? null : CloseReason.get(event.reserved());
+        report(order(event.orderId()).set("exact_close_reason", exactReason), event.accountSeq(), "CLOSED",
             "side", "status", "close_reason", "cum_quantity", "cum_quote_amount", "leaves_quantity");
     }
 

@@ -259,6 +259,11 @@ final class FinalStateCollector implements StateVisitor
     }
 
     @Override
+    public void onFillLimit(final int instrumentId, final int maxFills)
+    {
+    }
+
+    @Override
     public void onOrderLimits(final int instrumentId, final OrderLimits limits)
     {
     }

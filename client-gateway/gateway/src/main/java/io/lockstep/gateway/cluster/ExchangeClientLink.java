@@ -10,7 +10,7 @@ final class ExchangeClientLink implements ClusterLink
     /** This account exists from genesis, so the probe can always query it. */
     private static final long REVENUE_ACCOUNT_ID = 1;
     /** The read model has the fills of a large order. */
-    private static final int REPLY_OPTIONS = ReplyOptions.OMIT_FILLS;
+    private static final int REPLY_OPTIONS = ReplyOptions.OMIT_FILLS | ReplyOptions.EXACT_REASONS;
 
     private final ExchangeClient client;
 

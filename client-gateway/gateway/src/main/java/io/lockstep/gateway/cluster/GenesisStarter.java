@@ -3,6 +3,7 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.common.RejectCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,10 @@ import java.util.function.BooleanSupplier;
  */
 public final class GenesisStarter
 {
+    /** Follows the genesis of a new exchange. An existing one keeps its rules. */
+    public static final PlainCommand FILL_LIMIT = new PlainCommand(
+        "SetFillLimit", OrderInfo.NONE, false, (client) -> client.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE));
+
     private static final Logger LOGGER = LoggerFactory.getLogger(GenesisStarter.class);
     private static final long WARNING_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -88,12 +93,16 @@ public final class GenesisStarter
             new PlainCommand("Genesis", OrderInfo.NONE, false, (client) -> client.genesis(chainId));
         try
         {
-            final Outcome outcome =
-                port.submit(KeyImporter.BACKGROUND, command, null, Long.MAX_VALUE, Runnable::run).get();
+            final Outcome outcome = submit(command);
             if (Outcome.Kind.APPLIED == outcome.kind())
             {
                 LOGGER.info("chain {} {}", chainId, outcome.isDuplicate() ? "exists" : "was created");
                 finish();
+                if (!outcome.isDuplicate() && Outcome.Kind.APPLIED != submit(FILL_LIMIT).kind())
+                {
+                    LOGGER.warn("the fills of an order may have no limit; run: lockstep admin set-fill-limit " +
+                        "--max-fills {}", FillLimit.OF_NEW_EXCHANGE);
+                }
             }
             else if (Outcome.Kind.REJECTED == outcome.kind() && RejectCode.BUSY != outcome.reject())
             {
@@ -110,6 +119,11 @@ public final class GenesisStarter
         {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private Outcome submit(final PlainCommand command) throws ExecutionException, InterruptedException
+    {
+        return port.submit(KeyImporter.BACKGROUND, command, null, Long.MAX_VALUE, Runnable::run).get();
     }
 
     private void finish()

@@ -29,6 +29,7 @@ import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
 import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
+import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
@@ -125,6 +126,8 @@ public final class SnapshotModelBuilder
                 state.approvals.put(new ApprovalRecordDecoder().wrap(buffer, body, length, version).approval());
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(orderRates.wrap(buffer, body, length, version));
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(limits.wrap(buffer, body, length, version));
+            case FillLimitRecordDecoder.TEMPLATE_ID ->
+                onFillLimit(new FillLimitRecordDecoder().wrap(buffer, body, length, version));
             case ApiKeyRecordDecoder.TEMPLATE_ID -> state.apiKeys.restore(apiKey.wrap(buffer, body, length, version));
             case FeeRecordDecoder.TEMPLATE_ID -> onFees(fees.wrap(buffer, body, length, version));
             case PendingWithdrawalRecordDecoder.TEMPLATE_ID ->
@@ -265,6 +268,13 @@ public final class SnapshotModelBuilder
             isEverywhere ? ModelState.EVERYWHERE : record.instrumentId(), new OrderLimits(
             record.maxOrders(), record.maxAlgoOrders(), record.maxIcebergOrders(), record.maxOrderLists(),
             record.maxAmendments()));
+    }
+
+    private void onFillLimit(final FillLimitRecordDecoder record)
+    {
+        final boolean isEverywhere = FillLimitRecordDecoder.instrumentIdNullValue() == record.instrumentId();
+        state.referenceData = state.referenceData.withMaxFills(
+            isEverywhere ? ModelState.EVERYWHERE : record.instrumentId(), record.maxFills());
     }
 
     private void onFees(final FeeRecordDecoder record)

@@ -103,7 +103,7 @@ final class OrderRowDecoder
         final OrderProgress progress = new OrderProgress(
             row.getLong("leaves_quantity"), 0, row.getLong("cum_quantity"), row.getLong("cum_quote_amount"),
             workingTimeNs(row), updateTimeNs, row.getLong("event_seq"), OrderStatus.valueOf(row.getString("status")),
-            row.isNull("close_reason") ? CloseReason.NONE : CloseReason.valueOf(row.getString("close_reason")),
+            closeReasonOf(row),
             !isClosed(row), lists.idOf(orderId), null == trailing ? pendingDelta : trailing.getInt("trailing_delta"),
             // The last update of the trailing stop's row is the event at which the stop started to trail.
             null == trailing || trailing.isNull("from_price") ? OrderInfo.NONE : timeNs(trailing, "updated_at"));
@@ -111,6 +111,12 @@ final class OrderRowDecoder
             isPendingClosedWithList(row) && unfilledWorkingOrders.contains(progress.orderListId());
 
         return new OrderView(terms, progress, new OrderExtras(fields(row), 0, OrderInfo.NONE, isClosedWhilePending));
+    }
+
+    private static CloseReason closeReasonOf(final Row row)
+    {
+        final String name = row.getString(has(row, "exact_close_reason") ? "exact_close_reason" : "close_reason");
+        return null == name ? CloseReason.NONE : CloseReason.valueOf(name);
     }
 
     private static OrderFieldValues fields(final Row row)

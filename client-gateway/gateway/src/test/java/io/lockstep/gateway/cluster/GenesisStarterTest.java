@@ -43,7 +43,7 @@ class GenesisStarterTest
         starter.poll();
         start().poll();
 
-        assertEquals(List.of("Genesis", "Genesis"), sent);
+        assertEquals(List.of("Genesis", "Genesis", "SetFillLimit"), sent);
     }
 
     @Test
@@ -89,7 +89,7 @@ class GenesisStarterTest
             empty.stop(0);
         }
 
-        assertEquals(List.of("Genesis"), sent);
+        assertEquals(List.of("Genesis", "SetFillLimit"), sent);
     }
 
     private HttpServer bridgeAt(final long journalEventSeq) throws IOException

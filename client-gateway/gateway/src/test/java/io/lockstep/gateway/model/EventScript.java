@@ -461,6 +461,7 @@ public final class EventScript
     public EventScript orderLimits(final int instrumentId, final OrderLimits limits)
     {
         header(new OrderLimitsChangedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
+            .maxFills(OrderLimitsChangedEncoder.maxFillsNullValue())
             .instrumentId(0 == instrumentId ? OrderLimitsChangedEncoder.instrumentIdNullValue() : instrumentId)
             .maxOrders(limits.maxOrders()).maxAlgoOrders(limits.maxAlgoOrders())
             .maxIcebergOrders(limits.maxIcebergOrders()).maxOrderLists(limits.maxOrderLists())

@@ -5,6 +5,7 @@ import io.lockstep.deploy.parts.GenesisSender;
 import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.FillLimit;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.Reply;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Map;
 /**
  * Sends the Genesis command to a cluster that has no event yet. Repeating the command with the same chain id has no
  * effect. A cluster with events keeps its feature level: a higher one cannot be undone, and may stop the venue's own
- * programs.
+ * programs. Only a new exchange gets the limit on the fills of one order.
  */
 public final class SbeGenesis implements GenesisSender
 {
@@ -38,6 +39,11 @@ public final class SbeGenesis implements GenesisSender
             {
                 throw new CommandFailure("the cluster rejects chain id " + chainId + ": " + reply.code() +
                     "; the data in " + instance.dir() + " belongs to another chain");
+            }
+            if (!reply.duplicate())
+            {
+                client.send((exchange) -> exchange.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE))
+                    .requireApplied("the limit on fills");
             }
             return "chain " + chainId + (reply.duplicate() ? " already exists" : " created");
         }

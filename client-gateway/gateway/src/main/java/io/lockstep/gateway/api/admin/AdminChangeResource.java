@@ -19,6 +19,7 @@ import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
@@ -57,6 +58,7 @@ public final class AdminChangeResource
         router.signed("POST", "/api/v1/admin/fees", Permission.ADMIN, this::setFees);
         router.signed("POST", "/api/v1/admin/order-rates", Permission.ADMIN, this::setOrderRates);
         router.signed("POST", "/api/v1/admin/order-limits", Permission.ADMIN, this::setOrderLimits);
+        router.signed("POST", "/api/v1/admin/fill-limit", Permission.ADMIN, this::setFillLimit);
         router.signed("POST", "/api/v1/admin/balance-adjustments", Permission.ADMIN, this::adjustBalance);
     }
 
@@ -244,6 +246,23 @@ public final class AdminChangeResource
                 limits.forEach(json::field);
                 return json.endObject();
             })
+            .thenAccept(call::reply);
+    }
+
+    /** Without a symbol, sets the limit of all markets that have none of their own. */
+    private CompletableFuture<Void> setFillLimit(final HttpCall call)
+    {
+        final Instrument instrument = symbols.optionalInstrument(call);
+        final int maxFills = (int)call.params().mandatoryLong(
+            "maxFills", null == instrument ? FillLimit.UNLIMITED : FillLimit.EXCHANGE_WIDE, Integer.MAX_VALUE);
+        call.params().requireAllRead();
+        final PlainCommand command = new PlainCommand("SetFillLimit", OrderInfo.NONE, true, (client) ->
+            client.setFillLimit(null == instrument ? EVERYWHERE : instrument.instrumentId(), maxFills));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("symbol", null == instrument ? null : instrument.symbol())
+                .field("maxFills", maxFills)
+                .endObject())
             .thenAccept(call::reply);
     }
 

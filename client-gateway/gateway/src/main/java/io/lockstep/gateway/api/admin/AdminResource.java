@@ -6,6 +6,7 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.GenesisStarter;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.OrderInfo;
@@ -50,6 +51,8 @@ public final class AdminResource
         final PlainCommand command = new PlainCommand(
             "Genesis", OrderInfo.NONE, true, (client) -> client.genesis(chainId));
         return cluster.execute(call, call.attributed(command))
+            .thenCompose((outcome) -> outcome.isDuplicate() ? CompletableFuture.completedFuture(outcome) :
+                cluster.execute(call, call.attributed(GenesisStarter.FILL_LIMIT)).thenApply((limited) -> outcome))
             .thenApply((outcome) ->
                 AdminParams.applied(outcome).field("chainId", Long.toUnsignedString(chainId)).endObject())
             .thenAccept(call::reply);

@@ -55,10 +55,11 @@ public final class ReferenceResource
             model.referenceData().instruments().stream()
                 .filter((market) -> market.instrumentId() > page.cursor()[0] &&
                 (null == only || only.instrumentId() == market.instrumentId())).toList(),
-            (last) -> PageRequest.cursorOf(last.instrumentId()), null, ReferenceResource::write));
+            (last) -> PageRequest.cursorOf(last.instrumentId()), null,
+            (json, market) -> write(json, market, model.referenceData())));
     }
 
-    private static void write(final JsonWriter json, final Instrument market)
+    private static void write(final JsonWriter json, final Instrument market, final ReferenceData data)
     {
         json.field("instrumentId", market.instrumentId())
             .field("symbol", market.symbol())
@@ -75,6 +76,7 @@ public final class ReferenceResource
             .field("maxNotional", market.maxNotional(), market.quote().scale())
             .field("priceBandBps", market.priceBandBps())
             .field("maxOpenOrders", market.maxOpenOrders())
+            .field("maxFills", data.maxFills(market.instrumentId()))
             .field("makerFeePpm", market.makerFeePpm())
             .field("takerFeePpm", market.takerFeePpm());
     }

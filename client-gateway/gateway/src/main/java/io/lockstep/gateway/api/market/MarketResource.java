@@ -14,6 +14,7 @@ import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.FillLimit;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -162,6 +163,11 @@ public final class MarketResource
             .field("pegInstructionsAllowed", true)
             .field("isSpotTradingAllowed", true)
             .field("isMarginTradingAllowed", false);
+        // Not a filter, because some clients fail on a filter type that they do not know.
+        if (FillLimit.UNLIMITED != data.maxFills(instrument.instrumentId()))
+        {
+            json.field("maxFills", data.maxFills(instrument.instrumentId()));
+        }
         FilterJsonWriter.symbolFilters(json, "filters", instrument, data);
         json.beginArray("permissions").endArray().beginArray("permissionSets");
         if (hasPermissionSets)

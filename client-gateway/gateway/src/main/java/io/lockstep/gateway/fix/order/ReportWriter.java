@@ -101,10 +101,11 @@ final class ReportWriter
     static final String NO_ORDER_ID = "NONE";
 
     private static final int AVERAGE_EXTRA_DECIMALS = 6;
+    /** A client may validate the codes against its dictionary, so the limit on fills has that of an IOC order. */
     private static final Map<String, String> EXPIRY_REASONS = Map.of(
         "REJECTED", "1", "EXCHANGE_CANCELED", "2", "OCO_TRIGGER", "3", "OTO_PHASE_ONE_EXPIRED", "4",
         "UNFILLED_IOC_QUANTITY_EXPIRED", "5", "UNFILLED_FOK_ORDER_EXPIRED", "6", "INSUFFICIENT_LIQUIDITY", "7",
-        "EXECUTION_RULE_PRICE_RANGE_EXCEEDED", "8");
+        "EXECUTION_RULE_PRICE_RANGE_EXCEEDED", "8", "FILL_LIMIT_EXCEEDED", "5");
 
     private final FixProfile profile;
     private final boolean isPlain;
@@ -310,7 +311,8 @@ final class ReportWriter
         message.add(LAST_QTY, null == report.fill() ? decimal(0, instrument.quantityScale()) : null)
             .add(CUM_QUOTE_QTY, decimal(order.cumQuoteAmount(), instrument.quote().scale()))
             .add(SELF_TRADE_PREVENTION_MODE, selfTradeModeOf(order))
-            .add(EXPIRY_REASON, isExpired ? EXPIRY_REASONS.get(ExpiryReasonMapper.expiryReason(order)) : null);
+            .add(EXPIRY_REASON, isExpired ? EXPIRY_REASONS.get(ExpiryReasonMapper.expiryReason(order)) : null)
+            .add(TEXT, isExpired && CloseReason.FILL_LIMIT == order.closeReason() ? order.closeReason().name() : null);
         addTime(message, ORDER_CREATION_TIME, order.createTimeNs());
         addTime(message, WORKING_TIME, order.workingTimeNs());
         addExtras(message, order.extras());

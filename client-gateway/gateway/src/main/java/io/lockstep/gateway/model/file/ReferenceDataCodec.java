@@ -4,6 +4,7 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderLimits;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.InstrumentStatus;
 
@@ -18,6 +19,7 @@ public final class ReferenceDataCodec
 {
     private static final int SINCE_ORDER_LIMITS = 7;
     private static final int SINCE_CLOSURE = 8;
+    private static final int SINCE_FILL_LIMIT = 10;
     private static final Asset NO_ASSET = new Asset(0, "", 0);
     private static final Instrument NO_INSTRUMENT = new Instrument(
         0, "", NO_ASSET, NO_ASSET, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, InstrumentStatus.NULL_VAL, "");
@@ -64,7 +66,8 @@ public final class ReferenceDataCodec
     {
         return new OrderLimits(
             image.value(known.maxOrders()), image.value(known.maxAlgoOrders()), image.value(known.maxIcebergOrders()),
-            image.value(known.maxOrderLists()), image.value(known.maxAmendments()));
+            image.value(known.maxOrderLists()), image.value(known.maxAmendments()),
+            image.isSince(SINCE_FILL_LIMIT) ? image.value(known.maxFills()) : FillLimit.EXCHANGE_WIDE);
     }
 
     private static Asset image(final ModelSerializer image, final Asset asset)

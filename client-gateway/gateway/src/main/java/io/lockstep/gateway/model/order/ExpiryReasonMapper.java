@@ -38,6 +38,7 @@ public final class ExpiryReasonMapper
         return switch (order.closeReason())
         {
             case IOC_REMAINDER -> "UNFILLED_IOC_QUANTITY_EXPIRED";
+            case FILL_LIMIT -> "FILL_LIMIT_EXCEEDED";
             case FOK_NOT_FILLABLE -> "UNFILLED_FOK_ORDER_EXPIRED";
             case NO_LIQUIDITY -> hasWorked ? NO_LIQUIDITY : REJECTED;
             case BUDGET_SPENT -> OrderInfo.NONE == order.quantity() ? NO_LIQUIDITY : REJECTED;

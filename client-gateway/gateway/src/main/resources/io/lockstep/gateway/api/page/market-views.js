@@ -67,6 +67,11 @@ function marketChanges(market) {
       effect: 'Orders that are off the new tick or lot, or outside the new price range, are cancelled.',
       fields: RULES.map(([name, label]) => number(name, label, { current: market[name] })),
     }],
+    ['Fills', {
+      params: subject.params, about: subject.about, title: 'Limit the fills of one order', route: 'fill-limit',
+      effect: 'The rest of an order with more fills expires.',
+      fields: [number('maxFills', 'Fills; 0 is unlimited, -1 is the limit of all markets', { value: market.maxFills })],
+    }],
   ];
 }
 
@@ -93,6 +98,7 @@ async function markets(office, params) {
     ['Order value', (row) => range(row.minNotional, row.maxNotional), 'figure'],
     ['Band', (row) => (row.priceBandBps ? percent(100 * row.priceBandBps) : 'none'), 'figure'],
     ['Open orders', (row) => row.maxOpenOrders, 'figure'],
+    ['Fills per order', (row) => row.maxFills || 'unlimited', 'figure'],
     ...office.actions(marketChanges),
   ], 'No markets.'))];
 }

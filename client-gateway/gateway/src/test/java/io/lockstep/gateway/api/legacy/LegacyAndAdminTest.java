@@ -10,6 +10,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
@@ -204,10 +205,11 @@ class LegacyAndAdminTest
                 .maxPrice(100_000_000).lotSize(1).minQuantity(1).maxQuantity(9_000_000_000L).minNotional(100_000_000)
                 .maxNotional(100_000_000_000_000_000L).maxOpenOrders(200).makerFeePpm(1_000).takerFeePpm(2_000)),
             (client) -> client.genesis(-1),
+            (client) -> client.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE),
             (client) -> client.setFeatureLevel(FeatureLevel.LATEST),
             ExchangeCommands::requestStateHash);
         assertEquals(
-            List.of(true, true, true, true, false, false),
+            List.of(true, true, true, true, false, false, false),
             http.cluster.commands.stream().map(ClusterCommand::awaitsModel).toList());
     }
 

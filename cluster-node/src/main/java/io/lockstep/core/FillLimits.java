@@ -1,0 +1,58 @@
+package io.lockstep.core;
+
+import io.lockstep.core.types.ExchangeLimits;
+
+import java.util.Arrays;
+
+/**
+ * How many resting orders one incoming order may meet. Each fill counts, and so does each prevented self-trade. All
+ * other commands wait while an order matches, so this bounds their wait.
+ */
+final class FillLimits
+{
+    /** The instrument id of the limit for all instruments without their own. */
+    static final int EXCHANGE_WIDE = 0;
+
+    private static final int UNLIMITED = 0;
+    private static final int INHERITED = -1;
+
+    private final int[] limits = new int[ExchangeLimits.MAX_INSTRUMENTS + 1];
+
+    FillLimits()
+    {
+        Arrays.setAll(limits, FillLimits::initial);
+    }
+
+    private static int initial(final int instrumentId)
+    {
+        return EXCHANGE_WIDE == instrumentId ? UNLIMITED : INHERITED;
+    }
+
+    static boolean isValid(final int instrumentId, final int maxFills)
+    {
+        return maxFills >= initial(instrumentId);
+    }
+
+    boolean isSet(final int instrumentId)
+    {
+        return limits[instrumentId] != initial(instrumentId);
+    }
+
+    /** Returns the value that was set: 0 is unlimited, and -1 selects the exchange-wide limit. */
+    int get(final int instrumentId)
+    {
+        return limits[instrumentId];
+    }
+
+    void set(final int instrumentId, final int maxFills)
+    {
+        limits[instrumentId] = maxFills;
+    }
+
+    /** Returns the limit that applies in an instrument; Long.MAX_VALUE if there is none. */
+    long inForce(final int instrumentId)
+    {
+        final int limit = limits[INHERITED == limits[instrumentId] ? EXCHANGE_WIDE : instrumentId];
+        return UNLIMITED == limit ? Long.MAX_VALUE : limit;
+    }
+}
