@@ -3,8 +3,8 @@ package io.lockstep.sbe;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
 
 /**
- * The bits of the byte that may follow the fields of an IdempotentCommand, inside its block. They change only the reply.
- * A node that does not know one ignores it, so they need no feature level.
+ * The bits of the byte that may follow the fields of an IdempotentCommand, inside its block. They change only the
+ * reply. A node that does not know one ignores it, so they need no feature level.
  * <p>
  * The schema has no such field, because a program that was compiled with the released block length would then put the
  * inner command at the wrong offset.
