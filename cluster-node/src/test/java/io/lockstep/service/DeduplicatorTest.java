@@ -20,6 +20,7 @@ import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.GroupSizeEncodingEncoder;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -288,17 +289,44 @@ class DeduplicatorTest
     {
         IntStream.range(0, 40).forEach((i) -> send(sell("s" + i)));
         final byte[] sweep = keyed(1, bytes(service.limit(BUYER, Side.BUY, PRICE, 4_000, "sweep")));
-        final int end = HEADER + ReplyOptions.OFFSET;
-        final byte[] message = Arrays.copyOf(sweep, sweep.length + 1);
-        System.arraycopy(sweep, end, message, end + 1, sweep.length - end);
-        message[0]++;
-        message[end] = replyOptions;
 
-        assertEquals("FILLED #41", send(message));
+        assertEquals("FILLED #41", send(withOptions(replyOptions, sweep)));
         assertEquals(
             LongStream.rangeClosed(1, 40).filter((id) -> id < firstOmitted || id > lastOmitted).boxed().toList(),
-            service.egress.replies.stream().skip(1).map((reply) -> new ExecutionReportDecoder()
-                .wrap(reply, HEADER, ExecutionReportDecoder.BLOCK_LENGTH, 0).tradeId()).toList());
+            service.egress.replies.stream().skip(1).map((reply) -> reportOf(reply).tradeId()).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, IOC_REMAINDER", "2, FILL_LIMIT"})
+    void shouldNameTheLimitOnFillsOnlyOnRequest(final byte replyOptions, final CloseReason reason)
+    {
+        service.events.beginCommand(service.core.nowNs());
+        service.core.setFillLimit(0, 1);
+        service.events.endCommand();
+        List.of("a", "b").forEach((id) -> send(sell(id)));
+        final byte[] sweep =
+            withOptions(replyOptions, keyed(1, bytes(service.limit(BUYER, Side.BUY, PRICE, 200, "sweep"))));
+
+        for (int copy = 0; copy < 2; copy++)
+        {
+            send(sweep);
+            assertEquals(reason, reportOf(service.egress.replies.get(service.egress.replies.size() - 1)).closeReason());
+        }
+    }
+
+    private static byte[] withOptions(final byte replyOptions, final byte[] keyed)
+    {
+        final int end = HEADER + ReplyOptions.OFFSET;
+        final byte[] message = Arrays.copyOf(keyed, keyed.length + 1);
+        System.arraycopy(keyed, end, message, end + 1, keyed.length - end);
+        message[0]++;
+        message[end] = replyOptions;
+        return message;
+    }
+
+    private static ExecutionReportDecoder reportOf(final DirectBuffer reply)
+    {
+        return new ExecutionReportDecoder().wrap(reply, HEADER, ExecutionReportDecoder.BLOCK_LENGTH, 0);
     }
 
     @Test

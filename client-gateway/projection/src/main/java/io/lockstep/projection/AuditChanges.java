@@ -144,18 +144,15 @@ public final class AuditChanges
     {
         final boolean isEverywhere = OrderLimitsChangedDecoder.instrumentIdNullValue() == event.instrumentId();
         final Change change = new Change("OrderLimitsChanged")
-            .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol());
-        if (OrderLimitsChangedDecoder.maxFillsNullValue() != event.maxFills())
-        {
-            return change.with("maxFills", event.maxFills());
-        }
-
-        return change
+            .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol())
             .with("maxOrders", event.maxOrders())
             .with("maxAlgoOrders", event.maxAlgoOrders())
             .with("maxIcebergOrders", event.maxIcebergOrders())
             .with("maxOrderLists", event.maxOrderLists())
             .with("maxAmendments", event.maxAmendments());
+
+        return OrderLimitsChangedDecoder.maxFillsNullValue() == event.maxFills() ? change :
+            change.with("maxFills", event.maxFills());
     }
 
     private static Change rule(

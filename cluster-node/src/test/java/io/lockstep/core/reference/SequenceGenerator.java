@@ -424,6 +424,11 @@ final class SequenceGenerator
             order.stopPrice = OrderGenerator.price(instrument, middle + 1);
         });
         account(owner, chance.of(AccountStatus.CANCEL_ONLY, AccountStatus.SUSPENDED));
+        // Chance alone seldom moves such an order. The streams of released levels must not change.
+        if (workload.exchange.limits.featureLevel >= 8)
+        {
+            workload.then(() -> workload.move(workload.orderOfTheInactive(), false));
+        }
         for (int i = 1; i < 4; i++)
         {
             final long lots = maker.lots(instrument);

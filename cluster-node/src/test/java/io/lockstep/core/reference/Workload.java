@@ -337,7 +337,7 @@ final class Workload
     }
 
     /** An open order whose owner may not place any, if there is one. */
-    private ModelOrder orderOfTheInactive()
+    ModelOrder orderOfTheInactive()
     {
         return exchange.orders.open.values().stream()
             .filter(order -> AccountStatus.ACTIVE != order.account.status).findFirst().orElseGet(this::openOrder);
@@ -554,8 +554,11 @@ final class Workload
             return outgrow();
         }
         final boolean isFar = chance.oneIn(5);
-        final ModelOrder order =
-            chance.oneIn(8) ? anyOrderEver() : chance.oneIn(12) ? orderOfTheInactive() : openOrder();
+        return move(chance.oneIn(8) ? anyOrderEver() : chance.oneIn(12) ? orderOfTheInactive() : openOrder(), isFar);
+    }
+
+    Command move(final ModelOrder order, final boolean isFar)
+    {
         final MoveOrder command = new MoveOrder();
         copyTo(target(order), command.target);
         final ModelInstrument instrument = null == order ? instrument() : order.instrument;

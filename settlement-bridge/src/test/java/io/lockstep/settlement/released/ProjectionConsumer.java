@@ -7,7 +7,10 @@ import io.lockstep.projection.feed.FeedTranslator;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -33,7 +36,11 @@ public final class ProjectionConsumer implements Function<List<byte[]>, List<Obj
             if (AuditEvent.isAudited(view))
             {
                 assertArrayEquals(event, AuditEvent.copyOf(view, buffer, 0).bytes());
-                results.add(AuditChanges.describe(view, feed.referenceData()));
+                final Map<String, Object> change = new HashMap<>(
+                    Objects.requireNonNullElse(AuditChanges.describe(view, feed.referenceData()), Map.of()));
+                // An appended field, which that release does not see.
+                change.remove("maxFills");
+                results.add(change);
             }
             if (feed.isBetweenCommands())
             {

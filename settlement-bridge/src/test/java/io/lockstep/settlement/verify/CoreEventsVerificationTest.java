@@ -1,10 +1,13 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.InstrumentUpdatedEncoder;
+import io.lockstep.sbe.event.OrderLimitsChangedEncoder;
+import io.lockstep.service.OracleStream;
 import io.lockstep.service.RandomExchange;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.checkpoint.Checkpoints;
@@ -14,6 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -84,6 +88,27 @@ class CoreEventsVerificationTest
         assertEquals(List.of(), VerifiedStream.lines(verified.failed(new MemoryTables(events))));
         final VerifiedStream unmarked = VerifiedStream.of(events(FutureEvents.withUnknown(known.subList(0, 1), false)));
         assertEquals(Set.of("events known"), VerifiedStream.failed(unmarked.model().checks()).keySet());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, has more fills than the limit", "1, expired for the limit on fills"})
+    void shouldFindOrdersThatStopAtAnotherLimitOnFills(final int error, final String finding)
+    {
+        final EventModel model = new EventModel();
+        for (final byte[] event : OracleStream.of(1, COMMANDS, FeatureLevel.LATEST, false).events())
+        {
+            final UnsafeBuffer buffer = new UnsafeBuffer(event);
+            final EventView view = new EventView().wrap(buffer, 0);
+            if (EventType.ORDER_LIMITS_CHANGED == view.type() && view.orderLimits().maxFills() > 1)
+            {
+                new OrderLimitsChangedEncoder().wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH)
+                    .maxFills(view.orderLimits().maxFills() + error);
+            }
+            model.onEvent(buffer, 0);
+        }
+
+        final String failed = VerifiedStream.lines(VerifiedStream.failed(model.checks())).toString();
+        assertTrue(failed.contains(finding), failed);
     }
 
     @Test
