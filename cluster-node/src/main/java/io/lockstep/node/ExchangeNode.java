@@ -125,7 +125,7 @@ public final class ExchangeNode implements AutoCloseable
             rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
-            consensusModule = ConsensusModule.launch(contexts.consensusModule(status::featureLevel));
+            consensusModule = contexts.launchConsensusModule(status::featureLevel);
             container = contexts.launchContainer(service.apply(status, eventDisk));
             backgroundSnapshot = newBackgroundSnapshot(contexts);
             snapshotSchedule = newSnapshotSchedule(snapshots);

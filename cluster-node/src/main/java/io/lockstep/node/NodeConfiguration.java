@@ -25,7 +25,7 @@ import java.util.Properties;
  * @param dataDir holds the archive and cluster files; exclusive to this node.
  * @param aeronDirectoryName the media driver's directory, in shared memory; exclusive to this node.
  * @param profile the durability profile.
- * @param groupCommit interval in which the leader batches overlapping commands; zero for none.
+ * @param groupCommit how the leader batches overlapping commands.
  * @param udp the reply ports and the MTU; an existing log keeps the MTU that it was created with.
  * @param httpPort the status server's port; 0 for an ephemeral port.
  * @param principalsFile lists the principals that may connect.
@@ -40,7 +40,7 @@ public record NodeConfiguration(
     String aeronDirectoryName,
     Profile profile,
     IdleMode idleMode,
-    Duration groupCommit,
+    GroupCommit groupCommit,
     UdpSettings udp,
     String httpHost,
     int httpPort,
@@ -71,9 +71,9 @@ public record NodeConfiguration(
     private static final Setting<IdleMode> IDLE = KEYS.add("idle", Rule.choice(IdleMode.class), "backoff",
         "the idle strategy: backoff sleeps until there is work; park polls every millisecond; " +
         "yield and spin need a core per thread");
-    private static final Setting<Long> GROUP_COMMIT = KEYS.add("group.commit.ms", Rule.number(0, 50, "ms"), "0",
+    private static final Setting<GroupCommit> GROUP_COMMIT = KEYS.add("group.commit.ms", GroupCommit.RULE, "0",
         "with idle=backoff, the leader replicates and fsyncs overlapping commands once per interval, which saves " +
-        "processor time and adds latency; a lone command never waits");
+        "processor time and adds latency; auto adapts the interval to the load; a lone command never waits");
     private static final Setting<Threading> THREADING = KEYS.add("threading", Rule.choice(Threading.class), "shared",
         "shared runs the node on four agent threads; dedicated uses eight, and needs an idle strategy other than " +
         "backoff");
@@ -286,7 +286,7 @@ public record NodeConfiguration(
             null == aeronDir ? CommonContext.getAeronDirectoryName() + "-lockstep-" + basePort : aeronDir.toString(),
             values.get(PROFILE),
             values.get(IDLE),
-            Duration.ofMillis(values.get(GROUP_COMMIT)),
+            values.get(GROUP_COMMIT),
             UDP.of(values)
                 .avoidingNodes(members.stream().map((node) -> new Endpoint(node.host(), node.basePort() + 1)).toList())
                 .avoiding(null == httpPort ? 0 : httpPort.intValue()),

@@ -274,6 +274,13 @@ final class NodeContexts implements StorageContext
             .terminationHook(terminationHook);
     }
 
+    ConsensusModule launchConsensusModule(final LongSupplier featureLevel)
+    {
+        final ConsensusModule consensusModule = ConsensusModule.launch(consensusModule(featureLevel));
+        wakeups.onLaunched(consensusModule);
+        return consensusModule;
+    }
+
     ClusteredServiceContainer.Context container(final ClusteredService service)
     {
         final RejectedRecordingGuard guard = new RejectedRecordingGuard(System::nanoTime, SnapshotFailedException::new);

@@ -10,12 +10,12 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.lockstep.aeronpatch.DeadlineTimerService;
+import io.lockstep.aeronpatch.LogPositionReader;
 import io.lockstep.idle.AgentIdleStrategy;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.service.DeferringService;
 import org.agrona.concurrent.IdleStrategy;
 
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -44,6 +44,9 @@ final class NodeWakeups
     private final AgentIdleStrategy consensus;
     private final AgentIdleStrategy archive;
     private final AgentIdleStrategy service;
+    private final GroupCommitPacer pacer;
+    /** Null until the consensus module has been launched. */
+    private volatile LogPositionReader log;
     private volatile boolean isLeader;
     private volatile Counter replaySessions;
     /** Confined to the consensus module's thread. */
@@ -52,10 +55,12 @@ final class NodeWakeups
     /** Confined to the archive's thread. */
     private long writtenBytes;
 
-    NodeWakeups(final WakeupGroup group, final Duration groupCommit)
+    NodeWakeups(final WakeupGroup group, final GroupCommit groupCommit)
     {
         this.group = group;
-        group.coalesce(INGRESS_STREAM_ID, groupCommit.toNanos());
+        final long intervalNs = groupCommit.interval().toNanos();
+        pacer = new GroupCommitPacer(intervalNs, System::nanoTime);
+        group.coalesce(INGRESS_STREAM_ID, groupCommit.isAdaptive() ? pacer : () -> intervalNs);
         consensus = group.newAgent(NodeWakeups::isForConsensusModule);
         archive = group.newAgent((streamId) -> !isForConsensusModule(streamId));
         service = group.newAgent((streamId) -> false);
@@ -83,6 +88,11 @@ final class NodeWakeups
             .timeoutNs(() -> Math.min(heartbeatIntervalNs, consensusTimeoutNs(context)));
     }
 
+    void onLaunched(final ConsensusModule consensusModule)
+    {
+        log = new LogPositionReader(consensusModule);
+    }
+
     private void onConsensusWork(final ConsensusModule.Context context)
     {
         final boolean leads = Cluster.Role.LEADER.code() == context.clusterNodeRoleCounter().get();
@@ -93,6 +103,10 @@ final class NodeWakeups
         final long committed = context.commitPositionCounter().get();
         final boolean hasCommitted = committed != commitPosition;
         commitPosition = committed;
+        if (null != log)
+        {
+            pacer.onPositions(log.appendedPosition(), committed);
+        }
         if (hasCommitted && (leads || replaySessions.get() > 0))
         {
             service.wake();

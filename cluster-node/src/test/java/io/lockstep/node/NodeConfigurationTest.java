@@ -66,6 +66,16 @@ class NodeConfigurationTest
         assertEquals(400, NodeConfiguration.of(properties).peers().hostTimeout().toMillis());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0, false", "10, 10, false", "auto, 10, true"})
+    void shouldAdaptGroupCommitOnlyIfAsked(final String value, final long intervalMs, final boolean isAdaptive)
+    {
+        final Properties properties = minimal();
+        properties.setProperty("group.commit.ms", value);
+        assertEquals(
+            new GroupCommit(Duration.ofMillis(intervalMs), isAdaptive), NodeConfiguration.of(properties).groupCommit());
+    }
+
     @Test
     void shouldBeOnThePageOfAllKeys() throws IOException
     {
@@ -92,7 +102,8 @@ class NodeConfigurationTest
         "datagram.bytes, 1344", "datagram.bytes, 65505", "datagram.bytes, 1410", "datagram.bytes, 8k",
         "http.port, 65536", "snapshot.interval.minutes, -1", "snapshot.interval.minutes, 1h", "start.requires.peers, 3",
         "nodeid, 1", "threading, dedicated", "cpu.pins, sender:1", "cpu.pins, archive", "cpu.pins, archive:-1",
-        "cpu.pins, 'archive:1,archive:2'", "warm.up.ms, 60001", "leader.host.timeout.ms, 1001"})
+        "cpu.pins, 'archive:1,archive:2'", "warm.up.ms, 60001", "leader.host.timeout.ms, 1001",
+        "group.commit.ms, 51", "group.commit.ms, on"})
     void shouldNameTheKeyThatIsWrong(final String key, final String value)
     {
         final Properties properties = minimal();

@@ -5,20 +5,19 @@ import org.agrona.concurrent.NanoClock;
 import java.util.function.IntConsumer;
 
 /**
- * Interrupt moderation for one stream. When its datagrams arrive in bursts, the driver stops reading their socket for
- * an interval, then hands the consumer the kernel's whole backlog at once. A single datagram ends the moderation, so a
- * sender with one request in flight never waits. Used by the driver's thread.
+ * Interrupt moderation for one stream. When its datagrams overlap, the driver stops reading their socket for an
+ * interval, then hands the consumer the kernel's whole backlog at once. A datagram that overlaps with no other ends the
+ * moderation, so a sender with one request in flight never waits. Used by the thread that runs the driver.
  */
 final class ReceiveCoalescer
 {
-    private static final int MIN_OVERLAPPING_DATAGRAMS = 2;
-
     private final IntConsumer wakeConsumers;
     private final NanoClock clock;
     private int streamId;
-    private long intervalNs;
+    private ReceivePacer pacer = () -> 0;
     private SocketReadiness socket;
     private int datagramsSinceIdle;
+    private boolean hasOverlap;
     private long resumeNs;
     private boolean isPaused;
     private boolean isDraining;
@@ -29,19 +28,19 @@ final class ReceiveCoalescer
         this.clock = clock;
     }
 
-    void enable(final int coalescedStreamId, final long pauseNs)
+    void enable(final int coalescedStreamId, final ReceivePacer streamPacer)
     {
         streamId = coalescedStreamId;
-        intervalNs = pauseNs;
+        pacer = streamPacer;
     }
 
     /** Wakes the stream's consumers, unless more of the batch is still in the socket. */
     void onDatagram(final SocketReadiness source, final int datagramStreamId)
     {
-        if (0 != intervalNs && streamId == datagramStreamId && !isPaused)
+        if (streamId == datagramStreamId && !isPaused)
         {
             socket = source;
-            datagramsSinceIdle++;
+            hasOverlap |= ++datagramsSinceIdle > 1 || pacer.isConsumerBusy();
             if (isDraining)
             {
                 return;
@@ -72,12 +71,14 @@ final class ReceiveCoalescer
             wakeConsumers.accept(streamId);
         }
         isDraining = false;
-        if (datagramsSinceIdle >= MIN_OVERLAPPING_DATAGRAMS && !isPaused)
+        final long intervalNs = hasOverlap ? pacer.intervalNs() : 0;
+        if (intervalNs > 0 && !isPaused)
         {
             isPaused = socket.pause();
             resumeNs = clock.nanoTime() + intervalNs;
         }
         datagramsSinceIdle = 0;
+        hasOverlap = false;
         if (!isPaused)
         {
             return Long.MAX_VALUE;

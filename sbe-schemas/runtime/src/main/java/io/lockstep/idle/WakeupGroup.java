@@ -99,14 +99,13 @@ public final class WakeupGroup
     }
 
     /**
-     * Receives a stream in batches while its datagrams arrive in bursts. Call this before the driver starts.
+     * Receives a stream in batches while its datagrams overlap. Call this before the driver starts.
      *
      * @param streamId the stream, which must have its own socket.
-     * @param intervalNs time between batches; 0 receives each datagram at once.
      */
-    public void coalesce(final int streamId, final long intervalNs)
+    public void coalesce(final int streamId, final ReceivePacer pacer)
     {
-        coalescer.enable(streamId, intervalNs);
+        coalescer.enable(streamId, pacer);
     }
 
     private Runnable open(final File directory, final Runnable runner)

@@ -34,7 +34,7 @@ class ReceiveCoalescerTest
         socket.configureBlocking(false);
         driver.open();
         readiness.watch(driver, socket);
-        coalescer.enable(STREAM_ID, INTERVAL_NS);
+        coalescer.enable(STREAM_ID, () -> INTERVAL_NS);
     }
 
     @AfterEach
@@ -82,6 +82,39 @@ class ReceiveCoalescerTest
         assertEquals(1, sendAndReceive(1, STREAM_ID));
         assertEquals(Long.MAX_VALUE, coalescer.onIdle());
         assertEquals(List.of(STREAM_ID, STREAM_ID), wakeups);
+    }
+
+    @Test
+    void shouldPauseAfterASingleDatagramThatFindsTheConsumerBusy() throws IOException
+    {
+        coalescer.enable(STREAM_ID, new ReceivePacer()
+        {
+            @Override
+            public long intervalNs()
+            {
+                return INTERVAL_NS;
+            }
+
+            /** Busy as soon as it has been woken, which a lone datagram must not take for an overlap. */
+            @Override
+            public boolean isConsumerBusy()
+            {
+                return !wakeups.isEmpty();
+            }
+        });
+        assertEquals(1, sendAndReceive(1, STREAM_ID));
+        assertEquals(Long.MAX_VALUE, coalescer.onIdle());
+        assertEquals(1, sendAndReceive(1, STREAM_ID));
+        assertEquals(INTERVAL_NS, coalescer.onIdle());
+    }
+
+    @Test
+    void shouldNeverPauseWithoutAnInterval() throws IOException
+    {
+        coalescer.enable(STREAM_ID, () -> 0);
+        assertEquals(2, sendAndReceive(2, STREAM_ID));
+        assertEquals(Long.MAX_VALUE, coalescer.onIdle());
+        assertEquals(1, sendAndReceive(1, STREAM_ID));
     }
 
     @Test

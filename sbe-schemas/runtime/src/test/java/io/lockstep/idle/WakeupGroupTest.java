@@ -99,7 +99,7 @@ class WakeupGroupTest
     private WakeupGroup newGroup()
     {
         final WakeupGroup group = new WakeupGroup(TimeUnit.HOURS.toNanos(1));
-        group.coalesce(STREAM_ID, coalescingNs());
+        group.coalesce(STREAM_ID, this::coalescingNs);
         return group;
     }
 

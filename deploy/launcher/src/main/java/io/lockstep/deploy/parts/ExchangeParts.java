@@ -60,7 +60,7 @@ public final class ExchangeParts
         final Path config = instance.config(name + ".properties");
         final List<String> command = java(name)
             .options("-Xms256m", "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_NODE_HEAP", "4g"))
-            .quickCompiler()
+            .lateCompiler()
             .classesFrom(archives, Instance.NODE, 0 == node)
             .main(classpath("cluster-node"), "io.lockstep.node.ExchangeNode", config.toString());
         return spec(name, command, settings.ports().nodeHost(node), settings.ports().nodeHttp(node), () ->
@@ -359,14 +359,14 @@ public final class ExchangeParts
             aeron.dir=%s
             profile=%s
             idle=%s
-            group.commit.ms=%d
+            group.commit.ms=%s
             datagram.bytes=8192
             http.host=%s
             http.port=%d
             principals.file=%s
             start.requires.peers=%d
             %s""".formatted(node, settings.ports().clusterMembers(), instance.data(Instance.node(node)),
-            instance.aeronDir(Instance.node(node)), settings.profile(), tuning.idle(), tuning.groupCommitMs(),
+            instance.aeronDir(Instance.node(node)), settings.profile(), tuning.idle(), tuning.groupCommit(),
             settings.ports().nodeHost(node), settings.ports().nodeHttp(node), instance.principalsFile(),
             settings.ports().nodes().size() - 1, tuning.moreKeys() + new EventArchiveLink(instance).setting());
     }

@@ -4,14 +4,12 @@ package io.lockstep.deploy.parts;
  * How the nodes of one machine trade processor time for latency.
  *
  * @param idle the nodes' {@code idle} key.
- * @param groupCommitMs their {@code group.commit.ms} key.
+ * @param groupCommit their {@code group.commit.ms} key.
  * @param moreKeys further lines of their configuration.
  * @param cost what the low-latency mode costs, for the operator; empty outside that mode.
  */
-public record NodeTuning(String idle, int groupCommitMs, String moreKeys, String cost)
+public record NodeTuning(String idle, String groupCommit, String moreKeys, String cost)
 {
-    /** At 1,000 orders/s group commit more than halves the nodes' CPU time, which leaves more for the stores. */
-    private static final int GROUP_COMMIT_MS = 10;
     /** One core for each of the three nodes' four agent threads, and four for the other processes. */
     private static final int YIELD_CORES = 16;
     /** Likewise with eight agent threads a node. */
@@ -23,19 +21,20 @@ public record NodeTuning(String idle, int groupCommitMs, String moreKeys, String
     {
         if (!isLowLatency)
         {
+            // Group commit leaves processor time to the stores.
             return new NodeTuning(
-                "backoff", hasStores && cores <= JvmCommandBuilder.FEW_CORES ? GROUP_COMMIT_MS : 0, "", "");
+                "backoff", hasStores && cores <= JvmCommandBuilder.FEW_CORES ? "auto" : "0", "", "");
         }
         if (cores >= DEDICATED_CORES)
         {
-            return new NodeTuning("spin", 0, WARM_UP + "threading=dedicated\n",
+            return new NodeTuning("spin", "0", WARM_UP + "threading=dedicated\n",
                 "24 dedicated threads busy-spin, and take 24 cores even without orders");
         }
         // A thread that yields to a store's thread loses its whole time slice, which takes longer than a wake-up.
         return hasStores && cores < YIELD_CORES ?
-            new NodeTuning("backoff", 0, WARM_UP, "no group commit, which doubles the nodes' processor time under " +
+            new NodeTuning("backoff", "0", WARM_UP, "no group commit, which raises the nodes' processor time under " +
             "load, so the stores fall behind sooner; with --no-stores the threads also stay awake") :
-            new NodeTuning("yield", 0, WARM_UP,
+            new NodeTuning("yield", "0", WARM_UP,
             "12 threads poll without sleeping, and take " + Math.min(12, cores) + " cores even without orders");
     }
 }

@@ -37,7 +37,7 @@ class ConfigurationTest
         assertEquals("/srv/exchange/data/node2", node.getProperty("data.dir"));
         assertTrue(node.getProperty("aeron.dir").matches("/dev/shm/lockstep-[0-9a-f]{10}-node2"));
         assertEquals("durable", node.getProperty("profile"));
-        assertEquals("10", node.getProperty("group.commit.ms"));
+        assertEquals("auto", node.getProperty("group.commit.ms"));
         assertEquals("20206", node.getProperty("http.port"));
         assertEquals("2", node.getProperty("start.requires.peers"));
         assertEquals("/srv/exchange/keys/principals.properties", node.getProperty("principals.file"));
