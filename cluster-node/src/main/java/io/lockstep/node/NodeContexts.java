@@ -252,7 +252,7 @@ final class NodeContexts implements StorageContext
             .logChannel(new ChannelUriStringBuilder()
                 .media(CommonContext.UDP_MEDIA).termLength(LOG_TERM_LENGTH).alias("log").build())
             .replicationChannel(replicationChannel())
-            .archiveContext(localArchive())
+            .archiveContext(localArchive().idleStrategy(wakeups.awaitingArchive()))
             .fileSyncLevel(configuration.profile().fileSyncLevel())
             .epochClock(SlewedClock.INSTANCE)
             .clusterClock(new SlewedClusterClock())

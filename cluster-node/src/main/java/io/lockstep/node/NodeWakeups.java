@@ -9,11 +9,13 @@ import io.aeron.cluster.TimerService;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.status.ReadableCounter;
 import io.lockstep.aeronpatch.DeadlineTimerService;
 import io.lockstep.aeronpatch.LogPositionReader;
 import io.lockstep.idle.AgentIdleStrategy;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.service.DeferringService;
+import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;
@@ -23,12 +25,13 @@ import java.util.concurrent.TimeUnit;
  * wake-up costs more processor time than the command.
  * <pre>
  * media driver     -&gt; consensus module (ingress, consensus messages), archive (all other streams)
- * consensus module -&gt; media driver, archive (on the leader), service (when the commit position moves)
- * archive          -&gt; consensus module (after a write), media driver (after a replay or a response)
- * service          -&gt; archive (events), media driver (replies, on the leader)
+ * consensus module -&gt; media driver, archive (when the leader appends), service (when the commit position moves)
+ * archive          -&gt; consensus module (after a write to the log), media driver (after a replay or a response)
+ * service          -&gt; archive (events, if a client replays), media driver (replies, on the leader)
  * </pre>
  * A follower's service is not latency-critical unless a client replays its events. It applies the log in batches,
- * whenever all threads are woken or its sleep times out.
+ * whenever all threads are woken or its sleep times out. On few cores the consensus module's thread runs the media
+ * driver, so the wake-ups between these two cost nothing.
  */
 final class NodeWakeups
 {
@@ -49,11 +52,15 @@ final class NodeWakeups
     private volatile LogPositionReader log;
     private volatile boolean isLeader;
     private volatile Counter replaySessions;
+    /** The archive's position in the log, or null if it is not known. */
+    private volatile ReadableCounter recordedLog;
     /** Confined to the consensus module's thread. */
     private DeadlineTimerService timers;
     private long commitPosition;
+    private long appendedPosition;
     /** Confined to the archive's thread. */
     private long writtenBytes;
+    private long recordedLogPosition;
 
     NodeWakeups(final WakeupGroup group, final GroupCommit groupCommit)
     {
@@ -83,9 +90,22 @@ final class NodeWakeups
         group.addMember(context.aeron());
         // The thread must wake regularly to send heartbeats.
         final long heartbeatIntervalNs = context.leaderHeartbeatTimeoutNs() / HEARTBEATS_PER_TIMEOUT;
+        if (WakeupGroup.HAS_FEW_CORES && !Boolean.getBoolean("wk.noborrow"))
+        {
+            consensus.borrowDriver();
+        }
         return consensus
             .onWork((workCount) -> onConsensusWork(context))
             .timeoutNs(() -> Math.min(heartbeatIntervalNs, consensusTimeoutNs(context)));
+    }
+
+    /**
+     * Returns the idle strategy with which the consensus module blocks until the archive answers. Neither the archive
+     * nor a lent driver would notice the request otherwise.
+     */
+    IdleStrategy awaitingArchive()
+    {
+        return new PollingRequester(group, new BackoffIdleStrategy());
     }
 
     void onLaunched(final ConsensusModule consensusModule)
@@ -103,27 +123,42 @@ final class NodeWakeups
         final long committed = context.commitPositionCounter().get();
         final boolean hasCommitted = committed != commitPosition;
         commitPosition = committed;
-        if (null != log)
+        if (null == log || hasAppended(committed))
         {
-            pacer.onPositions(log.appendedPosition(), committed);
+            archive.wake();
         }
         if (hasCommitted && (leads || replaySessions.get() > 0))
         {
             service.wake();
         }
         group.wakeDriver();
-        if (leads)
-        {
-            archive.wake();
-        }
+        pollDuringElection(context);
     }
 
-    private long consensusTimeoutNs(final ConsensusModule.Context context)
+    private boolean hasAppended(final long committed)
+    {
+        final ReadableCounter recorded = log.recordedPosition();
+        if (recorded != recordedLog)
+        {
+            recordedLog = recorded;
+        }
+        final long before = appendedPosition;
+        appendedPosition = log.appendedPosition();
+        pacer.onPositions(appendedPosition, committed);
+        return before != appendedPosition;
+    }
+
+    private void pollDuringElection(final ConsensusModule.Context context)
     {
         if (ElectionState.CLOSED.code() != context.electionStateCounter().get())
         {
             group.startPolling();
         }
+    }
+
+    private long consensusTimeoutNs(final ConsensusModule.Context context)
+    {
+        pollDuringElection(context);
         return isLeader ?
             Math.max(MIN_TIMER_SLEEP_NS, timers.deadline() - context.clusterClock().time()) : Long.MAX_VALUE;
     }
@@ -142,7 +177,7 @@ final class NodeWakeups
     {
         final long written = totalWrittenBytes - writtenBytes;
         writtenBytes = totalWrittenBytes;
-        if (written > 0)
+        if (written > 0 && hasRecordedLog())
         {
             consensus.wake();
         }
@@ -150,6 +185,18 @@ final class NodeWakeups
         {
             group.wakeDriver();
         }
+    }
+
+    private boolean hasRecordedLog()
+    {
+        final ReadableCounter recorded = recordedLog;
+        if (null == recorded)
+        {
+            return true;
+        }
+        final long before = recordedLogPosition;
+        recordedLogPosition = recorded.get();
+        return before != recordedLogPosition;
     }
 
     IdleStrategy service(final ClusteredService clusteredService)
@@ -164,7 +211,11 @@ final class NodeWakeups
             {
                 group.wakeDriver();
             }
-            archive.wake();
+            // Without a reader, the events can wait for the archive's next write to the log.
+            if (replaySessions.get() > 0)
+            {
+                archive.wake();
+            }
         });
     }
 }

@@ -8,8 +8,9 @@ import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Parks an agent's thread until another thread of its {@link WakeupGroup} has work for it. It takes no lock, reads no
- * clock and allocates nothing. Configure it before the thread starts.
+ * Parks an agent's thread until another thread of its {@link WakeupGroup} has work for it. Unless it
+ * {@linkplain #borrowDriver borrows the driver}, it takes no lock, reads no clock and allocates nothing. Configure it
+ * before the thread starts.
  */
 public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
 {
@@ -27,6 +28,8 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
     private int broadcastWorkCount = BROADCAST_WORK_COUNT;
     private int workSinceBroadcast;
     private boolean wasLastCycleEmpty;
+    /** Whether the thread sleeps in the driver's select, where an unpark does not reach it. */
+    private volatile boolean hasDriver;
 
     AgentIdleStrategy(final WakeupGroup group, final IntPredicate streams)
     {
@@ -62,6 +65,17 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
         return this;
     }
 
+    /**
+     * Lets this thread run the group's media driver between its duty cycles, unless the group polls. Its messages then
+     * reach and leave the sockets without a switch of threads. The group's network waits during each duty cycle, so the
+     * cycles should be short. Only one agent of a group borrows the driver: the last that asked.
+     */
+    public AgentIdleStrategy borrowDriver()
+    {
+        group.lendTo(this);
+        return this;
+    }
+
     boolean reads(final int streamId)
     {
         return streams.test(streamId);
@@ -76,7 +90,12 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
             // follow.
             if (wasLastCycleEmpty)
             {
-                sleep(Math.min(timeoutNs.getAsLong(), group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs()));
+                final long sleepNs =
+                    Math.min(timeoutNs.getAsLong(), group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs());
+                if (!tryRunDriver(sleepNs))
+                {
+                    sleep(sleepNs);
+                }
             }
             wasLastCycleEmpty = !wasLastCycleEmpty;
             return;
@@ -89,6 +108,56 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
             workSinceBroadcast = 0;
             group.wakeDriver();
             group.wakeAgents(this);
+        }
+        tryRunDriver(0);
+    }
+
+    /** @param sleepNs how long to wait for a datagram or a signal first. */
+    private boolean tryRunDriver(final long sleepNs)
+    {
+        if (!group.tryBorrowDriver(this))
+        {
+            return false;
+        }
+        try
+        {
+            hasDriver = true;
+            sleep(sleepNs);
+            group.borrowedDriver().run();
+            // The driver has signalled what it received, and the next duty cycle polls that.
+            clearSignal();
+            return true;
+        }
+        finally
+        {
+            hasDriver = false;
+            group.lender().giveBack();
+        }
+    }
+
+    @Override
+    void block(final long sleepNs)
+    {
+        if (hasDriver)
+        {
+            group.borrowedDriver().sleep(sleepNs);
+        }
+        else
+        {
+            super.block(sleepNs);
+        }
+    }
+
+    @Override
+    void unblock()
+    {
+        if (hasDriver)
+        {
+            group.wakeDriver();
+        }
+        else
+        {
+            super.unblock();
         }
     }
 

@@ -5,7 +5,8 @@ import org.agrona.concurrent.IdleStrategy;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Blocks a media driver's thread in select, and switches its group between sleeping and polling.
+ * Blocks the thread that runs a media driver in select, and switches its group between sleeping and polling. The
+ * driver's own thread lends the driver instead, if an agent wants it.
  */
 final class DriverIdleStrategy implements IdleStrategy
 {
@@ -19,6 +20,7 @@ final class DriverIdleStrategy implements IdleStrategy
     private static final int BROADCAST_BYTES = 16 * 1024;
 
     private final WakeupGroup group;
+    private final Runnable wakeBorrower;
     private DriverMonitor monitor;
     private long pollingDeadlineNs;
     private int bytes;
@@ -26,6 +28,7 @@ final class DriverIdleStrategy implements IdleStrategy
     DriverIdleStrategy(final WakeupGroup group)
     {
         this.group = group;
+        wakeBorrower = group::wakeBorrower;
     }
 
     void start(final DriverMonitor driverMonitor)
@@ -35,6 +38,23 @@ final class DriverIdleStrategy implements IdleStrategy
 
     @Override
     public void idle(final int workCount)
+    {
+        afterCycle(workCount);
+        if (workCount > 0)
+        {
+            return;
+        }
+        if (group.lender().isWanted())
+        {
+            group.lender().lend(group.maxSleepNs(), wakeBorrower);
+        }
+        else
+        {
+            sleep(Long.MAX_VALUE);
+        }
+    }
+
+    void afterCycle(final int workCount)
     {
         final boolean hasControlTraffic = monitor.takeControlTraffic();
         // While the group polls, the counter ids from the last scan may be stale.
@@ -63,9 +83,15 @@ final class DriverIdleStrategy implements IdleStrategy
         }
         else
         {
-            final long timeoutNs = monitor.takeShortSend() || group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs();
-            group.driver().sleep(Math.min(timeoutNs, group.coalescer().onIdle()));
+            group.coalescer().onIdle();
         }
+    }
+
+    void sleep(final long timeoutNs)
+    {
+        final boolean mustRetry = timeoutNs > 0 && monitor.takeShortSend();
+        final long limitNs = mustRetry || group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs();
+        group.driver().sleep(Math.min(Math.min(timeoutNs, limitNs), group.coalescer().untilResumeNs()));
     }
 
     private void onWork(final int workCount)

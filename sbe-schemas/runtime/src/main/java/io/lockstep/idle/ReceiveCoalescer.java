@@ -63,8 +63,8 @@ final class ReceiveCoalescer
         }
     }
 
-    /** Returns the nanoseconds that the driver may sleep. */
-    long onIdle()
+    /** Ends a batch, and pauses the socket if its datagrams overlapped. */
+    void onIdle()
     {
         if (isDraining && datagramsSinceIdle > 0)
         {
@@ -79,6 +79,11 @@ final class ReceiveCoalescer
         }
         datagramsSinceIdle = 0;
         hasOverlap = false;
+    }
+
+    /** Returns the nanoseconds that the driver may sleep. */
+    long untilResumeNs()
+    {
         if (!isPaused)
         {
             return Long.MAX_VALUE;

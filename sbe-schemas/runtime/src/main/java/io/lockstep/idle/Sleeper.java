@@ -35,8 +35,13 @@ public class Sleeper
             thread = current;
         }
         block(state.compareAndSet(AWAKE, ASLEEP) ? timeoutNs : 0);
-        // This swap may discard a signal. Unlike a plain store, it makes the signalling thread's earlier writes
-        // visible, so the next poll sees the work that the signal announced.
+        clearSignal();
+    }
+
+    /** Discards a signal. The consumer must poll afterwards, and then sees the work that the signal announced. */
+    final void clearSignal()
+    {
+        // Unlike a plain store, the swap makes the signalling thread's earlier writes visible.
         state.getAndSet(AWAKE);
     }
 

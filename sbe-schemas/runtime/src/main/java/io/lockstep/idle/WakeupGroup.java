@@ -3,6 +3,7 @@ package io.lockstep.idle;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import org.agrona.concurrent.AgentRunner;
 
 import java.io.File;
 import java.util.Arrays;
@@ -24,6 +25,8 @@ import java.util.function.IntPredicate;
  * and on request. It also polls while the driver has a client that is not a member of the group, because another
  * process cannot wake the driver. Such a client's first command waits until the driver's current sleep ends.
  * <p>
+ * While the group does not poll, one agent can {@linkplain AgentIdleStrategy#borrowDriver run the driver} itself.
+ * <p>
  * Thread safe.
  */
 public final class WakeupGroup
@@ -34,17 +37,23 @@ public final class WakeupGroup
      */
     public static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** Whether a switch of threads costs more than a second thread gains, so that agents should borrow the driver. */
+    public static final boolean HAS_FEW_CORES = Runtime.getRuntime().availableProcessors() <= 4;
+
     private static final Map<File, WakeupGroup> RUNNING = new ConcurrentHashMap<>();
 
     private final long maxSleepNs;
     private final SocketSleeper driver = new SocketSleeper();
     private final ReceiveCoalescer coalescer = new ReceiveCoalescer(this::onData, System::nanoTime);
+    private final DriverLender lender = new DriverLender(driver, this::needsDriverThread);
     private final Set<Long> memberIds = ConcurrentHashMap.newKeySet();
     private final List<Sleeper> conductors = new CopyOnWriteArrayList<>();
     /** Copy-on-write, so that iterating needs no lock and no iterator. */
     private volatile AgentIdleStrategy[] agents = {};
     /** Null until the group has a driver. */
     private volatile MediaDriver.Context driverContext;
+    private volatile DriverBorrower borrowedDriver;
+    private volatile AgentIdleStrategy borrower;
     private volatile boolean isPolling = true;
     private volatile boolean isPollingRequested = true;
 
@@ -94,6 +103,8 @@ public final class WakeupGroup
             .sharedThreadFactory((runner) ->
             {
                 idleStrategy.start(new DriverMonitor(context));
+                borrowedDriver = new DriverBorrower(
+                    driver, idleStrategy, ((AgentRunner)runner).agent(), context.countedErrorHandler());
                 return threads.newThread(open(context.aeronDirectory().getAbsoluteFile(), runner));
             });
     }
@@ -190,8 +201,41 @@ public final class WakeupGroup
             if (!isPolling)
             {
                 driver.wake();
+                lender.alertOwner();
             }
         }
+    }
+
+    /** Control protocols block their agent until the driver answers, so the driver needs its own thread for them. */
+    private boolean needsDriverThread()
+    {
+        return isPollingRequested || isPolling;
+    }
+
+    void lendTo(final AgentIdleStrategy agent)
+    {
+        borrower = agent;
+    }
+
+    /** The driver would close an interrupted thread's files. */
+    boolean tryBorrowDriver(final AgentIdleStrategy agent)
+    {
+        return agent == borrower && !Thread.currentThread().isInterrupted() && lender.tryBorrow();
+    }
+
+    void wakeBorrower()
+    {
+        borrower.wake();
+    }
+
+    DriverLender lender()
+    {
+        return lender;
+    }
+
+    DriverBorrower borrowedDriver()
+    {
+        return borrowedDriver;
     }
 
     public boolean isPolling()

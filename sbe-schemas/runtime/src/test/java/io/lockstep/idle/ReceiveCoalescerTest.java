@@ -51,7 +51,7 @@ class ReceiveCoalescerTest
         {
             assertEquals(1, sendAndReceive(1, STREAM_ID));
             assertEquals(i, wakeups.size());
-            assertEquals(Long.MAX_VALUE, coalescer.onIdle());
+            assertEquals(Long.MAX_VALUE, idle());
         }
     }
 
@@ -60,7 +60,7 @@ class ReceiveCoalescerTest
     {
         assertEquals(3, sendAndReceive(3, STREAM_ID + 1));
         assertEquals(List.of(STREAM_ID + 1, STREAM_ID + 1, STREAM_ID + 1), wakeups);
-        assertEquals(Long.MAX_VALUE, coalescer.onIdle());
+        assertEquals(Long.MAX_VALUE, idle());
     }
 
     @Test
@@ -69,18 +69,18 @@ class ReceiveCoalescerTest
         overlap();
         assertEquals(0, sendAndReceive(4, STREAM_ID));
         nowNs += INTERVAL_NS - 1;
-        assertEquals(1, coalescer.onIdle());
+        assertEquals(1, idle());
         nowNs++;
-        assertEquals(0, coalescer.onIdle());
+        assertEquals(0, idle());
         assertEquals(4, sendAndReceive(0, STREAM_ID));
         assertEquals(List.of(), wakeups);
-        assertEquals(INTERVAL_NS, coalescer.onIdle());
+        assertEquals(INTERVAL_NS, idle());
         assertEquals(List.of(STREAM_ID), wakeups);
 
         nowNs += INTERVAL_NS;
-        assertEquals(0, coalescer.onIdle());
+        assertEquals(0, idle());
         assertEquals(1, sendAndReceive(1, STREAM_ID));
-        assertEquals(Long.MAX_VALUE, coalescer.onIdle());
+        assertEquals(Long.MAX_VALUE, idle());
         assertEquals(List.of(STREAM_ID, STREAM_ID), wakeups);
     }
 
@@ -103,9 +103,9 @@ class ReceiveCoalescerTest
             }
         });
         assertEquals(1, sendAndReceive(1, STREAM_ID));
-        assertEquals(Long.MAX_VALUE, coalescer.onIdle());
+        assertEquals(Long.MAX_VALUE, idle());
         assertEquals(1, sendAndReceive(1, STREAM_ID));
-        assertEquals(INTERVAL_NS, coalescer.onIdle());
+        assertEquals(INTERVAL_NS, idle());
     }
 
     @Test
@@ -113,7 +113,7 @@ class ReceiveCoalescerTest
     {
         coalescer.enable(STREAM_ID, () -> 0);
         assertEquals(2, sendAndReceive(2, STREAM_ID));
-        assertEquals(Long.MAX_VALUE, coalescer.onIdle());
+        assertEquals(Long.MAX_VALUE, idle());
         assertEquals(1, sendAndReceive(1, STREAM_ID));
     }
 
@@ -132,14 +132,20 @@ class ReceiveCoalescerTest
         overlap();
         socket.close();
         nowNs += INTERVAL_NS;
-        assertEquals(0, coalescer.onIdle());
-        assertEquals(Long.MAX_VALUE, coalescer.onIdle());
+        assertEquals(0, idle());
+        assertEquals(Long.MAX_VALUE, idle());
+    }
+
+    private long idle()
+    {
+        coalescer.onIdle();
+        return coalescer.untilResumeNs();
     }
 
     private void overlap() throws IOException
     {
         assertEquals(2, sendAndReceive(2, STREAM_ID));
-        assertEquals(INTERVAL_NS, coalescer.onIdle());
+        assertEquals(INTERVAL_NS, idle());
         wakeups.clear();
     }
 
