@@ -90,7 +90,7 @@ final class NodeWakeups
         group.addMember(context.aeron());
         // The thread must wake regularly to send heartbeats.
         final long heartbeatIntervalNs = context.leaderHeartbeatTimeoutNs() / HEARTBEATS_PER_TIMEOUT;
-        if (WakeupGroup.HAS_FEW_CORES && !Boolean.getBoolean("wk.noborrow"))
+        if (WakeupGroup.HAS_FEW_CORES)
         {
             consensus.borrowDriver();
         }

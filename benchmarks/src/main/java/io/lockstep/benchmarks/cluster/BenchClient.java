@@ -73,6 +73,12 @@ final class BenchClient implements AutoCloseable
             YieldingIdleStrategy.INSTANCE;
     }
 
+    /** A closed loop has nothing to do until a response arrives, so it sleeps in the client if that can. */
+    IdleStrategy newClosedLoopIdleStrategy()
+    {
+        return isSleeping && BenchSide.BASELINE != side ? transport.newWakingIdleStrategy() : newIdleStrategy();
+    }
+
     private ExchangeClient.Context context()
     {
         return address.newContext()
@@ -113,7 +119,8 @@ final class BenchClient implements AutoCloseable
         final int accounts = slice.flow().accounts;
         if (slice.load().isClosedLoop())
         {
-            return new ClosedLoopRun(slice.load().inFlight, accounts, via, SystemNanoClock.INSTANCE, newIdleStrategy())
+            return new ClosedLoopRun(
+                slice.load().inFlight, accounts, via, SystemNanoClock.INSTANCE, newClosedLoopIdleStrategy())
                 .run(runId, durationNs, ANSWER_TIMEOUT_NS);
         }
         final LoadPlan plan =

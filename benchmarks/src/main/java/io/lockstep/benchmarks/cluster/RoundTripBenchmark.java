@@ -52,7 +52,8 @@ public class RoundTripBenchmark
         client =
             new BenchClient(cluster.folder().address(), settings.isSleeping(), DATAGRAM_BYTES, List.of(FLOW));
         final OrderTransport session = client.session(BenchSide.EXCHANGE, FLOW);
-        orders = new ClosedLoopRun(1, FLOW.accounts, session, SystemNanoClock.INSTANCE, client.newIdleStrategy());
+        orders = new ClosedLoopRun(
+            1, FLOW.accounts, session, SystemNanoClock.INSTANCE, client.newClosedLoopIdleStrategy());
         session.begin("jmh", orders);
     }
 

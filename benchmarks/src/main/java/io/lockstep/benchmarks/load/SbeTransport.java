@@ -8,6 +8,7 @@ import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.RejectCode;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.IdleStrategy;
 
 /** Sends the load's orders over one SBE session. Unsolicited reports, such as fills of resting orders, are ignored. */
 public final class SbeTransport extends NoOpListener implements OrderTransport
@@ -60,6 +61,30 @@ public final class SbeTransport extends NoOpListener implements OrderTransport
     public int poll()
     {
         return client.poll();
+    }
+
+    /** Returns a strategy that sleeps until a response arrives. It does not work with a released client. */
+    public IdleStrategy newWakingIdleStrategy()
+    {
+        return new IdleStrategy()
+        {
+            @Override
+            public void idle(final int workCount)
+            {
+                client.idle(workCount);
+            }
+
+            @Override
+            public void idle()
+            {
+                client.idle(0);
+            }
+
+            @Override
+            public void reset()
+            {
+            }
+        };
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.lockstep.client;
 
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
+import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.idle.AgentIdleStrategy;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.net.MediaDrivers;
 import org.agrona.CloseHelper;
@@ -25,6 +27,7 @@ final class AeronConnection implements AutoCloseable
      * fill less than that quarter, so the driver is woken in time.
      */
     private static final int MESSAGES_PER_WAKEUP = 32;
+    private static final int EGRESS_STREAM_ID = AeronCluster.Configuration.egressStreamId();
 
     private final Aeron sharedAeron;
     private final String aeronDirectoryName;
@@ -34,6 +37,9 @@ final class AeronConnection implements AutoCloseable
     private Thread folderRemoval;
     private Aeron aeron;
     private WakeupGroup wakeups = new WakeupGroup();
+    /** Null until the caller first idles in the current group. */
+    private AgentIdleStrategy idleStrategy;
+    private boolean hasIdledSincePoll;
     private int messagesSinceWakeup;
 
     AeronConnection(
@@ -99,6 +105,31 @@ final class AeronConnection implements AutoCloseable
         wakeups.startPolling();
     }
 
+    /** Sleeps until a response arrives, if there was no work. On few cores the caller also runs an embedded driver. */
+    void idle(final int workCount)
+    {
+        if (null == idleStrategy)
+        {
+            idleStrategy = wakeups.newAgent((streamId) -> EGRESS_STREAM_ID == streamId);
+            if (WakeupGroup.HAS_FEW_CORES)
+            {
+                idleStrategy.borrowDriver();
+            }
+        }
+        hasIdledSincePoll = true;
+        idleStrategy.idle(workCount);
+    }
+
+    /** A caller that polls without idling does not run the driver, and would wait for the end of the loan. */
+    void onPoll()
+    {
+        if (null != idleStrategy && !hasIdledSincePoll)
+        {
+            wakeups.recallDriver();
+        }
+        hasIdledSincePoll = false;
+    }
+
     private void open()
     {
         String directoryName = aeronDirectoryName;
@@ -112,6 +143,7 @@ final class AeronConnection implements AutoCloseable
         try
         {
             wakeups = WakeupGroup.of(directoryName);
+            idleStrategy = null;
             aeron = wakeups.connect(new Aeron.Context()
                 .aeronDirectoryName(directoryName)
                 .clientName(clientName)

@@ -250,6 +250,13 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         return session.lastFailure();
     }
 
+    /** Sends the gathered commands first, because their responses are what ends the sleep. */
+    public void idle(final int workCount)
+    {
+        flushIfFree();
+        session.idle(workCount);
+    }
+
     public void close()
     {
         lock.lock();

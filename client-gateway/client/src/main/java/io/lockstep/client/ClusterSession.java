@@ -63,6 +63,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
 
     public int poll(final long nowNs)
     {
+        connection.onPoll();
         if (isClosed)
         {
             return 0;
@@ -124,6 +125,11 @@ final class ClusterSession implements ClusterTransport, EgressListener
     public Exception lastFailure()
     {
         return lastFailure;
+    }
+
+    public void idle(final int workCount)
+    {
+        connection.idle(workCount);
     }
 
     public void close()

@@ -61,5 +61,10 @@ interface ClusterTransport extends AutoCloseable
         return null;
     }
 
+    /** Sleeps until a message may have arrived, unless the last poll did work. */
+    default void idle(final int workCount)
+    {
+    }
+
     void close();
 }

@@ -103,6 +103,20 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         return isClosed ? 0 : tracker.poll();
     }
 
+    /**
+     * Sleeps until a response arrives, for at most 50 ms, unless there was work: {@code client.idle(client.poll())}.
+     * With a media driver in another process it sleeps for 2 ms.
+     * <p>
+     * On up to four cores this method also does an embedded driver's work. If the thread then sends a command, and
+     * neither idles nor polls, the command may wait for 50 ms.
+     *
+     * @param workCount the result of the last {@link #poll()}, plus the caller's own work.
+     */
+    public void idle(final int workCount)
+    {
+        transport.idle(workCount);
+    }
+
     /** Returns true if there is a session with a leader that can take commands. */
     public boolean isConnected()
     {

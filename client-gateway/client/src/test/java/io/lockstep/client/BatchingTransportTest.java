@@ -56,6 +56,15 @@ class BatchingTransportTest
         assertEquals(List.of(List.of(), List.of(17L), List.of(18L)), takeSent(), "it asks once");
     }
 
+    @Test
+    void shouldSendWhatHasGatheredBeforeItSleeps()
+    {
+        becomeBusy();
+        send(2);
+        client.idle(0);
+        assertEquals(1, transport.sentBeforeIdle);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldGatherUntilThePollAndSplitAtTheDatagram(final boolean isPacked)

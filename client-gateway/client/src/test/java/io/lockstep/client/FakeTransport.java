@@ -9,6 +9,7 @@ import java.util.List;
 /** A transport that records sent messages, and delivers those that the test supplies. */
 final class FakeTransport implements ClusterTransport
 {
+    int sentBeforeIdle = -1;
     final List<byte[]> sent = new ArrayList<>();
     boolean isRecording = true;
     volatile long offerResult = OFFERED;
@@ -100,6 +101,11 @@ final class FakeTransport implements ClusterTransport
     }
 
     /** {@inheritDoc} */
+    public void idle(final int workCount)
+    {
+        sentBeforeIdle = sent.size();
+    }
+
     public void close()
     {
         isClosed = true;

@@ -192,6 +192,12 @@ public final class WakeupGroup
         driver.wake();
     }
 
+    /** Returns a borrowed driver to its own thread, until the borrower next idles. */
+    public void recallDriver()
+    {
+        lender.alertOwner();
+    }
+
     /** Makes all threads of the group poll for a short period. */
     public void startPolling()
     {

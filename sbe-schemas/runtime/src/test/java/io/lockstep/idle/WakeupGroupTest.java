@@ -36,8 +36,8 @@ class WakeupGroupTest
     private static final int STREAM_ID = 7;
     private static final int MESSAGE_LENGTH = 256;
 
-    private final Host sender = new Host();
-    private final Host receiver = new Host();
+    final Host sender = new Host();
+    final Host receiver = new Host();
     private final Subscription subscription =
         receiver.aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM_ID);
     private final String channel = "aeron:udp?term-length=64k|endpoint=" + subscription.resolvedEndpoint();
@@ -46,10 +46,11 @@ class WakeupGroupTest
     private volatile boolean hasLostFirstMessage;
     private int receivedCount;
 
-    private final class Host implements AutoCloseable
+    final class Host implements AutoCloseable
     {
-        private final WakeupGroup group = newGroup();
-        private final AgentIdleStrategy idleStrategy = group.newAgent((streamId) -> STREAM_ID == streamId);
+        final WakeupGroup group = newGroup();
+        final AgentIdleStrategy idleStrategy = group.newAgent(this::onDatagram);
+        volatile Thread receivingThread;
         private final MediaDriver driver = MediaDriver.launch(group.configure(new MediaDriver.Context())
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .dirDeleteOnShutdown(true)
@@ -71,6 +72,12 @@ class WakeupGroupTest
                     }
                 }));
         private final Aeron aeron = group.connect(clientContext());
+
+        private boolean onDatagram(final int streamId)
+        {
+            receivingThread = Thread.currentThread();
+            return STREAM_ID == streamId;
+        }
 
         /** Aeron's own error handler would end the JVM when the driver sleeps through its liveness timeout. */
         Aeron.Context clientContext()
@@ -144,7 +151,12 @@ class WakeupGroupTest
         final int[] received = new int[1];
         counters.forEach((counterId, typeId, key, label) ->
             received[0] = AeronCounters.DRIVER_RECEIVER_POS_TYPE_ID == typeId ? counterId : received[0]);
-        await(() -> counters.getCounterValue(received[0]) == publication.position());
+        await(() ->
+        {
+            // Runs the driver if the agent has borrowed it.
+            receiver.idleStrategy.idle(1);
+            return counters.getCounterValue(received[0]) == publication.position();
+        });
         // One signal stands for the padding and the message, and this takes it.
         receiver.idleStrategy.sleep(1);
         receive(perTerm + 1);
@@ -217,7 +229,7 @@ class WakeupGroupTest
         new DatagramSocket(new InetSocketAddress("127.0.0.1", port)).close();
     }
 
-    private Publication connectAndSleep()
+    Publication connectAndSleep()
     {
         final Publication publication = sender.aeron.addExclusivePublication(channel, STREAM_ID);
         await(() -> publication.isConnected() && subscription.isConnected());
@@ -225,7 +237,7 @@ class WakeupGroupTest
         return publication;
     }
 
-    private void offer(final Publication publication, final int number)
+    void offer(final Publication publication, final int number)
     {
         message.putInt(0, number);
         for (long result = publication.offer(message); result < 0; result = publication.offer(message))
@@ -237,7 +249,7 @@ class WakeupGroupTest
         sender.group.wakeDriver();
     }
 
-    private void receive(final int count)
+    void receive(final int count)
     {
         while (receivedCount < count)
         {
@@ -248,7 +260,7 @@ class WakeupGroupTest
         }
     }
 
-    private static void await(final BooleanSupplier condition)
+    static void await(final BooleanSupplier condition)
     {
         while (!condition.getAsBoolean())
         {

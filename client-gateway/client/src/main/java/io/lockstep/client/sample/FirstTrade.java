@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
@@ -43,7 +42,6 @@ public final class FirstTrade implements ExchangeListener
         "",
         "Exit code: 0 success; 1 rejected, outcome unknown or not connected; 2 usage error.");
     private static final String DEFAULT_INGRESS = "0=127.0.0.1:20002,1=127.0.0.1:20102,2=127.0.0.1:20202";
-    private static final long IDLE_NS = 50_000;
 
     private final PrintStream out;
     private long waitingFor;
@@ -146,10 +144,7 @@ public final class FirstTrade implements ExchangeListener
         while (waitingFor < 0)
         {
             // Back pressured, or no leader: nothing was sent, so retry.
-            if (0 == client.poll())
-            {
-                LockSupport.parkNanos(IDLE_NS);
-            }
+            client.idle(client.poll());
             waitingFor = command.getAsLong();
         }
     }
@@ -159,10 +154,7 @@ public final class FirstTrade implements ExchangeListener
         isAnswered = false;
         while (!isAnswered)
         {
-            if (0 == client.poll())
-            {
-                LockSupport.parkNanos(IDLE_NS);
-            }
+            client.idle(client.poll());
         }
     }
 
