@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lockstep.deploy.demo.HttpApi;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.json.Json;
 import io.lockstep.sbe.FeatureLevel;
 import java.io.IOException;
@@ -19,12 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The instance that release 089c10d9 left has every kind of state, once in its snapshots and once in the log after
@@ -33,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @Timeout(600)
-class ReleasedAnswersTest
+class ReleasedAnswersTest extends ReleasedExchangeFixture
 {
     /** Recorded answers that were wrong, as {@link RecordedAnswers} words the difference. */
     private static final List<String> CORRECTED_AT_OPENING = List.of();
@@ -42,32 +39,10 @@ class ReleasedAnswersTest
     private static final long COUNTDOWN_MS = Duration.ofDays(1).toMillis();
     private static final long COUNTDOWN_MARGIN_MS = Duration.ofMinutes(30).toMillis();
 
-    @TempDir
-    private Path dir;
-    private Instance instance;
-    private LocalExchange exchange;
-    private ReleasedClient client;
-    private Map<String, Object> recorded;
-    private Map<String, Object> plan;
-
     @BeforeEach
     void unpack() throws IOException
     {
-        ReleasedFiles.unpack("089c10d9/instance.tar.gz", dir);
-        recorded = Json.asObject(Json.parse(Files.readString(ReleasedFiles.FOLDER.resolve("089c10d9/answers.json"))));
-        plan = Json.asObject(recorded.get("plan"));
-        instance = new Instance(dir.resolve("run"));
-        exchange = ReleasedFiles.onFreePorts(instance);
-        client = new ReleasedClient(instance);
-    }
-
-    @AfterEach
-    void stop()
-    {
-        if (null != exchange)
-        {
-            exchange.down();
-        }
+        unpack("089c10d9/instance.tar.gz", Files.readString(ReleasedFiles.FOLDER.resolve("089c10d9/answers.json")));
     }
 
     @Test

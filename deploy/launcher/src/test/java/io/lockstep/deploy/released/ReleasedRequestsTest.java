@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
-import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.json.Json;
 import io.lockstep.sbe.FeatureLevel;
 import java.io.IOException;
@@ -21,12 +19,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.agrona.IoUtil;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The instance that release e7cff65d left opens at its own feature level, and answers the recorded requests as that
@@ -34,40 +30,18 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @Timeout(900)
-class ReleasedRequestsTest
+class ReleasedRequestsTest extends ReleasedExchangeFixture
 {
     private static final long EXPIRY_MARGIN_MS = Duration.ofMinutes(2).toMillis();
-
-    @TempDir
-    private Path dir;
-    private Instance instance;
-    private LocalExchange exchange;
-    private ReleasedClient client;
-    private Map<String, Object> recorded;
-    private Map<String, Object> plan;
 
     @BeforeEach
     void unpack() throws IOException
     {
         ReleasedFiles.requireCassandra();
-        ReleasedFiles.unpack("e7cff65d/instance.tar.xz", dir);
         try (InputStream in =
             new GZIPInputStream(Files.newInputStream(ReleasedFiles.FOLDER.resolve("e7cff65d/answers.json.gz"))))
         {
-            recorded = Json.asObject(Json.parse(new String(in.readAllBytes(), UTF_8)));
-        }
-        plan = Json.asObject(recorded.get("plan"));
-        instance = new Instance(dir.resolve("run"));
-        exchange = ReleasedFiles.onFreePorts(instance);
-        client = new ReleasedClient(instance);
-    }
-
-    @AfterEach
-    void stop()
-    {
-        if (null != exchange)
-        {
-            exchange.down();
+            unpack("e7cff65d/instance.tar.xz", new String(in.readAllBytes(), UTF_8));
         }
     }
 
