@@ -2,16 +2,20 @@ package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.api.ApiRequestFilter.NamedRequest;
 import io.lockstep.gateway.api.ApiRequestFilter.SessionRequest;
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.http.RawRequest;
 import io.lockstep.gateway.http.ReplySink;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.order.OrderRateTracker;
+import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeySealer;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.security.SignedPayload;
 import io.lockstep.gateway.security.TestReplica;
+import io.lockstep.metrics.MetricList;
+import io.lockstep.metrics.Scrape;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,10 +58,14 @@ class ApiRequestFilterTest
         key.strict.account=7
         key.strict.permissions=READ,TRADE
         key.strict.requireRouteSignature=true
+        key.binance.account=7
+        key.binance.permissions=READ,TRADE
+        key.binance.clientOrderIdRule=BINANCE
         """;
 
     private final TestReplica replica = new TestReplica();
     private final Map<String, String> headers = new HashMap<>();
+    private final Map<String, String> webSocketParams = new HashMap<>(Map.of("timestamp", "" + NOW_MS, "a", "1"));
     private ApiKeyStore keys;
     private ApiRequestFilter filter;
     private boolean isBusy;
@@ -135,8 +143,8 @@ class ApiRequestFilterTest
     {
         final String[] parts = route.split(" ");
         return replyOf((sink) -> filter.dispatch(new NamedRequest(
-            parts[0], parts[1], Map.of("timestamp", Long.toString(NOW_MS), "a", "1"), "MICROSECOND", key, () -> signer,
-            CLIENT, () -> identity.getBytes(StandardCharsets.UTF_8)), sink));
+            parts[0], parts[1], webSocketParams, "MICROSECOND", key, () -> signer, CLIENT,
+            () -> identity.getBytes(StandardCharsets.UTF_8)), sink));
     }
 
     private void fix(final String route, final String identity)
@@ -267,6 +275,10 @@ class ApiRequestFilterTest
         assertEquals(
             List.of(keys.find("trader"), CLIENT, NOW_MS * 1_000_000, 9L),
             List.of(handled.key(), handled.address(), handled.signedAtNs(), handled.expiresAtUs()));
+        assertTrue(handled.takesResults());
+
+        http("GET /open", "trader", "", "");
+        assertTrue(handled.caller().clientId() < 0, "an address must not use up an account's share");
     }
 
     @Test
@@ -307,5 +319,62 @@ class ApiRequestFilterTest
     {
         assertHas("reason: must have at most",
             http("POST /admin", "admin", "timestamp=NOW&signature=SIGNED", "reason=" + "r".repeat(1_000)));
+    }
+
+    @Test
+    void shouldAnswerInTheDialectOfTheNamedKeyAndTheStyleOfTheRoute()
+    {
+        assertHas("400 {\"code\":-1102", http(ORDER, "binance", "timestamp=NOW", ""));
+        webSocketParams.put("recvWindow", "60001");
+        assertHas("-1102", webSocket(ORDER, "binance", keys.find("binance"), ""));
+        assertHas("-1131", webSocket(ORDER, "trader", keys.find("trader"), ""));
+
+        filter.addRoutes((router) -> router.legacy("GET", "/legacy", Permission.READ, null));
+        assertHas("\"success\":false", signed("GET /legacy", "unknown"));
+
+        assertHas("handled null 1000", replyOf((sink) -> filter.dispatch(
+            new RawRequest("GET", "/open", "", null, null, "MICROSECOND", "text/csv", new byte[0], CLIENT), sink)));
+        assertTrue(handled.accepts("text/csv"));
+    }
+
+    @Test
+    void shouldChargeForAllButAScrapeWithoutABodyAndABinanceKeysOrder()
+    {
+        filter.serveMetrics(AddressAllowList.ANYWHERE, Runnable::run, () -> "");
+        scrape(CLIENT, 0);
+        assertHas("handled", signed(ORDER, "binance"));
+        assertEquals(0, filter.usedWeight(CLIENT).count());
+
+        scrape(CLIENT, 1);
+        filter.charge(CLIENT, 2);
+        assertHas("401", replyOf((sink) -> filter.reject(ApiErrors.noKey(), CLIENT, sink)));
+        assertEquals("3", headers.get("X-MBX-USED-WEIGHT"));
+    }
+
+    @Test
+    void shouldShowTheRequestsOfEveryProtocolOnlyToTheReadersOfMetrics()
+    {
+        filter.serveMetrics(AddressAllowList.of(List.of("127.0.0.1")), Runnable::run, () ->
+        {
+            final Scrape scrape = new Scrape(new MetricList().addAll(RequestMetrics.all()));
+            filter.counts().addTo(scrape);
+            return scrape.text();
+        });
+        final String route = "DELETE /api/v3/order";
+        signed(route, "trader");
+        webSocket(route, null, keys.find("trader"), "");
+        fix(route, "");
+
+        assertHas("{route=\"" + route + "\",status=\"200\"} 3", scrape(CLIENT, 0));
+        assertHas("metrics.readers: lets in 127.0.0.1", scrape(null, 0));
+    }
+
+    private String scrape(final InetAddress address, final int bodyBytes)
+    {
+        final StringBuilder reply = new StringBuilder();
+        filter.dispatch(
+            new RawRequest("GET", "/metrics", "", null, null, null, null, new byte[bodyBytes], address),
+            (httpStatus, contentType, body) -> reply.append(body));
+        return reply.toString();
     }
 }

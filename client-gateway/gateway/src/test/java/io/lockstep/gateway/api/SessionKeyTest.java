@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -87,5 +89,23 @@ class SessionKeyTest
         final ApiKey next = logOn(rotated);
         replica.revoke(TRADER.digest());
         assertEquals(401, statusOfFixOrder(next));
+    }
+
+    @Test
+    void shouldRejectALogonThatAnotherSecretHasSigned()
+    {
+        final ApiKey other = TRADER.with(Credential.ofSecret("t"));
+        assertEquals(-1022, assertThrows(ApiException.class, () -> logOn(other)).code());
+    }
+
+    @Test
+    void shouldTellASessionThatItsKeyIsRevoked()
+    {
+        final List<ApiKey> voided = new ArrayList<>();
+        gate.whenVoid(voided::add);
+        final ApiKey session = logOn(TRADER);
+        replica.revoke(TRADER.digest());
+
+        assertEquals(List.of(session), voided);
     }
 }

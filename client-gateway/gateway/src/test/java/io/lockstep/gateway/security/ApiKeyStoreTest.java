@@ -131,6 +131,22 @@ class ApiKeyStoreTest
         assertEquals(List.of("k0", "k2", "k4"), names(store.all(0)));
         assertEquals(names(keys.subList(1, 4)), names(store.page(-1, keys.get(1).digest().rank(), 3)));
         assertEquals(names(keys.subList(4, 6)), names(store.page(-1, keys.get(4).digest().rank(), 3)));
+
+        final byte[] damaged = store.sealed(keys.get(1).digest()).sealed();
+        damaged[damaged.length - 1] ^= 1;
+        assertEquals(names(List.of(keys.get(0), keys.get(2), keys.get(3))), names(store.page(-1, 0, 3)));
+    }
+
+    @Test
+    void shouldFindARotatedKeyBeforeItHasBeenToldOfTheRotation() throws IOException
+    {
+        final ApiKeyStore store = replica.store(directory);
+        replica.importKey(ALICE);
+        assertEquals("s", store.find("alice").credential().text());
+        replica.listenToKeys(null);
+        replica.put(ALICE.with(Credential.ofSecret("t")), SEALER, 2, "", 5);
+
+        assertEquals("t", store.find("alice").credential().text());
     }
 
     @Test

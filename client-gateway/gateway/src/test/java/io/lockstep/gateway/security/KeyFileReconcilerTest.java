@@ -346,6 +346,7 @@ class KeyFileReconcilerTest
     {
         run("secret=plain");
         final String written = Files.readString(journal());
+        store.reconciler().flush();
         run("secret=plain");
         assertEquals(written, Files.readString(journal()));
         assertTrue(written.matches("([0-9a-f]{32}( [0-9a-f]{16}){5}\n){2}"), written);

@@ -5,6 +5,7 @@ import io.lockstep.gateway.model.keys.SealedKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -216,6 +217,58 @@ class KeyFileUpgradeTest
         }
         assertEquals(List.of("c"), rejectedWith(List.of("a", "b", "d", "e")));
         assertEquals(List.of(4L, 0L), logged);
+    }
+
+    /** A letter's bucket is its place in the alphabet, modulo 16 in a file of up to 11 keys. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # The title, the imports, the number of revoked keys, the file, and the rejected keys.
+        too few keys for 32 buckets            | a b c d e p               | 0       | a b c d e               | ''
+        too few with the revoked keys          | b q                       | 9       | b                       | ''
+        enough with the revoked keys           | b q                       | 10      | b                       | q
+        only 32 buckets explain the file       | a b c d e f g h i j k q B | 0       | a b c d e f g h i j k q | ''
+        the file has grown since its import    | p a b c d e f g h i j     | 0       | a b c d e f g h i j X Y | p
+        only 32 buckets explain the other file | a k r c z d e f           | 0       | a c d e f               | ''
+        """)
+    void shouldInferTheNumberOfBuckets(
+        final String title, final String imported, final int revoked, final String file, final String rejected)
+        throws IOException
+    {
+        importFile(traders("gone", revoked)).forEach((name) -> cluster.revoke(KeyDigest.of(name)));
+        names.clear();
+        for (final String name : imported.split(" "))
+        {
+            importFile(List.of(name));
+        }
+        assertEquals(rejected, String.join(" ", rejectedWith(List.of(file.split(" ")))));
+    }
+
+    @Test
+    void shouldFollowAnImportOverAPauseOfThirtySecondsIfTheFileHasChangedSince() throws IOException
+    {
+        importFile(List.of("a"));
+        final long importTimeNs = nowNs;
+        nowNs += TimeUnit.MILLISECONDS.toNanos(29_900);
+        importFile(List.of("b"));
+
+        assertEquals(NONE, rejectedWith(List.of("a"), importTimeNs));
+        assertEquals(List.of("b"), rejectedWith(List.of("a"), importTimeNs + TimeUnit.SECONDS.toNanos(1)));
+    }
+
+    @Test
+    void shouldServeOnlyTheApisKeysBeforeTheFirstPassAndLogOnlyImportedOnes() throws IOException
+    {
+        final String imported = SEALER.apiKeyFor(0, 1);
+        final String created = SEALER.apiKeyFor(0, 2);
+        importFile(List.of(imported, "rotated", "revoked"));
+        issue(created, 1);
+        issue("rotated", 1);
+        cluster.revoke(KeyDigest.of("revoked"));
+        final ApiKeyStore store =
+            new ApiKeyStore(ApiKeyFile.load(directory.resolve("none")), SEALER, cluster, TestReplica.MAX_AGE_NS);
+
+        assertEquals(List.of(created), names.stream().filter((name) -> null != store.find(name)).toList());
+        assertEquals(1, store.reconciler().recordNewKeys());
     }
 
     @Test

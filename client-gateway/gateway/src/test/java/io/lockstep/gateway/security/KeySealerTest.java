@@ -93,6 +93,15 @@ class KeySealerTest
     }
 
     @Test
+    void shouldFitAKeyThatFillsTheClustersField()
+    {
+        final int room = KeySealer.MAX_SEALED_LENGTH - sealer.seal(KEY.with(Credential.ofSecret("s"))).length;
+
+        assertTrue(sealer.fits(KEY.with(Credential.ofSecret("s".repeat(room + 1)))));
+        assertFalse(sealer.fits(KEY.with(Credential.ofSecret("s".repeat(room + 2)))));
+    }
+
+    @Test
     void shouldNeverRepeatANonce()
     {
         assertNotEquals(HexFormat.of().formatHex(sealer.seal(KEY)), HexFormat.of().formatHex(sealer.seal(KEY)));
@@ -137,6 +146,8 @@ class KeySealerTest
 
         assertEquals(name, new ApiKey("alice", "s", 1, EnumSet.of(Permission.ADMIN, Permission.READ)).name());
         assertEquals("alice", new ApiKey("alice", "s", 0, EnumSet.of(Permission.ADMIN)).name());
+        assertEquals("alice", new ApiKey("alice", "s", 0, EnumSet.of(Permission.CASHIER)).name());
+        assertEquals(name, new ApiKey("alice", "s", 1, EnumSet.of(Permission.TRADE)).name());
         assertEquals(KeyDigest.of("alice"), ApiKey.digestOf(name));
     }
 }

@@ -10,6 +10,7 @@ import java.util.Locale;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -88,6 +89,7 @@ class SignatureTest
         assertEquals("a=1&b=2", SignedPayload.withoutSignature("signature=x&a=1&b=2"));
         assertEquals("a=1&b=2", SignedPayload.withoutSignature("a=1&signature=x&b=2"));
         assertEquals("a=1&b=2", SignedPayload.withoutSignature("a=1&b=2&signature=x"));
+        assertEquals("signatures=y", SignedPayload.withoutSignature("signatures=y&signature=x"));
         assertEquals("", SignedPayload.withoutSignature("signature=x"));
         assertEquals("a=%2F&&b", SignedPayload.withoutSignature("a=%2F&&b&signature=x"));
         assertEquals("mysignature=x&signatures=y", SignedPayload.withoutSignature("mysignature=x&signatures=y"));
@@ -123,6 +125,14 @@ class SignatureTest
             ApiException.class, () -> payloadOf("signature=a&signature=b", new byte[0], true));
         assertThrows(ApiException.class, () -> payloadOf("", bytes("signature=a&signature=b"), true));
         assertEquals("a", payloadOf("signature=a", bytes("x=1&signature=b"), true).signature());
+    }
+
+    @Test
+    void shouldDrawANewSecretEachTime()
+    {
+        final String secret = ApiKey.randomText();
+        assertTrue(secret.matches("[A-Za-z0-9]{64}"), secret);
+        assertNotEquals(secret, ApiKey.randomText());
     }
 
     @Test
