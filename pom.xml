@@ -317,7 +317,7 @@
               <excludedMethods><method>toString</method></excludedMethods>
               <!-- Surefire's line has properties that only Surefire resolves. -->
               <parseSurefireArgLine>false</parseSurefireArgLine>
-              <argLine>${jvm.opens} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g -Dagrona.strict.alignment.checks=false</argLine>
+              <argLine>${jvm.opens} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true</argLine>
               <timeoutConstant>15000</timeoutConstant>
               <failWhenNoMutations>false</failWhenNoMutations>
               <historyInputFile>${project.build.directory}/pit-history</historyInputFile>

@@ -7,7 +7,7 @@
   <artifactId>cluster-node</artifactId>
   <name>Lockstep :: Cluster Node</name>
   <properties>
-    <mutation.tests>*.MoneyCommandHandlerTest,*.ApprovalTest,*.ControlEdgesTest,*.RestoreClosureTest,*.ApiKeyCommandsTest,*ScenarioTest,*.AccessTableTest,*.AccountIngressTest,*.AttributionTest,*.DeduplicatorTest,*.DisconnectTest,*.IngressAdapterTest,*.OrderLifeTest,*.ProofVerifierTest,*.QuoteIngressTest,*.UBSCoreTest</mutation.tests>
+    <mutation.tests>*.MoneyCommandHandlerTest,*.ApprovalTest,*.ControlEdgesTest,*.RestoreClosureTest,*.ApiKeyCommandsTest,*ScenarioTest,*.AccessTableTest,*.AccountIngressTest,*.AttributionTest,*.DeduplicatorTest,*.DisconnectTest,*.IngressAdapterTest,*.OrderLifeTest,*.ProofVerifierTest,*.QuoteIngressTest,*.UBSCoreTest,*.ClosureTest,*.ClosedOrdersTest,*.OpenOrderIndexTest,*.MalformedMessageTest,*.GoldenRunTest</mutation.tests>
   </properties>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>sbe-schemas</artifactId></dependency>

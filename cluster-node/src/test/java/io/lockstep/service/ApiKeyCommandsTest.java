@@ -11,6 +11,7 @@ import io.lockstep.sbe.common.ListenKeyAction;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.service.snapshot.SnapshotLoader;
 import io.lockstep.service.snapshot.SnapshotTaker;
@@ -144,9 +145,13 @@ class ApiKeyCommandsTest
         assertEquals("UNKNOWN_API_KEY", send(put(ROTATE, 2, 0, 10)));
         assertEquals("UNKNOWN_ACCOUNT", send(put(CREATE, 2, 0, 10).accountId(5)));
         assertEquals("UNKNOWN_ACCOUNT", send(put(RESTORE, 2, 5, 10).accountId(5)));
+        assertEquals(
+            5, new CommandRejectedDecoder().wrapAndApplyHeader(lastEvent(), 0, new MessageHeaderDecoder()).accountId());
         assertEquals("INVALID_REFERENCE_DATA", send(put(CREATE, 2, 0, 0)));
         assertEquals("INVALID_REFERENCE_DATA", send(put(CREATE, 2, 0, 10).sealedBytes(897)));
         assertEquals("INVALID_REFERENCE_DATA", send(put(CREATE, 2, 0, 10).name("")));
+        assertEquals("INVALID_REFERENCE_DATA", send(put(RESTORE, 2, Long.MAX_VALUE / 2, 10)));
+        assertEquals("INVALID_ENUM_VALUE", listen(ListenKeyAction.NULL_VAL, 1, version, 0));
         assertEquals("INVALID_ENUM_VALUE", send(put(ApiKeyAction.NULL_VAL, 2, 0, 10)));
         assertEquals(stateHash, service.core.stateHash());
     }
@@ -212,6 +217,33 @@ class ApiKeyCommandsTest
         final long version = changed().keyVersion();
         assertEquals("API_KEY_CHANGED", listen(ListenKeyAction.OPEN, 1, 1, 0));
         assertEquals("UNKNOWN_LISTEN_KEY", listen(ListenKeyAction.KEEP_ALIVE, 1, version, second));
+    }
+
+    @Test
+    void shouldRaiseAVersionThatIsAheadOfTheClock()
+    {
+        final long version = 2 * service.core.nowNs();
+        assertEquals(APPLIED, send(put(RESTORE, 1, version, PutApiKeyEncoder.sealedKeyLength())));
+        assertEquals(APPLIED, send(put(ROTATE, 1, version, 10)));
+        assertEquals(version + 1, changed().keyVersion());
+    }
+
+    @Test
+    void shouldEndAListenKeyAtItsExpiryAndNeverOpenItAgain()
+    {
+        send(put(IMPORT, 1, 0, 10));
+        send(put(IMPORT, 2, 0, 10));
+        listen(ListenKeyAction.OPEN, 1, 1, 0);
+        assertEquals(1, listened().digestHigh());
+        final long first = listened().openedTimeNs();
+
+        service.stopClockAt(listened().expireTimeNs());
+        assertEquals("UNKNOWN_LISTEN_KEY", listen(ListenKeyAction.KEEP_ALIVE, 1, 1, first));
+        listen(ListenKeyAction.OPEN, 1, 1, 0);
+        final long second = listened().openedTimeNs();
+        assertEquals(APPLIED, listen(ListenKeyAction.CLOSE, 1, 1, second));
+        listen(ListenKeyAction.OPEN, 1, 1, 0);
+        assertEquals(second + 1, listened().openedTimeNs());
     }
 
     @Test

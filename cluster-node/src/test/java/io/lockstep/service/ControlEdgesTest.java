@@ -17,6 +17,7 @@ import io.lockstep.sbe.event.CommandRejectedDecoder;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 import static io.lockstep.sbe.common.ClosureReason.OPERATOR;
 import static io.lockstep.sbe.common.ClosureReason.RESTORE;
@@ -101,13 +102,14 @@ class ControlEdgesTest
         assertEquals(1, count(ApprovalRuleChangedDecoder.TEMPLATE_ID));
         exchange.as("payments", exchange.withdraw(5, "w"));
         final long id = exchange.lastApproval().approvalId();
+        assertEquals(TimeUnit.NANOSECONDS.toMillis(exchange.service.core.nowNs()), id, "no id returns after a restore");
         assertEquals(NONE, exchange.as("bob", exchange.decide(id, true)));
         assertEquals(NONE, exchange.as("carol", exchange.decide(id, true)));
         assertEquals(2, statuses().size());
         assertEquals(ApprovalStatus.PERMITTED, exchange.lastApproval().status());
 
         final int rejects = count(CommandRejectedDecoder.TEMPLATE_ID);
-        exchange.service.tick(ExchangeLimits.APPROVAL_TIMEOUT_NS);
+        exchange.service.stopClockAt(exchange.lastApproval().expireTimeNs());
         assertEquals(UNKNOWN_APPROVAL, exchange.as("bob", exchange.decide(id, false)));
         assertEquals(ApprovalStatus.EXPIRED, exchange.lastApproval().status());
         assertEquals(rejects + 1, count(CommandRejectedDecoder.TEMPLATE_ID));

@@ -247,6 +247,66 @@ class DeduplicatorTest
     }
 
     @Test
+    void shouldForgetAKeyAfterItsRetention()
+    {
+        send(keyed(1, sell("x")));
+        service.tick(VerdictStore.RETENTION_NS + 1);
+
+        assertEquals("NEW #2", send(keyed(1, sell("y"))));
+    }
+
+    @Test
+    void shouldNeverPlaceARejectedOrderThatWasEvictedAtItsRequestTime()
+    {
+        setStatus(InstrumentStatus.HALT);
+        final byte[] order = sell("x");
+        service.skippedNs -= TimeUnit.SECONDS.toNanos(1);
+        apply(order, nowNs());
+        for (int i = 0; i < CAPACITY; i++)
+        {
+            send(bytes(service.limit(BUYER, Side.BUY, PRICE, 1, "flood-" + i)));
+        }
+        setStatus(InstrumentStatus.TRADING);
+
+        assertEquals("STALE_REQUEST", send(order));
+    }
+
+    /** Snapshots hold the keys. With another hash, a copy would be applied again after an upgrade. */
+    @Test
+    void shouldStoreAVerdictUnderTheKeyThatRelease060Did()
+    {
+        service.buffer.setMemory(0, service.buffer.capacity(), (byte)0);
+        service.send(service.deposit(BUYER, 1, 0, "x"));
+
+        assertEquals(7826394555513362581L, service.command.verdict.key);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AS_COMMAND, DUPLICATE_CLIENT_ORDER_ID", "AFTER_CLOSE, NEW #2", "NULL_VAL, INVALID_ENUM_VALUE"})
+    void shouldReuseTheIdOfAClosedOrderOnlyIfTheEnvelopeSaysSo(final ClientOrderIdReuse reuse, final String answer)
+    {
+        send(sell("x"));
+        send(cancel("x"));
+        final byte[] again = keyed(1, bytes(service.limit(SELLER, Side.SELL, PRICE, 50, "x")));
+        new IdempotentCommandEncoder().wrap(new UnsafeBuffer(again), HEADER).clientOrderIdReuse(reuse);
+
+        assertEquals(answer, send(again));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, INVALID_ENUM_VALUE", "6, TOO_MANY_ALGO_ORDERS"})
+    void shouldRecordTheGatewaysRejectFromTheLevelOfItsCode(final int featureLevel, final String answer)
+    {
+        service = new ServiceFixture().startEmpty();
+        service.send(service.genesisAtFirstLevel());
+        service.send(service.setFeatureLevel(featureLevel));
+        final byte[] reject = reject(1);
+        new RejectRequestEncoder().wrap(new UnsafeBuffer(reject), HEADER).code(RejectCode.TOO_MANY_ALGO_ORDERS);
+
+        assertEquals(answer, send(reject));
+    }
+
+    @Test
     void shouldKeepRequestsWhileTradersFlood()
     {
         send(keyed(1, sell("x")));
@@ -389,6 +449,8 @@ class DeduplicatorTest
         assertEquals("UNKNOWN_MESSAGE", send(withFields(unknown | chain.bit(), Long.BYTES, 1, sell("x"))));
         assertEquals("MALFORMED_MESSAGE", send(withFields(chain.bit(), chain.offset + 7, 1, sell("x"))));
         assertEquals("NEW #1", send(withFields(OrderField.STRATEGY_ID.bit(), chain.offset, 1, sell("x"))));
+        assertEquals("MALFORMED_MESSAGE", send(withFields(0, Long.BYTES - 1, 0, sell("y"))));
+        assertEquals("NEW #2", send(withFields(0, Long.BYTES, 0, sell("y"))));
     }
 
     /** A gateway of release 0.6.0 states a chain's filled quantity in the tags, whatever the feature level. */

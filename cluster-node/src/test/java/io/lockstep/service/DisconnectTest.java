@@ -43,7 +43,8 @@ class DisconnectTest
         final int before = service.channel.frames.size();
         service.egress.forget();
 
-        service.ingress.onDisconnect(close(maker), service.logPosition + 64, ServiceFixture.NOW_NS);
+        final long timeNs = service.core.nowNs() + 1;
+        service.ingress.onDisconnect(close(maker), service.logPosition + 64, timeNs);
 
         assertEquals(before + 2, service.channel.frames.size());
         for (int i = 0; i < 2; i++)
@@ -53,6 +54,8 @@ class DisconnectTest
             assertEquals(1001 + i, closed.accountId());
             assertEquals(CloseReason.DISCONNECT, closed.closeReason());
             assertEquals(0, closed.balance().held());
+            assertEquals(service.logPosition + 64, closed.eventHeader().logPosition());
+            assertEquals(timeNs, closed.eventHeader().clusterTimeNs());
             assertEquals(i, closed.eventHeader().lastOfCommand());
         }
         assertEquals(List.of(heldBefore + 1), service.egress.reportsTo(watcher).stream()

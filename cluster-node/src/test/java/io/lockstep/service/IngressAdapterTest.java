@@ -25,9 +25,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.List;
 import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -293,5 +297,41 @@ class IngressAdapterTest
                 }
             }
         }
+    }
+
+    @Test
+    void shouldPublishTheEventsOfACommandBeforeItsResult()
+    {
+        for (final IntSupplier command : List.<IntSupplier>of(
+            () -> service.createAccount(1003),
+            () -> service.deposit(1001, 1, 5, "new"),
+            () -> messages.holdWithdrawal(1001, 1, 5, "new-h"),
+            () -> messages.completeWithdrawal(1001, Bool.TRUE, "held"),
+            () -> service.limit(1001, Side.SELL, 7_000_000, 0, "rejected"),
+            () -> service.asks(1001, ServiceFixture.NOW_NS, 10, 7_000_000),
+            () -> encode(StateHashRequestEncoder.TEMPLATE_ID)))
+        {
+            final long eventSeq = service.events.eventSeq();
+            service.send(command.getAsInt());
+            assertNotEquals(eventSeq, service.events.eventSeq());
+            assertEquals(service.events.eventSeq(), service.egress.eventSeqAtReply);
+        }
+    }
+
+    @Test
+    void shouldRejectAQueryBeforeGenesisOrForAnUnknownAccount()
+    {
+        final ServiceFixture empty = new ServiceFixture().startEmpty();
+        final IntFunction<RejectCode> ask = (length) ->
+        {
+            empty.buffer.putBytes(0, service.buffer, 0, length);
+            return new CommandResultDecoder().wrapAndApplyHeader(empty.send(length), 0, new MessageHeaderDecoder())
+                .code();
+        };
+
+        assertEquals(RejectCode.NOT_INITIALISED, ask.apply(encode(StateHashRequestEncoder.TEMPLATE_ID)));
+        assertEquals(RejectCode.NOT_INITIALISED, ask.apply(encode(BalanceQueryEncoder.TEMPLATE_ID)));
+        ask.apply(service.genesis());
+        assertEquals(RejectCode.UNKNOWN_ACCOUNT, ask.apply(encode(BalanceQueryEncoder.TEMPLATE_ID)));
     }
 }

@@ -71,6 +71,7 @@ class QuoteIngressTest
     {
         ask(1, 500, 501);
         service.send(service.limit(1002, Side.BUY, 501, 130, "taker"));
+        service.send(service.asks(1002, NOW_NS, 1, 900));
         final long eventSeq = service.events.eventSeq();
 
         assertEquals("none SELL 0@500, #2 SELL 70@501, duplicate TRUE", ask(1, 500, 501));

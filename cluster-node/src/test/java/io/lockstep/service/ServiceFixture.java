@@ -95,10 +95,14 @@ final class ServiceFixture
         final List<ConnectedSession> receivers = new ArrayList<>();
         boolean isNearlyFull;
         boolean isLeader = true;
+        /** The last event that was in the stream when the last reply left. */
+        long eventSeqAtReply;
+        private final ServiceStatus status;
 
         KeptEgress(final ServiceStatus status)
         {
             super(status);
+            this.status = status;
         }
 
         @Override
@@ -114,6 +118,7 @@ final class ServiceFixture
             copy.putBytes(0, buffer, 0, length);
             replies.add(copy);
             receivers.add(session);
+            eventSeqAtReply = status.eventSeq();
         }
 
         @Override
@@ -220,6 +225,13 @@ final class ServiceFixture
     void tickTo(final long timeNs)
     {
         tick(timeNs - NOW_NS - skippedNs - logPosition - 64);
+    }
+
+    /** The next commands all come at this instant, because the core's time never goes back. */
+    void stopClockAt(final long timeNs)
+    {
+        tickTo(timeNs);
+        skippedNs = 0;
     }
 
     /** A session that gets the reports of its accounts. */

@@ -2,6 +2,7 @@ package io.lockstep.core.ubs;
 
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InvariantViolation;
+import io.lockstep.core.types.RequestId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -90,6 +91,17 @@ class UBSCoreTest
     }
 
     @Test
+    void shouldRestoreTheCountersOfAnAccount()
+    {
+        ubs.restore(account, 5, 9);
+
+        assertEquals(1, ubs.accountCount());
+        assertFalse(ubs.accountAt(account).isIndexed());
+        assertEquals(6, ubs.accountAt(account).nextAccountSeq());
+        assertEquals(9, ubs.accountAt(account).forgottenRequestTimeNs());
+    }
+
+    @Test
     void shouldKeepTheBalancesOfManyAccountsApart()
     {
         for (int id = 300; id > 7; id--)
@@ -110,5 +122,21 @@ class UBSCoreTest
         }
         assertTrue(ubs.hasRoomFor(ExchangeLimits.MAX_BALANCES - ubs.balanceCount()));
         assertFalse(ubs.hasRoomFor(ExchangeLimits.MAX_BALANCES - ubs.balanceCount() + 1));
+    }
+
+    /** An order whose id counts as the greatest is not looked up, so its copy would be placed again. */
+    @Test
+    void shouldCallOnlyAnIdAboveAllEarlierOnesTheGreatest()
+    {
+        final RequestId id = new RequestId();
+        for (final String text : List.of("1", "2", "order-0001", "order-0002", "pother-001"))
+        {
+            id.set(text);
+            assertTrue(ubs.accountAt(account).isGreatestId(id), text);
+            ubs.accountAt(account).onClientOrderId(id);
+            assertFalse(ubs.accountAt(account).isGreatestId(id), text);
+        }
+        id.set("zzz");
+        assertFalse(ubs.accountAt(account).isGreatestId(id));
     }
 }
