@@ -108,6 +108,14 @@ class QuoteIngressTest
     }
 
     @Test
+    void shouldCancelEveryQuoteForACommandWithoutLevels()
+    {
+        ask(1, 500);
+        assertEquals("duplicate FALSE", ask(2));
+        assertEquals(0, service.core.openOrderCount());
+    }
+
+    @Test
     void shouldCancelQuotesOnDisconnect()
     {
         ask(1, 500, 501);
