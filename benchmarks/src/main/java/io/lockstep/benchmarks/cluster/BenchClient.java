@@ -34,12 +34,11 @@ final class BenchClient implements AutoCloseable
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Map<OrderFlow, OrderSender> senders = new EnumMap<>(OrderFlow.class);
+    private final Map<BenchSide, SbeTransport> sessions = new EnumMap<>(BenchSide.class);
     private final ClusterAddress address;
     private final boolean isSleeping;
     /** Null while threads sleep. Each session then embeds a driver, as it does by default. */
     private final MediaDriver driver;
-    private SbeTransport transport;
-    private BenchSide side;
     private long runCount;
 
     /** @param isSleeping false if the threads yield instead. */
@@ -86,30 +85,23 @@ final class BenchClient implements AutoCloseable
             .replyTimeoutNs(ANSWER_TIMEOUT_NS);
     }
 
-    /** Returns the session of a side, which sends a flow's orders. It replaces the session of another side. */
-    OrderTransport session(final BenchSide newSide, final OrderFlow flow)
+    /** Returns the session of a side, which sends a flow's orders. The first call opens it. */
+    SbeTransport session(final BenchSide side, final OrderFlow flow)
     {
-        if (newSide != side)
+        final SbeTransport session =
+            sessions.computeIfAbsent(side, (key) -> new SbeTransport(side.configure(context()), senders.get(flow)));
+        if (BenchSide.BASELINE != side && 0 == runCount && side.hasProof() != session.hasProofOfSender())
         {
-            CloseHelper.close(transport);
-            side = newSide;
-            transport = new SbeTransport(side.configure(context()), senders.get(flow));
-            if (BenchSide.BASELINE != side && side.hasProof() != transport.hasProofOfSender())
-            {
-                throw new IllegalStateException("the cluster did not offer proof of sender");
-            }
+            throw new IllegalStateException("the cluster did not offer proof of sender");
         }
-        transport.sender(senders.get(flow));
-        return transport;
+        session.sender(senders.get(flow));
+        return session;
     }
 
-    /** Keeps the session alive between runs. */
+    /** Keeps the sessions alive between runs. */
     void keepAlive()
     {
-        if (null != transport)
-        {
-            transport.poll();
-        }
+        sessions.values().forEach(SbeTransport::poll);
     }
 
     /** @param via this client's session, or a wrapper of it. */
@@ -134,6 +126,7 @@ final class BenchClient implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(transport, driver);
+        CloseHelper.closeAll(sessions.values());
+        CloseHelper.close(driver);
     }
 }

@@ -9,7 +9,11 @@ enum BenchSide
     EXCHANGE(Kind.EXCHANGE),
     WITHOUT_PROOF(Kind.EXCHANGE),
     BASELINE(Kind.BASELINE),
-    ECHO(Kind.ECHO);
+    /** Without batches. */
+    ECHO(Kind.ECHO),
+    BATCHED_ECHO(Kind.ECHO),
+    /** Without batches, because the trace follows single orders. */
+    TRACED(Kind.TRACED);
 
     final Kind kind;
 
@@ -20,12 +24,17 @@ enum BenchSide
 
     ExchangeClient.Context configure(final ExchangeClient.Context context)
     {
+        if (ECHO == this || TRACED == this)
+        {
+            context.batchThreshold(Integer.MAX_VALUE);
+        }
         return context.proofOfSender(hasProof());
     }
 
+    /** Light loads form hardly any batches. */
     boolean runs(final BenchLoad load)
     {
-        return true;
+        return BATCHED_ECHO != this || load.inFlight > 1;
     }
 
     boolean hasProof()

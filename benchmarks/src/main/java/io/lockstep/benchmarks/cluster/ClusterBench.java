@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static io.lockstep.benchmarks.cluster.BenchSide.BASELINE;
+import static io.lockstep.benchmarks.cluster.BenchSide.BATCHED_ECHO;
 import static io.lockstep.benchmarks.cluster.BenchSide.ECHO;
 import static io.lockstep.benchmarks.cluster.BenchSide.EXCHANGE;
 import static io.lockstep.benchmarks.cluster.BenchSide.WITHOUT_PROOF;
@@ -225,7 +226,8 @@ public final class ClusterBench implements Callable<Integer>
         return Stream.of(
             new Column("exchange", EXCHANGE, null), new Column("echo", ECHO, null), new Column("ratio", EXCHANGE, ECHO),
             new Column("baseline", BASELINE, null), new Column("its ratio", BASELINE, ECHO),
-            new Column("to baseline", EXCHANGE, BASELINE))
+            new Column("to baseline", EXCHANGE, BASELINE),
+            new Column("echo with batches", BATCHED_ECHO, null), new Column("to that", EXCHANGE, BATCHED_ECHO))
             .filter((column) -> isWanted(column.side()) && (null == column.over() || isWanted(column.over()))).toList();
     }
 

@@ -6,9 +6,7 @@ import io.lockstep.benchmarks.compare.RoundValues;
 import io.lockstep.benchmarks.count.InstructionCounter;
 import io.lockstep.benchmarks.count.InstructionProfile;
 import io.lockstep.benchmarks.load.ClosedLoopRun;
-import io.lockstep.benchmarks.load.OrderMixGenerator;
 import io.lockstep.benchmarks.load.SbeTransport;
-import io.lockstep.benchmarks.load.ScheduledCommand;
 import io.lockstep.benchmarks.replay.EngineRequestLoop;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.node.ExchangeNode;
@@ -37,7 +35,6 @@ final class CountWorker
     private static final int WARM_UP_TURNS = 2_048;
     /** The last turns of the warm-up, whose bytes are counted. */
     private static final int BYTE_TURNS = 256;
-    private static final int UNANSWERED_ORDERS = 16;
     private static final int COUNT_ATTEMPTS = 5;
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(30);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -91,19 +88,13 @@ final class CountWorker
     private void run() throws IOException, ReflectiveOperationException
     {
         OrderFlow.setUp(List.of(counted.flow()), this::context);
-        final SbeTransport transport = new SbeTransport(
-            context().egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=1m|" + EGRESS_ALIAS),
-            counted.flow().newSender(service));
+        final SbeTransport transport = new SbeTransport(measuredContext(), counted.flow().newSender(service));
         if (!transport.hasProofOfSender())
         {
             throw new IOException("the node did not offer proof of sender");
         }
         final ClosedLoopRun orders = new ClosedLoopRun(TURN_ORDERS, counted.flow().accounts, transport,
             SystemNanoClock.INSTANCE, new SleepingIdleStrategy(PARK_NS));
-        if (counted.gathered() > 1)
-        {
-            keepBusy(transport);
-        }
         transport.begin("count", orders);
         for (int turn = 0; turn < WARM_UP_TURNS - BYTE_TURNS; turn++)
         {
@@ -120,20 +111,19 @@ final class CountWorker
         profile.lines(TURN_ORDERS).forEach(System.out::println);
     }
 
-    /** Only a busy client gathers. So some orders stay in flight for ever, because the exchange never sees them. */
-    private void keepBusy(final SbeTransport transport)
+    /** The measured session gathers from its first order on, or never. */
+    private ExchangeClient.Context measuredContext()
     {
-        final OrderMixGenerator mix = new OrderMixGenerator(counted.flow().accounts, 0);
-        service.dropEntries(UNANSWERED_ORDERS);
-        transport.begin("busy", null);
-        for (int sent = 0; sent < UNANSWERED_ORDERS; sent++)
+        final ExchangeClient.Context context =
+            context().egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=1m|" + EGRESS_ALIAS);
+        try
         {
-            final ScheduledCommand order = new ScheduledCommand();
-            mix.next(sent, order);
-            while (!transport.send(order))
-            {
-                transport.poll();
-            }
+            return context.batchThreshold(counted.gathered() > 1 ? 0 : Integer.MAX_VALUE);
+        }
+        catch (final NoSuchMethodError ex)
+        {
+            // The client of a baseline from before batches.
+            return context;
         }
     }
 

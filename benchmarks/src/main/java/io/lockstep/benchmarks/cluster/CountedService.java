@@ -28,7 +28,6 @@ final class CountedService extends ForwardingService implements EpochNanoClock
     private volatile boolean isApplying;
     private volatile long entryCount;
     private volatile long logPosition;
-    private volatile int entriesToDrop;
     private long clusterTimeNs;
     private long appliedAtNs;
 
@@ -49,12 +48,6 @@ final class CountedService extends ForwardingService implements EpochNanoClock
     {
         isCounting = isCounted;
         turnNs += TURN_NS;
-    }
-
-    /** Keeps the next entries from the exchange. */
-    void dropEntries(final int count)
-    {
-        entriesToDrop = count;
     }
 
     /** A reply can reach the client before its entry has ended. */
@@ -91,11 +84,6 @@ final class CountedService extends ForwardingService implements EpochNanoClock
         final int length,
         final Header header)
     {
-        if (entriesToDrop > 0)
-        {
-            entriesToDrop--;
-            return;
-        }
         isApplying = true;
         final long timeNs = nextTimeNs();
         InstructionCounter.begin(isCounting);

@@ -7,7 +7,9 @@ import io.lockstep.benchmarks.load.BenchResult;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -20,7 +22,7 @@ final class DrivenCluster implements AutoCloseable
 
     private final BenchCluster cluster;
     private final WorkerProcess client;
-    private BenchSide connected;
+    private final Set<BenchSide> connected = EnumSet.noneOf(BenchSide.class);
 
     /** A slice's result and its cost. */
     record Slice(BenchResult result, Usage nodes, Usage client)
@@ -69,14 +71,13 @@ final class DrivenCluster implements AutoCloseable
         return counter.finish() / (double)orders;
     }
 
-    /** Keeps a logon, and the first page faults of a new session's buffers, out of the next slice. */
+    /** Keeps a side's logon out of its first slice. */
     private void connect(final BenchSide side, final BenchCase slice) throws IOException
     {
-        if (side != connected)
+        if (connected.add(side))
         {
-            ask(side, slice, null == connected ? 0 : SETTLE_NS);
+            ask(side, slice, 0);
             LockSupport.parkNanos(SETTLE_NS);
-            connected = side;
         }
     }
 

@@ -137,7 +137,10 @@ final class SliceRunner implements AutoCloseable
         {
             for (final BenchCase each : warmed)
             {
-                usage = usage.plus(clusters.get(kind).run(side, each, SLICE_NS).all());
+                if (side.runs(each.load()))
+                {
+                    usage = usage.plus(clusters.get(kind).run(side, each, SLICE_NS).all());
+                }
             }
         }
         return usage;

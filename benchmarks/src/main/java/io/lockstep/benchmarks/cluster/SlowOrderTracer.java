@@ -33,7 +33,7 @@ final class SlowOrderTracer
             BenchClient client = new BenchClient(
                 cluster.folder().address(), settings.isSleeping(), settings.datagramBytes(), List.of(FLOW)))
         {
-            final OrderTransport session = client.session(BenchSide.EXCHANGE, FLOW);
+            final OrderTransport session = client.session(BenchSide.TRACED, FLOW);
             final int leaderId = cluster.leaderId();
             final Map<Long, String> processes = new HashMap<>(Map.of(ProcessHandle.current().pid(), "client"));
             BenchCluster.NODE_IDS.forEach(
