@@ -39,6 +39,7 @@ final class BenchClient implements AutoCloseable
     private final boolean isSleeping;
     /** Null while threads sleep. Each session then embeds a driver, as it does by default. */
     private final MediaDriver driver;
+    private BenchSide lastSide;
     private long runCount;
 
     /** @param isSleeping false if the threads yield instead. */
@@ -75,7 +76,8 @@ final class BenchClient implements AutoCloseable
     /** A closed loop has nothing to do until a response arrives, so it sleeps in the client if that can. */
     IdleStrategy newClosedLoopIdleStrategy()
     {
-        return isSleeping && BenchSide.BASELINE != side ? transport.newWakingIdleStrategy() : newIdleStrategy();
+        return isSleeping && BenchSide.BASELINE != lastSide ?
+            sessions.get(lastSide).newWakingIdleStrategy() : newIdleStrategy();
     }
 
     private ExchangeClient.Context context()
@@ -94,6 +96,7 @@ final class BenchClient implements AutoCloseable
         {
             throw new IllegalStateException("the cluster did not offer proof of sender");
         }
+        lastSide = side;
         session.sender(senders.get(flow));
         return session;
     }

@@ -54,7 +54,7 @@ public final class ClusterBench implements Callable<Integer>
     private static final List<String> NOT_FOR_COUNTS = List.of(
         "--profile", "--idle", "--datagram", "--warm-up", "--duration", "--set", "--causes", "--proof", "--plot",
         "--load", "--no-echo", "--system-calls");
-    private static final long WARM_UP_S = 120;
+    private static final long WARM_UP_S = 90;
     private static final long TRACED_WARM_UP_S = 15;
     private static final int UNPAIRED_ROUNDS = 3;
 
@@ -75,7 +75,7 @@ public final class ClusterBench implements Callable<Integer>
     private Integer givenRounds;
 
     @Option(names = "--warm-up", paramLabel = "S",
-        description = "The longest warm-up of a cluster, in seconds; it ends when the compilers rest (default: 120; " +
+        description = "The longest warm-up of a cluster, in seconds; it ends when the compilers rest (default: 90; " +
             "with --causes 15).")
     private Long warmUpS;
 

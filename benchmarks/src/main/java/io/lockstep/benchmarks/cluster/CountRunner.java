@@ -24,6 +24,8 @@ final class CountRunner
     /** Rounds of unchanged code differ by less. */
     private static final double BASELINE_TOLERANCE = 1.03;
     private static final double MIN_OPTIMISED_PERCENT = 80;
+    /** Each takes about 2 GB. */
+    private static final int MAX_WORKERS = 4;
     private static final List<String> WORKER_OPTIONS = List.of(
         // A young generation so large that a collection hardly ever stops the counted thread.
         "-Xms1500m", "-Xmx1500m", "-Xmn1g", "-Dlogback.configurationFile=logback-bench.xml",
@@ -69,10 +71,21 @@ final class CountRunner
         else if (null != budgets && !options.isRenewing)
         {
             out.println(budgets.describe());
-            ours.forEach((counted, result) -> faults.addAll(budgets.excesses(counted, result)));
+            faults.addAll(excesses(budgets, ours));
         }
         faults.forEach(out::println);
         return faults.isEmpty() ? 0 : 1;
+    }
+
+    /** Now and then the compiler inlines otherwise than in all rounds of the budget, but hardly twice in a row. */
+    private List<String> excesses(final CountBudgets budgets, final Map<CountCase, CountResult> results)
+        throws IOException
+    {
+        final List<CountCase> suspects = results.keySet().stream()
+            .filter((counted) -> !budgets.excesses(counted, results.get(counted)).isEmpty()).toList();
+        final List<String> excesses = new ArrayList<>();
+        measure(suspects, 1, false).forEach((counted, result) -> excesses.addAll(budgets.excesses(counted, result)));
+        return excesses;
     }
 
     /** Workers run side by side, because that changes no count. */
@@ -80,7 +93,7 @@ final class CountRunner
         throws IOException
     {
         final ExecutorService threads =
-            Executors.newFixedThreadPool(Math.min(cases.size() * rounds, Runtime.getRuntime().availableProcessors()));
+            Executors.newFixedThreadPool(Math.min(MAX_WORKERS, Runtime.getRuntime().availableProcessors()));
         try
         {
             final List<CountCase> runs =

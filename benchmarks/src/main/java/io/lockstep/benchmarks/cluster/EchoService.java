@@ -29,8 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A stateless clustered service that accepts every command. Its commands and replies match the exchange's in size and
- * number, so a cluster that runs it shows the cost of Aeron Cluster alone. It skips the proof of sender unread, and answers
- * a batch with a batch.
+ * number, so a cluster that runs it shows the cost of Aeron Cluster alone. It skips the proof of sender unread, and
+ * answers a batch with a batch.
  * <p>
  * In the benchmark every second order trades with the one before. One session places both, and gets three execution
  * reports for each pair.

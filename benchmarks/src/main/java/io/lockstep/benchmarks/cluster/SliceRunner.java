@@ -28,7 +28,7 @@ final class SliceRunner implements AutoCloseable
     /** The fewest that give an interval of 95 %. */
     private static final int SYSTEM_CALL_SLICES = 6;
     /** The compilers rest if they take less than this share of the processor time, in two passes in a row. */
-    private static final double RESTING_SHARE = 0.03;
+    private static final double RESTING_SHARE = 0.05;
 
     private final Map<Kind, DrivenCluster> clusters = new EnumMap<>(Kind.class);
     private final List<BenchSide> sides;
@@ -117,8 +117,9 @@ final class SliceRunner implements AutoCloseable
         while (restingPasses < 2 && System.nanoTime() - beginNs < warmUpS * SECOND_NS)
         {
             final Usage usage = warmOnce(kind);
-            final boolean isResting = usage.compilerNs() <= RESTING_SHARE * (usage.compilerNs() + usage.processorNs());
-            restingPasses = isResting ? restingPasses + 1 : 0;
+            final double share = usage.compilerNs() / Math.max(1.0, usage.compilerNs() + usage.processorNs());
+            System.err.println("the compilers take " + Math.round(100 * share) + " %");
+            restingPasses = share <= RESTING_SHARE ? restingPasses + 1 : 0;
         }
         report.note(name + (2 == restingPasses ? ": the compilers rested after " : ": NOT WARM after ") +
             (System.nanoTime() - beginNs) / SECOND_NS + " s");

@@ -14,11 +14,11 @@ public final class InstructionCounter
 {
     /**
      * The options of a JVM that counts. The compilers work while their caller waits, so the same calls give the same
-     * code. That code is for one instruction set, whatever else the processor has.
+     * code. That code is for one instruction set, whatever else the processor has. No timer stops the thread.
      */
     public static final List<String> JVM_OPTIONS = List.of(
         "-Xbatch", "-XX:+TieredCompilation", "-XX:TieredStopAtLevel=4", "-XX:UseAVX=2",
-        "-XX:+UnlockDiagnosticVMOptions", "-XX:-IntelJccErratumMitigation");
+        "-XX:+UnlockDiagnosticVMOptions", "-XX:-IntelJccErratumMitigation", "-XX:GuaranteedSafepointInterval=0");
 
     private static final int CHECKED_TURNS = 500;
 
