@@ -7,13 +7,11 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.batch.BatchReader;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
-import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.verdict.VerdictLog;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 
 import static io.lockstep.core.CommandPrefetcher.MAX_COMMANDS;
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Reads what the next commands of a batch will need: their verdicts' buckets, accounts and balances. The reads are
@@ -59,10 +57,9 @@ final class BatchPrefetcher
             }
             else if (hasManyAccounts && CommandKind.NEW_ORDER == decoder.kind())
             {
-                final int body = decoder.body();
-                AsciiFields.get(buffer, body + NewOrderDecoder.clientOrderIdEncodingOffset(), clientOrderId);
-                records.onAccount(decoder.accountId(),
-                    buffer.getInt(body + NewOrderDecoder.instrumentIdEncodingOffset(), LITTLE_ENDIAN), clientOrderId);
+                decoder.idAt(NewOrderDecoder.clientOrderIdEncodingOffset(), clientOrderId);
+                records.onAccount(
+                    decoder.accountId(), decoder.intAt(NewOrderDecoder.instrumentIdEncodingOffset()), clientOrderId);
             }
         }
         long read = 0;
@@ -85,8 +82,8 @@ final class BatchPrefetcher
         if (CommandKind.IDEMPOTENT_COMMAND == decoder.kind())
         {
             logs[keyCount] = verdicts.requests;
-            keys[keyCount++] = Deduplicator.requestKey(core.chainId(),
-                buffer.getLong(decoder.body() + IdempotentCommandDecoder.keyHighEncodingOffset(), LITTLE_ENDIAN));
+            keys[keyCount++] = Deduplicator.requestKey(
+                core.chainId(), decoder.longAt(IdempotentCommandDecoder.keyHighEncodingOffset()));
             return RejectCode.NONE == decoder.unwrap(buffer);
         }
         if (DeduplicationRule.Scope.ORDER == decoder.kind().deduplication.scope())

@@ -2,14 +2,14 @@ package io.lockstep.service.ingress;
 
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.common.GroupSizeEncodingDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
 import org.agrona.sbe.MessageDecoderFlyweight;
-
-import java.nio.ByteOrder;
 
 /**
  * Checks that a message is a complete command of the client protocol. Clients may send anything, so it never reads
@@ -17,9 +17,10 @@ import java.nio.ByteOrder;
  */
 final class CommandDecoder
 {
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
     private DirectBuffer source;
+    private byte[] array;
+    private long bodyAddress;
     private CommandKind kind;
     private int templateId;
     private int blockLength;
@@ -39,19 +40,22 @@ final class CommandDecoder
         {
             return RejectCode.MALFORMED_MESSAGE;
         }
-        header.wrap(buffer, offset);
+        buffer.boundsCheck(offset, length);
+        array = buffer.byteArray();
+        bodyAddress = buffer.addressOffset() + offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        final long header = longAt(-MessageHeaderDecoder.ENCODED_LENGTH);
         final int bodyLength = length - MessageHeaderDecoder.ENCODED_LENGTH;
         if (bodyLength >= Long.BYTES)
         {
-            correlationId = buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+            correlationId = longAt(0);
         }
-        if (NewOrderDecoder.SCHEMA_ID != header.schemaId())
+        if (NewOrderDecoder.SCHEMA_ID != field(header, MessageHeaderDecoder.schemaIdEncodingOffset()))
         {
             return RejectCode.UNKNOWN_MESSAGE;
         }
-        templateId = header.templateId();
-        blockLength = header.blockLength();
-        version = header.version();
+        templateId = field(header, MessageHeaderDecoder.templateIdEncodingOffset());
+        blockLength = field(header, MessageHeaderDecoder.blockLengthEncodingOffset());
+        version = field(header, MessageHeaderDecoder.versionEncodingOffset());
         final CommandKind known = CommandKind.of(templateId);
         if (null == known || version > NewOrderDecoder.SCHEMA_VERSION)
         {
@@ -67,9 +71,43 @@ final class CommandDecoder
         limit = offset + length;
         if (CommandKind.NO_ACCOUNT != known.accountIdOffset)
         {
-            accountId = buffer.getLong(body + known.accountIdOffset, ByteOrder.LITTLE_ENDIAN);
+            accountId = longAt(known.accountIdOffset);
         }
         return RejectCode.NONE;
+    }
+
+    private static int field(final long header, final int offset)
+    {
+        return (int)(header >>> offset * Byte.SIZE) & 0xFFFF;
+    }
+
+    /**
+     * Reads a field of the block. {@link #wrap} has checked the whole block's bounds, so the commonest messages are
+     * read this way, and not by their generated decoders, which check each field.
+     *
+     * @param offset an encoding offset of the {@link #kind}'s own message.
+     */
+    long longAt(final int offset)
+    {
+        return UnsafeApi.getLongUnaligned(array, bodyAddress + offset, false);
+    }
+
+    /** As {@link #longAt}. */
+    int intAt(final int offset)
+    {
+        return UnsafeApi.getIntUnaligned(array, bodyAddress + offset, false);
+    }
+
+    /** As {@link #longAt}, for an unsigned byte. */
+    int byteAt(final int offset)
+    {
+        return UnsafeApi.getByte(array, bodyAddress + offset) & 0xFF;
+    }
+
+    /** As {@link #longAt}. */
+    void idAt(final int offset, final RequestId id)
+    {
+        id.set(longAt(offset), longAt(offset + 8), longAt(offset + 16), longAt(offset + 24), intAt(offset + 32));
     }
 
     /** Advances from an envelope to the command inside it. */

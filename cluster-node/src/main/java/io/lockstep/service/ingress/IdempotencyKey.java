@@ -12,7 +12,6 @@ import org.agrona.DirectBuffer;
  */
 final class IdempotencyKey
 {
-    private final IdempotentCommandDecoder envelope = new IdempotentCommandDecoder();
     private final RejectRequestDecoder reject = new RejectRequestDecoder();
 
     boolean isPresent;
@@ -35,16 +34,15 @@ final class IdempotencyKey
     /** Reads an IdempotentCommand envelope and advances the decoder to the inner command. */
     RejectCode wrapEnvelope(final CommandDecoder decoder, final DirectBuffer buffer)
     {
-        envelope.wrap(buffer, decoder.body(), decoder.blockLength(), decoder.version());
         isPresent = true;
-        high = envelope.keyHigh();
-        low = envelope.keyLow();
-        requestTimeNs = envelope.requestTimeNs();
+        high = decoder.longAt(IdempotentCommandDecoder.keyHighEncodingOffset());
+        low = decoder.longAt(IdempotentCommandDecoder.keyLowEncodingOffset());
+        requestTimeNs = decoder.longAt(IdempotentCommandDecoder.requestTimeNsEncodingOffset());
         if (decoder.blockLength() > ReplyOptions.OFFSET)
         {
             replyOptions = buffer.getByte(decoder.body() + ReplyOptions.OFFSET);
         }
-        final int reuse = envelope.clientOrderIdReuseRaw();
+        final int reuse = decoder.byteAt(IdempotentCommandDecoder.clientOrderIdReuseEncodingOffset());
         isIdFreedByClose = ClientOrderIdReuse.AFTER_CLOSE.value() == reuse;
         final RejectCode code = decoder.unwrap(buffer);
         return RejectCode.NONE != code || isIdFreedByClose || ClientOrderIdReuse.AS_COMMAND.value() == reuse ?

@@ -108,7 +108,7 @@ public final class LogPrefetcher
         {
             case NewOrderDecoder.TEMPLATE_ID:
             case NewOrderAgainDecoder.TEMPLATE_ID:
-                lookahead.onNewOrder(messages.newOrder(command, buffer, body));
+                lookahead.onNewOrder(messages.newOrder(command));
                 break;
 
             case CancelOrderDecoder.TEMPLATE_ID:

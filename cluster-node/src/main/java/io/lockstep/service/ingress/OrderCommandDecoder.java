@@ -38,7 +38,6 @@ import java.util.Arrays;
  */
 final class OrderCommandDecoder
 {
-    private final NewOrderDecoder newOrder = new NewOrderDecoder();
     private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
     private final ReplaceOrderDecoder replaceOrder = new ReplaceOrderDecoder();
     private final AmendOrderQuantityDecoder amendOrder = new AmendOrderQuantityDecoder();
@@ -76,23 +75,23 @@ final class OrderCommandDecoder
         }
     }
 
-    PlaceOrder newOrder(final CommandDecoder header, final DirectBuffer buffer, final int body)
+    PlaceOrder newOrder(final CommandDecoder header)
     {
-        newOrder.wrap(buffer, body, header.blockLength(), header.version());
-        place.accountId = newOrder.accountId();
-        place.instrumentId = newOrder.instrumentId();
-        place.side = Side.of(newOrder.sideRaw());
-        place.orderType = OrderType.of(newOrder.orderTypeRaw());
-        place.timeInForce = TimeInForce.of(newOrder.timeInForceRaw());
-        place.selfTradePrevention = selfTradePrevention(newOrder.selfTradePreventionRaw());
-        place.price = newOrder.price();
-        place.quantity = newOrder.quantity();
-        place.quoteQuantity = newOrder.quoteQuantity();
-        place.stopPrice = newOrder.stopPrice();
-        place.displayQuantity = newOrder.displayQuantity();
-        place.expireTimeNs = newOrder.expireTimeNs();
-        place.requestTimeNs = newOrder.requestTimeNs();
-        AsciiFields.get(buffer, body + NewOrderDecoder.clientOrderIdEncodingOffset(), place.clientOrderId);
+        place.accountId = header.longAt(NewOrderDecoder.accountIdEncodingOffset());
+        place.instrumentId = header.intAt(NewOrderDecoder.instrumentIdEncodingOffset());
+        place.side = Side.of(header.byteAt(NewOrderDecoder.sideEncodingOffset()));
+        place.orderType = OrderType.of(header.byteAt(NewOrderDecoder.orderTypeEncodingOffset()));
+        place.timeInForce = TimeInForce.of(header.byteAt(NewOrderDecoder.timeInForceEncodingOffset()));
+        place.selfTradePrevention =
+            selfTradePrevention(header.byteAt(NewOrderDecoder.selfTradePreventionEncodingOffset()));
+        place.price = header.longAt(NewOrderDecoder.priceEncodingOffset());
+        place.quantity = header.longAt(NewOrderDecoder.quantityEncodingOffset());
+        place.quoteQuantity = header.longAt(NewOrderDecoder.quoteQuantityEncodingOffset());
+        place.stopPrice = header.longAt(NewOrderDecoder.stopPriceEncodingOffset());
+        place.displayQuantity = header.longAt(NewOrderDecoder.displayQuantityEncodingOffset());
+        place.expireTimeNs = header.longAt(NewOrderDecoder.expireTimeNsEncodingOffset());
+        place.requestTimeNs = header.longAt(NewOrderDecoder.requestTimeNsEncodingOffset());
+        header.idAt(NewOrderDecoder.clientOrderIdEncodingOffset(), place.clientOrderId);
         place.mayReuseId = NewOrderAgainDecoder.TEMPLATE_ID == header.templateId();
         place.options = options.ofOrder(0);
         return place;

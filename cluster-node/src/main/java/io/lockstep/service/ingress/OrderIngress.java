@@ -54,7 +54,7 @@ final class OrderIngress
 
     void newOrder()
     {
-        final PlaceOrder place = messages.newOrder(decoder, decoder.buffer(), decoder.body());
+        final PlaceOrder place = messages.newOrder(decoder);
         answerOrder(core.placeOrder(place), place.accountId, Quantities.NULL_VALUE, place.clientOrderId);
     }
 

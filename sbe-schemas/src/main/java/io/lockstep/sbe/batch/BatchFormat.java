@@ -4,10 +4,9 @@ import io.lockstep.sbe.client.CommandBatchEncoder;
 import io.lockstep.sbe.common.GroupSizeEncodingEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
+import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
-
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import org.agrona.UnsafeApi;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -36,8 +35,6 @@ public final class BatchFormat
     /** The array of unpacked messages ends with zeros, which are the reference of a message that has none. */
     static final int ZEROS_OFFSET = MAX_UNPACKED_LENGTH;
     static final int UNPACKED_CAPACITY = ZEROS_OFFSET + MAX_MESSAGE_LENGTH;
-    /** Checks its bounds with one comparison, where a buffer's accessor needs three. */
-    static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, LITTLE_ENDIAN);
 
     private BatchFormat()
     {
@@ -50,6 +47,18 @@ public final class BatchFormat
         return length >= MessageHeaderDecoder.ENCODED_LENGTH &&
             (CommandBatchEncoder.SCHEMA_ID << Short.SIZE | templateId) ==
             buffer.getInt(offset + MessageHeaderDecoder.templateIdEncodingOffset(), LITTLE_ENDIAN);
+    }
+
+    /** Reads a word without a bounds check, which would double the cost of packing. */
+    static long getWord(final byte[] array, final long index)
+    {
+        return UnsafeApi.getLongUnaligned(array, BufferUtil.ARRAY_BASE_OFFSET + index, false);
+    }
+
+    /** Writes a word without a bounds check. */
+    static void putWord(final byte[] array, final long index, final long word)
+    {
+        UnsafeApi.putLongUnaligned(array, BufferUtil.ARRAY_BASE_OFFSET + index, word, false);
     }
 
     /** A message's length, rounded up to whole pairs of words. */

@@ -7,6 +7,8 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Objects;
+
 import static io.lockstep.sbe.batch.BatchFormat.ENTRIES_OFFSET;
 import static io.lockstep.sbe.batch.BatchFormat.ENTRY_HEADER_LENGTH;
 import static io.lockstep.sbe.batch.BatchFormat.MAX_LENGTH;
@@ -17,8 +19,9 @@ import static io.lockstep.sbe.batch.BatchFormat.PACKED_HEADER_LENGTH;
 import static io.lockstep.sbe.batch.BatchFormat.PACKING_OFFSET;
 import static io.lockstep.sbe.batch.BatchFormat.PAIR_LENGTH;
 import static io.lockstep.sbe.batch.BatchFormat.UNPACKED_CAPACITY;
-import static io.lockstep.sbe.batch.BatchFormat.WORD;
 import static io.lockstep.sbe.batch.BatchFormat.ZEROS_OFFSET;
+import static io.lockstep.sbe.batch.BatchFormat.getWord;
+import static io.lockstep.sbe.batch.BatchFormat.putWord;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
@@ -29,8 +32,6 @@ public final class BatchReader
 {
     private static final int INVALID = -1;
     private static final int NIBBLE_COUNT = 16;
-    /** The mask of a word's low bytes, by their number. */
-    private static final long[] LOW_BYTES = new long[NIBBLE_COUNT];
 
     /** Words are read whole, so there is room for a pair beyond the limit. Those bytes are masked. */
     private final byte[] encoded = new byte[MAX_LENGTH + PAIR_LENGTH + 1];
@@ -43,14 +44,6 @@ public final class BatchReader
     private DirectBuffer messages;
     private boolean isPacked;
     private int count;
-
-    static
-    {
-        for (int length = 1; length <= Long.BYTES; length++)
-        {
-            LOW_BYTES[length] = -1L >>> Long.SIZE - length * Byte.SIZE;
-        }
-    }
 
     /** Returns false if the batch is malformed or beyond a limit. The caller has checked its template. */
     public boolean wrap(final DirectBuffer buffer, final int offset, final int length)
@@ -111,7 +104,7 @@ public final class BatchReader
         {
             final int data = offsets[i] - offset;
             final int limit = data + lengths[i];
-            final int packedHeader = (int)(long)WORD.get(encoded, data);
+            final int packedHeader = (int)getWord(encoded, data);
             final int messageLength = packedHeader & 0xFFFF;
             final int distance = packedHeader >>> Short.SIZE & 0xFF;
             final int paddedLength = BatchFormat.paddedLength(messageLength);
@@ -138,16 +131,20 @@ public final class BatchReader
     {
         final byte[] source = encoded;
         final byte[] target = unpacked;
+        // With these and the test of the limit below, no word lies outside its array.
+        Objects.checkFromIndexSize(message, paddedLength, MAX_UNPACKED_LENGTH);
+        Objects.checkFromIndexSize(reference, paddedLength, target.length);
+        Objects.checkIndex(limit + PAIR_LENGTH, source.length);
         int at = data;
-        for (int i = 0; i < paddedLength; i += PAIR_LENGTH)
+        for (long i = 0; i < paddedLength; i += PAIR_LENGTH)
         {
             if (at >= limit)
             {
                 return INVALID;
             }
             final int control = source[at++];
-            long first = (long)WORD.get(target, reference + i);
-            long second = (long)WORD.get(target, reference + i + Long.BYTES);
+            long first = getWord(target, reference + i);
+            long second = getWord(target, reference + i + Long.BYTES);
             if (0 != control)
             {
                 final int firstLength = control & NIBBLE_COUNT - 1;
@@ -160,15 +157,16 @@ public final class BatchReader
                 second ^= difference(source, at + firstLength, secondLength);
                 at += firstLength + secondLength;
             }
-            WORD.set(target, message + i, first);
-            WORD.set(target, message + i + Long.BYTES, second);
+            putWord(target, message + i, first);
+            putWord(target, message + i + Long.BYTES, second);
         }
         return at;
     }
 
     private static long difference(final byte[] source, final int at, final int length)
     {
-        return Long.rotateRight((long)WORD.get(source, at) & LOW_BYTES[length], 1);
+        // Two shifts, because one by 64 bits would shift by none.
+        return Long.rotateRight(getWord(source, at) & ~(-1L << 4 * length << 4 * length), 1);
     }
 
     /** The form of the last valid batch. */

@@ -17,8 +17,9 @@ import static io.lockstep.sbe.batch.BatchFormat.PACKED_HEADER_LENGTH;
 import static io.lockstep.sbe.batch.BatchFormat.PACKING_OFFSET;
 import static io.lockstep.sbe.batch.BatchFormat.PAIR_LENGTH;
 import static io.lockstep.sbe.batch.BatchFormat.UNPACKED_CAPACITY;
-import static io.lockstep.sbe.batch.BatchFormat.WORD;
 import static io.lockstep.sbe.batch.BatchFormat.ZEROS_OFFSET;
+import static io.lockstep.sbe.batch.BatchFormat.getWord;
+import static io.lockstep.sbe.batch.BatchFormat.putWord;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /** Gathers messages into a CommandBatch or a ReplyBatch. Allocation-free, not thread-safe. */
@@ -81,8 +82,8 @@ public final class BatchWriter
         final int data = encodedLength + ENTRY_HEADER_LENGTH;
         if (isPacked || 0 == count)
         {
-            WORD.set(unpacked, unpackedLength + paddedLength - PAIR_LENGTH, 0L);
-            WORD.set(unpacked, unpackedLength + paddedLength - Long.BYTES, 0L);
+            putWord(unpacked, unpackedLength + paddedLength - PAIR_LENGTH, 0L);
+            putWord(unpacked, unpackedLength + paddedLength - Long.BYTES, 0L);
             buffer.getBytes(offset, unpacked, unpackedLength, length);
         }
         final int end = isPacked ? pack(data, length, paddedLength) : data + length;
@@ -102,7 +103,7 @@ public final class BatchWriter
         return true;
     }
 
-    /** Returns the end of the packed data. */
+    /** Returns the end of the packed data. {@link #add} has checked that both arrays have room. */
     private int pack(final int data, final int length, final int paddedLength)
     {
         final int distance = distanceToReference(length);
@@ -110,31 +111,32 @@ public final class BatchWriter
         final byte[] source = unpacked;
         final byte[] target = encoded;
         final int message = unpackedLength;
-        WORD.set(target, data, (long)(distance << Short.SIZE | length));
-        int at = data + PACKED_HEADER_LENGTH;
-        for (int i = 0; i < paddedLength; i += PAIR_LENGTH)
+        final long toReference = reference - message;
+        putWord(target, data, distance << Short.SIZE | length);
+        long at = data + PACKED_HEADER_LENGTH;
+        for (long word = message, end = word + paddedLength; word < end; word += PAIR_LENGTH)
         {
-            final long first = difference(source, message + i, reference + i);
-            final long second = difference(source, message + i + Long.BYTES, reference + i + Long.BYTES);
+            final long first = difference(source, word, toReference);
+            final long second = difference(source, word + Long.BYTES, toReference);
             if (0 == (first | second))
             {
-                target[at++] = 0;
+                putWord(target, at++, 0);
                 continue;
             }
             final int firstLength = significantBytes(first);
             final int secondLength = significantBytes(second);
-            target[at] = (byte)(secondLength << 4 | firstLength);
-            WORD.set(target, at + 1, first);
-            WORD.set(target, at + 1 + firstLength, second);
+            putWord(target, at, secondLength << 4 | firstLength);
+            putWord(target, at + 1, first);
+            putWord(target, at + 1 + firstLength, second);
             at += 1 + firstLength + secondLength;
         }
-        return at;
+        return (int)at;
     }
 
     /** The rotation makes the sign bit cheap, in which a null differs from a small value. */
-    private static long difference(final byte[] source, final int word, final int reference)
+    private static long difference(final byte[] source, final long word, final long toReference)
     {
-        return Long.rotateLeft((long)WORD.get(source, word) ^ (long)WORD.get(source, reference), 1);
+        return Long.rotateLeft(getWord(source, word) ^ getWord(source, word + toReference), 1);
     }
 
     private static int significantBytes(final long word)
