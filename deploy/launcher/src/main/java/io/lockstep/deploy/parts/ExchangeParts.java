@@ -52,8 +52,11 @@ public final class ExchangeParts
         this.archives = CacheDirLocator.archives(sources, instance);
     }
 
-    /** @param hasStores whether the stores also run on this machine. */
-    public ProcessSpec node(final int node, final boolean hasStores)
+    /**
+     * @param hasStores whether the stores also run on this machine.
+     * @param options additional JVM options.
+     */
+    public ProcessSpec node(final int node, final boolean hasStores, final String... options)
     {
         final InstanceSettings settings = instance.settings();
         final String name = Instance.node(node);
@@ -61,6 +64,7 @@ public final class ExchangeParts
         final List<String> command = java(name)
             .options("-Xms256m", "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_NODE_HEAP", "4g"))
             .lateCompiler()
+            .options(options)
             .classesFrom(archives, Instance.NODE, 0 == node)
             .main(classpath("cluster-node"), "io.lockstep.node.ExchangeNode", config.toString());
         return spec(name, command, settings.ports().nodeHost(node), settings.ports().nodeHttp(node), () ->

@@ -42,6 +42,7 @@ public final class LocalExchange
     private boolean isStartingStores;
     private boolean hasWarmUp;
     private String[] gatewayOptions = {};
+    private String[] nodeOptions = {};
     private IntFunction<List<String>> nodeStarter = (node) -> List.of();
 
     /** @param genesis initialises a cluster that starts empty. */
@@ -74,6 +75,12 @@ public final class LocalExchange
     public void enableWarmUp()
     {
         hasWarmUp = JvmCommandBuilder.hasFewCores();
+    }
+
+    /** Sets additional JVM options for later starts of the nodes. */
+    public void startNodesWith(final String... options)
+    {
+        nodeOptions = options.clone();
     }
 
     /** Sets additional JVM options for later starts of the gateway. */
@@ -343,7 +350,8 @@ public final class LocalExchange
             case Instance.BRIDGE -> parts.bridge();
             case Instance.MARKET -> parts.market();
             case Instance.STANDBY -> parts.standby();
-            default -> parts.node(Instance.nodeId(name), hasStores).by(nodeStarter.apply(Instance.nodeId(name)));
+            default ->
+                parts.node(Instance.nodeId(name), hasStores, nodeOptions).by(nodeStarter.apply(Instance.nodeId(name)));
         };
     }
 

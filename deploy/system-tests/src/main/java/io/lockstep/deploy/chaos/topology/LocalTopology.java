@@ -64,6 +64,8 @@ public final class LocalTopology extends Topology implements ExchangeControl
     @Override
     public void start(final Facility first)
     {
+        // C1 only: a node lives for seconds here, and would replay its log in code that still profiles for C2.
+        exchange.startNodesWith("-XX:TieredStopAtLevel=1");
         if (reasonNotIsolated.isEmpty())
         {
             network.create(MTU);
