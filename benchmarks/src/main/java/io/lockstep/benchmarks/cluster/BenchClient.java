@@ -24,6 +24,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Sets up a new cluster's market and accounts, and runs loads on it. It uses only released methods of the SBE client,
@@ -32,6 +33,9 @@ import java.util.concurrent.TimeUnit;
 final class BenchClient implements AutoCloseable
 {
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    /** An earlier baseline's client cannot. A later one must, or the two sides would not do the same. */
+    private static final boolean CAN_CLIENT_IDLE =
+        Stream.of(ExchangeClient.class.getMethods()).anyMatch((method) -> "idle".equals(method.getName()));
 
     private final Map<OrderFlow, OrderSender> senders = new EnumMap<>(OrderFlow.class);
     private final Map<BenchSide, SbeTransport> sessions = new EnumMap<>(BenchSide.class);
@@ -39,7 +43,7 @@ final class BenchClient implements AutoCloseable
     private final boolean isSleeping;
     /** Null while threads sleep. Each session then embeds a driver, as it does by default. */
     private final MediaDriver driver;
-    private BenchSide lastSide;
+    private SbeTransport lastSession;
     private long runCount;
 
     /** @param isSleeping false if the threads yield instead. */
@@ -76,8 +80,7 @@ final class BenchClient implements AutoCloseable
     /** A closed loop has nothing to do until a response arrives, so it sleeps in the client if that can. */
     IdleStrategy newClosedLoopIdleStrategy()
     {
-        return isSleeping && BenchSide.BASELINE != lastSide ?
-            sessions.get(lastSide).newWakingIdleStrategy() : newIdleStrategy();
+        return isSleeping && CAN_CLIENT_IDLE ? lastSession.newWakingIdleStrategy() : newIdleStrategy();
     }
 
     private ExchangeClient.Context context()
@@ -96,7 +99,7 @@ final class BenchClient implements AutoCloseable
         {
             throw new IllegalStateException("the cluster did not offer proof of sender");
         }
-        lastSide = side;
+        lastSession = session;
         session.sender(senders.get(flow));
         return session;
     }

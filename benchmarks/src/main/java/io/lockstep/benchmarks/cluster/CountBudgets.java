@@ -26,7 +26,7 @@ final class CountBudgets
     /** Another build of the same Java release has a slightly different compiler. */
     private static final double OTHER_BUILD_MARGIN = 0.05;
     /** Frames are aligned to 32 bytes, so this is the smallest step of a turn. */
-    private static final double BYTES_MARGIN = 32.0 / CountWorker.TURN_ORDERS;
+    static final double BYTES_MARGIN = 32.0 / CountWorker.TURN_ORDERS;
     private static final String SPREAD = ".spread";
 
     private final Map<String, String> entries = new TreeMap<>();

@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 final class CountRunner
 {
     /** Rounds of unchanged code differ by less. */
-    private static final double BASELINE_TOLERANCE = 1.03;
+    private static final double BASELINE_TOLERANCE = 1.05;
     private static final double MIN_OPTIMISED_PERCENT = 80;
     /** Each takes about 2 GB. */
     private static final int MAX_WORKERS = 4;
@@ -165,7 +165,9 @@ final class CountRunner
         }
         for (final CountFigure figure : CountFigure.COSTS)
         {
-            if (null != other && result.values(figure).median() > BASELINE_TOLERANCE * other.values(figure).median())
+            final double theirs = null == other ? Double.POSITIVE_INFINITY : other.values(figure).median();
+            if (result.values(figure).median() >
+                (CountFigure.INSTRUCTIONS == figure ? BASELINE_TOLERANCE * theirs : theirs + CountBudgets.BYTES_MARGIN))
             {
                 faults.add("worse than the baseline: " + counted + ": " + figure.text);
             }

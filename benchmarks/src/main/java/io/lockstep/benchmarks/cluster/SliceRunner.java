@@ -29,6 +29,8 @@ final class SliceRunner implements AutoCloseable
     private static final int SYSTEM_CALL_SLICES = 6;
     /** The compilers rest if they take less than this share of the processor time, in two passes in a row. */
     private static final double RESTING_SHARE = 0.05;
+    /** The compilers work in bursts, between which a shorter pass could fall. */
+    private static final long MIN_PASS_NS = 2 * SECOND_NS;
 
     private final Map<Kind, DrivenCluster> clusters = new EnumMap<>(Kind.class);
     private final List<BenchSide> sides;
@@ -116,7 +118,11 @@ final class SliceRunner implements AutoCloseable
         int restingPasses = 0;
         while (restingPasses < 2 && System.nanoTime() - beginNs < warmUpS * SECOND_NS)
         {
-            final Usage usage = warmOnce(kind);
+            Usage usage = Usage.NONE;
+            for (final long passNs = System.nanoTime(); System.nanoTime() - passNs < MIN_PASS_NS;)
+            {
+                usage = usage.plus(warmOnce(kind));
+            }
             final double share = usage.compilerNs() / Math.max(1.0, usage.compilerNs() + usage.processorNs());
             System.err.println("the compilers take " + Math.round(100 * share) + " %");
             restingPasses = share <= RESTING_SHARE ? restingPasses + 1 : 0;

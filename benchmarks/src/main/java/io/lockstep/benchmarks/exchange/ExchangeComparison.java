@@ -46,6 +46,8 @@ public final class ExchangeComparison implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
+    private int runCount;
+
     private ExchangeComparison()
     {
     }
@@ -75,19 +77,32 @@ public final class ExchangeComparison implements Callable<Integer>
             {
                 System.err.println("starting and warming: " + (our == exchange ? "exchange" : "baseline"));
                 exchange.run(scenario.upCommand);
-                scenario.measure(exchange, launcher, new Run(0, scenario.warmUpS));
+                measure(exchange, scenario.warmUpS);
             }
             for (int round = 1; round <= rounds; round++)
             {
                 System.err.println("round " + round + " of " + rounds);
                 for (final LaunchedExchange exchange : 0 == round % 2 ? List.of(our, their) : List.of(their, our))
                 {
-                    (our == exchange ? ours : theirs)
-                        .add(scenario.measure(exchange, launcher, new Run(round, ROUND_S)));
+                    (our == exchange ? ours : theirs).add(measure(exchange, ROUND_S));
                 }
             }
         }
         return print(ours, theirs);
+    }
+
+    /** A stall of the machine can void a run, which should not cost the minutes of all the others. */
+    private Map<Figure, Double> measure(final LaunchedExchange exchange, final int seconds) throws IOException
+    {
+        try
+        {
+            return scenario.measure(exchange, launcher, new Run(runCount++, seconds));
+        }
+        catch (final IOException ex)
+        {
+            System.err.println(ex.getMessage() + "repeating that once");
+            return scenario.measure(exchange, launcher, new Run(runCount++, seconds));
+        }
     }
 
     private static int print(final List<Map<Figure, Double>> ourRounds, final List<Map<Figure, Double>> theirRounds)

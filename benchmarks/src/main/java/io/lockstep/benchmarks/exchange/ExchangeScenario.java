@@ -78,7 +78,7 @@ enum ExchangeScenario
     {
     }
 
-    /** @param number 0 for the warm-up, and then the round. */
+    /** @param number differs for each run. */
     record Run(int number, int seconds)
     {
     }

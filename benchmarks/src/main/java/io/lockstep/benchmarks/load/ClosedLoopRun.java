@@ -142,20 +142,31 @@ public final class ClosedLoopRun implements CommandOutcomeListener
     {
         inFlight--;
         answered++;
-        lost += null == rejectCode ? 0 : 1;
+        if (null != rejectCode)
+        {
+            onLost(rejectCode);
+        }
         free.push(command);
     }
 
     @Override
     public void onUnknown(final ScheduledCommand command)
     {
-        inFlight--;
-        lost++;
+        onError(command, "the outcome is unknown");
     }
 
     @Override
     public void onError(final ScheduledCommand command, final String message)
     {
-        onUnknown(command);
+        inFlight--;
+        onLost(message);
+    }
+
+    private void onLost(final String reason)
+    {
+        if (0 == lost++)
+        {
+            System.err.println("the first lost order: " + reason);
+        }
     }
 }

@@ -2,8 +2,9 @@ package io.lockstep.benchmarks.replay;
 
 import io.lockstep.benchmarks.count.InstructionCounter;
 import io.lockstep.benchmarks.count.InstructionProfile;
-import io.lockstep.util.UncheckedIo;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -27,7 +28,15 @@ final class RunCounter
     /** Runs all commands, and returns the instructions per command by name. It prints the mix's methods as progress. */
     Map<String, Double> count()
     {
-        UncheckedIo.run(InstructionCounter::load);
+        try
+        {
+            InstructionCounter.load();
+        }
+        catch (final IOException ex)
+        {
+            // Not UncheckedIo, which exchange-core's process does not have.
+            throw new UncheckedIOException(ex);
+        }
         final int begin = (timed.begin() + timed.end()) / 2;
         final int end = Math.min(timed.end(), begin + MIX_COMMANDS);
         timed.execute(timed.begin(), begin);

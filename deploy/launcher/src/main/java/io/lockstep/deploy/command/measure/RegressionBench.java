@@ -23,7 +23,7 @@ import java.util.stream.Stream;
     sortOptions = false,
     description = {
         "Compare this checkout with another, such as the last release, in pairs of rounds or slices. The exit code " +
-            "is 1 if a headline figure is over 5 %% worse beyond the noise, or a count is over 3 %% higher.",
+            "is 1 if a headline figure is over 5 %% worse beyond the noise, or an order takes more bytes.",
         "",
         "counts     instructions and bytes of one order; needs Linux on x86-64, and cc",
         "core       the core's time on each stream",
