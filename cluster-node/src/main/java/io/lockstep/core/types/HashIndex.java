@@ -21,6 +21,7 @@ public final class HashIndex
     /** One table, or {@link #SHARDS} tables. Each is at most half full. */
     private long[][] shards;
     private int[] sizes = new int[1];
+    private int shardBits;
     private int size;
 
     /** The initial capacity must be a power of two. */
@@ -41,11 +42,12 @@ public final class HashIndex
 
     /**
      * Returns the slot at which probing starts. It uses only the upper half of the hash, which the slot stores, so
-     * rehashing need not read the keys.
+     * rehashing need not read the keys. It takes the highest bits after the shard's, because only those of a
+     * multiplicative hash spread consecutive keys evenly.
      */
-    private static int home(final long[] slots, final long hash)
+    private int home(final long[] slots, final long hash)
     {
-        return (int)(hash >>> Integer.SIZE) & slots.length - 1;
+        return (int)(((hash & TAG_MASK) << shardBits >>> Integer.SIZE) * slots.length >>> Integer.SIZE);
     }
 
     private static int after(final long[] slots, final int slot)
@@ -77,7 +79,7 @@ public final class HashIndex
         return slots[home(slots, hash)];
     }
 
-    private static int scan(final long[] slots, final long hash, final int from)
+    private int scan(final long[] slots, final long hash, final int from)
     {
         int slot = from;
         for (long value = slots[slot]; 0 != value; value = slots[slot])
@@ -124,7 +126,7 @@ public final class HashIndex
         sizes[shard]++;
     }
 
-    private static void put(final long[] slots, final long value)
+    private void put(final long[] slots, final long value)
     {
         int slot = home(slots, value);
         while (slots[slot] != 0)
@@ -134,7 +136,7 @@ public final class HashIndex
         slots[slot] = value;
     }
 
-    private static int slotOf(final long[] slots, final long value)
+    private int slotOf(final long[] slots, final long value)
     {
         int slot = home(slots, value);
         while (slots[slot] != value)
@@ -166,7 +168,7 @@ public final class HashIndex
         }
     }
 
-    private static long[] doubled(final long[] old)
+    private long[] doubled(final long[] old)
     {
         final long[] slots = new long[old.length * 2];
         for (final long value : old)
@@ -184,6 +186,7 @@ public final class HashIndex
         final long[] old = shards[0];
         shards = new long[SHARDS][2 * MAX_UNSHARDED_SLOTS / SHARDS];
         sizes = new int[SHARDS];
+        shardBits = SHARD_BITS;
         for (final long value : old)
         {
             if (0 != value)

@@ -1,18 +1,23 @@
 package io.lockstep.core.types;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 class HashIndexTest
 {
+    private static final long SPREAD = Long.divideUnsigned(-1, 40);
+
     /** Few distinct hashes, so that many references share one and runs wrap around the end of the table. */
     @Test
     void shouldFindEveryReferenceOfAHashAndNoOther()
@@ -26,7 +31,7 @@ class HashIndexTest
             {
                 if (random.nextInt(10) < 6)
                 {
-                    final long hash = (long)random.nextInt(40) << 32;
+                    final long hash = (long)random.nextInt(40) * SPREAD;
                     index.add(hash, i);
                     model.add(new long[]{hash, i});
                 }
@@ -36,7 +41,7 @@ class HashIndexTest
                     index.remove(entry[0], (int)entry[1]);
                 }
                 assertEquals(model.size(), index.size());
-                final long hash = (long)random.nextInt(40) << 32;
+                final long hash = (long)random.nextInt(40) * SPREAD;
                 final Set<Integer> expected = new HashSet<>();
                 model.stream().filter((entry) -> entry[0] == hash).forEach((entry) -> expected.add((int)entry[1]));
                 final Set<Integer> actual = new HashSet<>();
@@ -82,5 +87,18 @@ class HashIndexTest
         index.add(7L << 32, 1);
         assertThrows(InvariantViolation.class, () -> index.remove(7L << 32, 2));
         assertThrows(InvariantViolation.class, () -> index.remove(8L << 32, 1));
+    }
+
+    /** {@link HashIndex#peek} reads only the first slot of a search. */
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 30_000, 100_000})
+    void shouldFindConsecutiveIdsInTheirFirstSlot(final int count)
+    {
+        final HashIndex ids = new HashIndex(128);
+        IntStream.rangeClosed(1, count).forEach((id) -> ids.add(Hashing64.mix(0, id), id));
+
+        assertEquals(
+            0, IntStream.rangeClosed(1, count).filter((id) -> id != (int)ids.peek(Hashing64.mix(0, id))).count(),
+            count / 20.0);
     }
 }
