@@ -1,17 +1,13 @@
 package io.lockstep.core.scenario;
 
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The limit on the fills of one order. Each table starts with a limit of 2, and three asks of one lot. */
 class FillLimitScenarioTest
 {
-    private final Scenario scenario = Scenario.simple();
-
-    @BeforeEach
-    void rest()
+    private static Scenario limited()
     {
-        scenario.run(Scenario.FUNDS).run("""
+        return Scenario.simple().run(Scenario.FUNDS).run("""
             fill-limit * 2
             => FILL_LIMIT * 2
             place 8 a SELL LIMIT 1@5
@@ -26,7 +22,7 @@ class FillLimitScenarioTest
     @Test
     void shouldExpireTheRestOfAnOrderThatStillCrosses()
     {
-        scenario.run("""
+        limited().run("""
             place 7 a BUY LIMIT 3@6
             => ACCEPTED #4 hold 18 of 2 (982/18 v2)
             => TRADE 1 #4 buys 1@5 of #1 fees 0,0 refund 1 leaves 2,0 \
@@ -40,7 +36,7 @@ class FillLimitScenarioTest
     @Test
     void shouldRestAnOrderThatNoLongerCrosses()
     {
-        scenario.run("""
+        limited().run("""
             place 7 a BUY LIMIT 3@5
             => ACCEPTED #4 hold 15 of 2 (985/15 v2)
             => TRADE 1 #4 buys 1@5 of #1 fees 0,0 refund 0 leaves 2,0 \
@@ -53,7 +49,7 @@ class FillLimitScenarioTest
     @Test
     void shouldReleaseTheHoldOfAMarketOrder()
     {
-        scenario.run("""
+        limited().run("""
             place 7 a BUY MARKET 3
             => ACCEPTED #4 hold 16 of 2 (984/16 v2)
             => TRADE 1 #4 buys 1@5 of #1 fees 0,0 refund 0 leaves 2,0 \
@@ -67,7 +63,7 @@ class FillLimitScenarioTest
     @Test
     void shouldLimitAMovedOrder()
     {
-        scenario.run("""
+        limited().run("""
             place 7 a BUY LIMIT 3@4
             => ACCEPTED #4 hold 12 of 2 (988/12 v2)
             move 7 a 6
@@ -83,7 +79,7 @@ class FillLimitScenarioTest
     @Test
     void shouldKillAnOrderThatNeedsMoreFills()
     {
-        scenario.run("""
+        limited().run("""
             place 7 a BUY LIMIT/FOK 3@6
             => ACCEPTED #4 hold 18 of 2 (982/18 v2)
             => EXPIRED #4 FOK_NOT_FILLABLE leaves 3 release 18 (1000/0 v3)
@@ -93,7 +89,7 @@ class FillLimitScenarioTest
     @Test
     void shouldCountEachSliceOfAnIceberg()
     {
-        scenario.run("""
+        limited().run("""
             place 9 i SELL LIMIT 5@4 show:2
             => ACCEPTED #4 hold 5 of 1 (95/5 v2)
             place 7 a BUY LIMIT/FOK 5@4
@@ -111,7 +107,7 @@ class FillLimitScenarioTest
     @Test
     void shouldCountPreventedSelfTrades()
     {
-        scenario.run("""
+        limited().run("""
             place 8 d BUY LIMIT/IOC/EXPIRE_MAKER 1@6
             => ACCEPTED #4 hold 6 of 2 (994/6 v2)
             => PREVENTED #4 with #1 takes -,1
@@ -125,7 +121,7 @@ class FillLimitScenarioTest
     @Test
     void shouldGiveEachTriggeredStopItsOwnLimit()
     {
-        scenario.run("""
+        limited().run("""
             fill-limit 1 1
             => FILL_LIMIT 1 1
             place 9 s BUY STOP_LOSS_LIMIT 2@6 stop:5
@@ -144,7 +140,7 @@ class FillLimitScenarioTest
     @Test
     void shouldUncrossAnAuctionCompletely()
     {
-        scenario.run("""
+        limited().run("""
             status 1 PRE_OPEN
             => STATUS_CHANGED 1 TRADING to PRE_OPEN
             place 7 a BUY LIMIT 3@6
@@ -163,7 +159,7 @@ class FillLimitScenarioTest
     @Test
     void shouldRejectInvalidLimits()
     {
-        scenario.run("""
+        limited().run("""
             fill-limit 1 -1
             => DUPLICATE
             fill-limit 2 1
