@@ -81,6 +81,12 @@ public sealed interface ClusterCommand
         return null;
     }
 
+    /** Whether the cluster must report each fill. All of the gateway's users wait behind those reports. */
+    default boolean needsFills()
+    {
+        return null != newOrder();
+    }
+
     /** The single order that the command places; null if it places none or several. */
     default NewOrder newOrder()
     {
@@ -122,17 +128,23 @@ public sealed interface ClusterCommand
      *
      * @param trailingDelta the distance of a trailing stop in basis points, or 0.
      * @param mayReuseId whether the client order id may be that of a cancelled order.
+     * @param needsFills whether the response lists the fills. The read model keeps too few to supply them.
      */
-    record NewOrder(OrderRequest terms, int trailingDelta, boolean mayReuseId) implements ClusterCommand
+    record NewOrder(OrderRequest terms, int trailingDelta, boolean mayReuseId, boolean needsFills)
+        implements ClusterCommand
     {
+        public NewOrder(final OrderRequest terms, final int trailingDelta, final boolean mayReuseId)
+        {
+            this(terms, trailingDelta, mayReuseId, true);
+        }
+
         @Override
         public NewOrder untagged()
         {
             final boolean hasTags = OrderRequest.NULL_VALUE != terms.strategyId() || 0 != terms.strategyType();
 
-            return hasTags ?
-                new NewOrder(terms.strategyId(OrderRequest.NULL_VALUE).strategyType(0), trailingDelta, mayReuseId) :
-                null;
+            return !hasTags ? null : new NewOrder(
+                terms.strategyId(OrderRequest.NULL_VALUE).strategyType(0), trailingDelta, mayReuseId, needsFills);
         }
 
         @Override

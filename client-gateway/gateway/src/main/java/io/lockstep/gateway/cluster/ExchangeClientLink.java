@@ -9,8 +9,6 @@ final class ExchangeClientLink implements ClusterLink
 {
     /** This account exists from genesis, so the probe can always query it. */
     private static final long REVENUE_ACCOUNT_ID = 1;
-    /** The read model has the fills of a large order. */
-    private static final int REPLY_OPTIONS = ReplyOptions.OMIT_FILLS | ReplyOptions.EXACT_REASONS;
 
     private final ExchangeClient client;
 
@@ -41,7 +39,8 @@ final class ExchangeClientLink implements ClusterLink
     public long send(final ClusterCommand command, final RequestKey key)
     {
         final ClusterCommand.Request request = command.request();
-        return null == key ? request.sendTo(client) : client.idempotent(key, REPLY_OPTIONS, request::sendTo);
+        final int replyOptions = ReplyOptions.EXACT_REASONS | (command.needsFills() ? 0 : ReplyOptions.OMIT_FILLS);
+        return null == key ? request.sendTo(client) : client.idempotent(key, replyOptions, request::sendTo);
     }
 
     @Override

@@ -22,8 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * Finds the fills of a placed order for its response. The cluster's reply has no fills for a duplicate, and omits most
- * fills of a large order. The read model then supplies them, and always the prevented self-trades.
+ * Finds the fills of a placed order for its response. The cluster's reply has no fills for a duplicate, and omits some
+ * when the cluster's egress backlog is nearly full. The read model then supplies them, and always the prevented
+ * self-trades.
  */
 final class FillLookup
 {

@@ -88,8 +88,10 @@ public final class OrderResource
     }
 
     CompletableFuture<Void> place(
-        final HttpCall call, final Instrument instrument, final NewOrder order, final OrderJsonWriter.Detail detail)
+        final HttpCall call, final Instrument instrument, final NewOrder wanted, final OrderJsonWriter.Detail detail)
     {
+        final NewOrder order = new NewOrder(
+            wanted.terms(), wanted.trailingDelta(), wanted.mayReuseId(), OrderJsonWriter.Detail.FULL == detail);
         return cluster.submit(call, order)
             .thenCompose((outcome) -> isIdTaken(outcome) && !order.mayReuseId() ?
                 placeAgain(call, order, outcome) : cluster.requireApplied(call, order, outcome))
@@ -116,7 +118,7 @@ public final class OrderResource
      */
     private CompletableFuture<Outcome> placeAgain(final HttpCall call, final NewOrder order, final Outcome first)
     {
-        final NewOrder again = new NewOrder(order.terms(), order.trailingDelta(), true);
+        final NewOrder again = new NewOrder(order.terms(), order.trailingDelta(), true, order.needsFills());
         return cluster.readOrElse(call, (model) -> isSignedAfterCancel(call, model, order), () -> false)
             .thenCompose((isNew) ->
             {

@@ -74,7 +74,10 @@ final class OrderTranslator
 
     static Route newOrder(final FixFields order, final FixProfile profile)
     {
-        return new Route("POST", ORDER, orderParams(order, profile, order.optional(ORDER_QTY)));
+        final Params params = orderParams(order, profile, order.optional(ORDER_QTY));
+        // The session's fills come from the events.
+        params.add("newOrderRespType", "ACK");
+        return new Route("POST", ORDER, params);
     }
 
     static Route cancel(final FixFields cancel)

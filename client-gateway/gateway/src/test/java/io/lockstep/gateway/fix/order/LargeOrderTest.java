@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 import static io.lockstep.gateway.fix.FixExchange.ADMIN;
 import static io.lockstep.gateway.fix.FixExchange.ALICE;
@@ -55,6 +56,21 @@ class LargeOrderTest
             {
                 assertCutShort(client, "11=b", "25056=5");
             }
+        }
+    }
+
+    /** The read model keeps 1,000 trades of an account, so the response cannot take them from there. */
+    @Test
+    void shouldListMoreFillsThanTheModelKeeps(@TempDir final Path directory)
+    {
+        try (FixExchange exchange = new FixExchange(directory, Map.of("limit.fills.per.second", "0")))
+        {
+            for (int i = 0; i < 11; i++)
+            {
+                exchange.ok(ALICE, "POST", PATH, ORDER + "&timeInForce=GTC&side=SELL&icebergQty=1");
+            }
+            final String taken = exchange.ok(BOB, "POST", PATH, "symbol=BTCUSDT&type=MARKET&side=BUY&quantity=1100");
+            assertEquals(1_100, taken.split("\"tradeId\"").length - 1);
         }
     }
 
