@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.core.book.BookPrefetcher;
 import io.lockstep.feature.Feature;
 import io.lockstep.sbe.batch.BatchFormat;
 import io.lockstep.sbe.batch.BatchReader;
@@ -19,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -78,6 +80,38 @@ class BatchIngressTest
         }
         assertEquals(single.verdicts.commands.checksum(), fixture.verdicts.commands.checksum(), "seed " + seed);
         assertTrue(replyCount > steps.size() && fixture.events.eventSeq() > steps.size() / 2, "seed " + seed);
+    }
+
+    /** The prefetcher reads commands before anything has checked them, and only beside many accounts or orders. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, BookPrefetcher.LEAST_ORDERS})
+    void shouldPrefetchForDamagedOrdersWithoutAnEffect(final int restingCount)
+    {
+        final long seed = Long.getLong("lockstep.seed", 1);
+        final Random random = new Random(seed);
+        final ServiceFixture single = new ServiceFixture().startEmpty();
+        for (final ServiceFixture each : List.of(single.setUp(), fixture.setUp()))
+        {
+            IntStream.range(0, 1_100).forEach((i) -> each.send(each.createAccount(2_000 + i)));
+            IntStream.range(0, restingCount).forEach((i) -> each.send(each.limit(1001, Side.SELL, 50 + i, 9, "r" + i)));
+        }
+        assertTrue(fixture.core.prefetcher().hasManyAccounts());
+        assertEquals(restingCount > 0, fixture.core.prefetcher().isWorthwhile());
+        for (int entry = 0; entry < 200; entry++)
+        {
+            final long logPosition = fixture.logPosition + entry;
+            final long nowNs = ServiceFixture.NOW_NS + logPosition;
+            batch.begin(Packing.XOR, BatchFormat.MAX_LENGTH);
+            for (int i = 0; i < 40; i++)
+            {
+                final int length = fixture.limit(1002, Side.BUY, 1 + random.nextInt(60), 1, entry + "-" + i);
+                fixture.buffer.putByte(random.nextInt(length), (byte)random.nextInt());
+                add(length);
+                single.ingress.onMessage(single.session, logPosition, nowNs, fixture.buffer, 0, length);
+            }
+            fixture.ingress.onMessage(fixture.session, logPosition, nowNs, batch.buffer(), 0, batch.length());
+        }
+        assertEquals(single.events.chainHash(), fixture.events.chainHash(), "seed " + seed);
     }
 
     @Test

@@ -97,7 +97,7 @@ class CommandCopiesTest
         for (final Element message : elements(schema, "sbe:message"))
         {
             final String name = message.getAttribute("name");
-            if (!name.endsWith("Report") && !name.endsWith("Result"))
+            if (!name.endsWith("Report") && !name.endsWith("Result") && !name.startsWith("Reply"))
             {
                 final Set<String> fields = new HashSet<>();
                 elements(message, "field").forEach((field) -> fields.add(field.getAttribute("name")));

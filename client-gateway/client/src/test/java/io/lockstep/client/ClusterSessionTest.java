@@ -53,9 +53,10 @@ class ClusterSessionTest
         for (int i = 1; i <= COMMANDS; i++)
         {
             send(() -> client.createAccount(2, 0));
-            if (0 == i % 20)
+            if (1 == i)
             {
-                client.poll();
+                // The cluster agrees to batches before it answers this command.
+                Await.until(() -> "the first response", () -> client.poll() >= 0 && 0 == client.inFlight());
             }
             if (COMMANDS / 3 == i)
             {
