@@ -105,7 +105,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
 
     /**
      * Sleeps until a response arrives, for at most 50 ms, unless there was work: {@code client.idle(client.poll())}.
-     * With a media driver in another process it sleeps for 2 ms.
+     * With a shared Aeron client, or a media driver in another process, it sleeps for 2 ms.
      * <p>
      * On up to four cores this method also does an embedded driver's work. If the thread then sends a command, and
      * neither idles nor polls, the command may wait for 50 ms.
