@@ -18,8 +18,8 @@ class SmallLimitsTest
 {
     private static final String LIMITS = "types/ExchangeLimits.java";
     private static final String ORACLE = "io.lockstep.core.reference.OracleRun";
-    /** Few seeds fill the table of fee rates. Seed 9 does. */
-    private static final int FIRST_SEED = 7;
+    /** Few seeds fill the table of fee rates. Seeds 15 to 17 do. */
+    private static final int FIRST_SEED = 14;
     private static final int SEEDS = 4;
     private static final int COMMANDS = 6_000;
     private static final List<Patch> SMALL = List.of(
