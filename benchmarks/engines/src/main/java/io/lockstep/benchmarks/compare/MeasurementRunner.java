@@ -84,8 +84,10 @@ final class MeasurementRunner
             }
             for (int round = 1 - warmUpCount; round <= roundCount; round++)
             {
-                for (final WorkerProcess process : processes)
+                for (int turn = 0; turn < processes.size(); turn++)
                 {
+                    // Reversed in every second round, so that no engine always follows the same one.
+                    final WorkerProcess process = processes.get(0 != round % 2 ? turn : processes.size() - 1 - turn);
                     final Map<String, String> values = process.ask(what);
                     if (round > 0)
                     {
