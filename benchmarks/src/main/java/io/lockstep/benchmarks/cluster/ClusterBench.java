@@ -54,9 +54,9 @@ public final class ClusterBench implements Callable<Integer>
     private static final List<String> NOT_FOR_COUNTS = List.of(
         "--profile", "--idle", "--datagram", "--warm-up", "--duration", "--set", "--causes", "--proof", "--plot",
         "--load", "--no-echo", "--system-calls");
-    private static final long WARM_UP_S = 90;
-    private static final long TRACED_WARM_UP_S = 15;
-    private static final int UNPAIRED_ROUNDS = 3;
+    private static final long MAX_WARM_UP_S = 90;
+    private static final long WARM_UP_S = 15;
+    private static final int ROUNDS = 3;
 
     @Option(names = "--profile", defaultValue = "fast", paramLabel = "fast|durable",
         description = "Durability profile of the nodes (default: ${DEFAULT-VALUE}).")
@@ -71,12 +71,12 @@ public final class ClusterBench implements Callable<Integer>
     private int datagramBytes;
 
     @Option(names = "--rounds", paramLabel = "N",
-        description = "Rounds, each with new clusters (default: 1; with yield and spin 3).")
+        description = "Rounds, each with new clusters (default: 3).")
     private Integer givenRounds;
 
     @Option(names = "--warm-up", paramLabel = "S",
-        description = "The longest warm-up of a cluster, in seconds; it ends when the compilers rest (default: 90; " +
-            "with --causes 15).")
+        description = "Seconds of warm-up for each cluster. Without this option it goes on until the compilers " +
+            "rest, for at most 90 s (default: 15).")
     private Long warmUpS;
 
     @Option(names = "--duration", defaultValue = "5", paramLabel = "S",
@@ -173,7 +173,7 @@ public final class ClusterBench implements Callable<Integer>
         {
             System.err.println("tracing one round");
             out.println(heading + ", traced\n");
-            SlowOrderTracer.run(settings, Objects.requireNonNullElse(warmUpS, TRACED_WARM_UP_S), durationS, out);
+            SlowOrderTracer.run(settings, Objects.requireNonNullElse(warmUpS, WARM_UP_S), durationS, out);
             return 0;
         }
         return compare(settings, heading);
@@ -240,7 +240,7 @@ public final class ClusterBench implements Callable<Integer>
     {
         final List<BenchSide> sides = columns().stream().map(Column::side).distinct().sorted().toList();
         final boolean areSlicesPaired = settings.isSleeping() || isComparingProof;
-        final int rounds = Objects.requireNonNullElse(givenRounds, areSlicesPaired ? 1 : UNPAIRED_ROUNDS);
+        final int rounds = Objects.requireNonNullElse(givenRounds, ROUNDS);
         require(null == baselineDir || areSlicesPaired || rounds >= Baseline.MIN_ROUNDS,
             "--rounds: must be at least " + Baseline.MIN_ROUNDS + " with --baseline and " + idle + ", not " + rounds);
         final List<BenchCase> cases =
@@ -256,7 +256,8 @@ public final class ClusterBench implements Callable<Integer>
             {
                 try (SliceRunner runner = new SliceRunner(group, cases, settings, report))
                 {
-                    runner.run(Objects.requireNonNullElse(warmUpS, WARM_UP_S), durationS, countsSystemCalls);
+                    runner.run(Objects.requireNonNullElse(warmUpS, WARM_UP_S),
+                        Objects.requireNonNullElse(warmUpS, MAX_WARM_UP_S), durationS, countsSystemCalls);
                 }
             }
         }

@@ -49,14 +49,15 @@ final class SliceRunner implements AutoCloseable
     }
 
     /**
-     * @param warmUpS the most time for the warm-up of one cluster.
+     * @param maxWarmUpS the most time for the warm-up of one cluster, if its compilers do not rest.
      * @param durationS the sum of one side's slices of a case.
      */
-    void run(final long warmUpS, final long durationS, final boolean countsSystemCalls) throws IOException
+    void run(final long minWarmUpS, final long maxWarmUpS, final long durationS, final boolean countsSystemCalls)
+        throws IOException
     {
         for (final Kind kind : sides.stream().map((side) -> side.kind).distinct().toList())
         {
-            start(kind, warmUpS);
+            start(kind, minWarmUpS, maxWarmUpS);
         }
         flushFiles();
         final long slices = SLICES_PER_SECOND * durationS;
@@ -108,7 +109,7 @@ final class SliceRunner implements AutoCloseable
         return sides.stream().filter((side) -> kind == side.kind).toList();
     }
 
-    private void start(final Kind kind, final long warmUpS) throws IOException
+    private void start(final Kind kind, final long minWarmUpS, final long maxWarmUpS) throws IOException
     {
         final String name = kind.name().toLowerCase(Locale.ROOT);
         System.err.println("starting and warming: " + name);
@@ -116,7 +117,7 @@ final class SliceRunner implements AutoCloseable
         measureCold(kind, BenchLoad.FIRST);
         final long beginNs = System.nanoTime();
         int restingPasses = 0;
-        while (restingPasses < 2 && System.nanoTime() - beginNs < warmUpS * SECOND_NS)
+        while (System.nanoTime() - beginNs < (restingPasses < 2 ? maxWarmUpS : minWarmUpS) * SECOND_NS)
         {
             Usage usage = Usage.NONE;
             for (final long passNs = System.nanoTime(); System.nanoTime() - passNs < MIN_PASS_NS;)

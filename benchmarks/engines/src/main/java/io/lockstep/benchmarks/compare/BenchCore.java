@@ -65,7 +65,7 @@ public final class BenchCore implements Callable<Integer>
     }
 
     @Option(names = "--part", paramLabel = "PART", split = ",", description =
-        "Parts to run: ${COMPLETION-CANDIDATES}; default all but the last.")
+        "Parts to run: ${COMPLETION-CANDIDATES}. The last runs only if it is named; default all.")
     private List<Part> parts = List.copyOf(EnumSet.range(Part.BALANCES, Part.PROFILE));
 
     @Option(names = "--stream", paramLabel = "NAME", split = ",", description = "Run only these streams.")

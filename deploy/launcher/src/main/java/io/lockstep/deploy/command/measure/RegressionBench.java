@@ -58,7 +58,7 @@ final class RegressionBench implements Callable<Integer>
         description = "Parts to run; each takes 2 to 6 minutes (default: ${DEFAULT-VALUE}).")
     private List<Part> parts;
 
-    @Option(names = "--rounds", defaultValue = "6", paramLabel = "N",
+    @Option(names = "--rounds", defaultValue = "5", paramLabel = "N",
         description = "Rounds of each timed benchmark, at least 5. For each the core runs five times, and the " +
             "cluster eight slices (default: ${DEFAULT-VALUE}).")
     private int rounds;
@@ -97,7 +97,7 @@ final class RegressionBench implements Callable<Integer>
                 sources, arguments("--part=throughput", "--rounds=" + CORE_ROUNDS_PER_ROUND * rounds, work));
             case CLUSTER -> ToolCommandFactory.cluster(sources, arguments(
                 "--profile=durable", "--idle=backoff", "--no-echo", "--load=1,1000/s,10000/s,512,4096",
-                "--duration=" + CLUSTER_SECONDS_PER_ROUND * rounds));
+                "--rounds=1", "--duration=" + CLUSTER_SECONDS_PER_ROUND * rounds));
             default -> ToolCommandFactory.exchanges(sources,
                 arguments("--part=" + part, "--rounds=" + rounds, "--launcher=" + LauncherScript.program(), work));
         };
