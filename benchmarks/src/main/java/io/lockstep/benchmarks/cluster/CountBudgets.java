@@ -23,7 +23,7 @@ final class CountBudgets
     private static final String RENEW = "deploy/lockstep bench cluster --counts --renew --budgets ";
     /** A few rounds can agree by chance, so a smaller spread is not believed. */
     private static final double MIN_SPREAD = 0.01;
-    /** Another build of the same Java release has a slightly different compiler. */
+    /** Another build of the same Java release, or another processor, gets slightly different code. */
     private static final double OTHER_BUILD_MARGIN = 0.05;
     /** Frames are aligned to 32 bytes, so this is the smallest step of a turn. */
     static final double BYTES_MARGIN = 32.0 / CountWorker.TURN_ORDERS;
@@ -31,14 +31,15 @@ final class CountBudgets
 
     private final Map<String, String> entries = new TreeMap<>();
     private final Path file;
-    private final Runtime.Version java;
+    private final String build;
     private final String prefix;
 
     /** @param mayBeNew whether the file may be missing. */
-    CountBudgets(final Path file, final Runtime.Version java, final boolean mayBeNew) throws IOException
+    CountBudgets(final Path file, final Runtime.Version java, final String cpu, final boolean mayBeNew)
+        throws IOException
     {
         this.file = file;
-        this.java = java;
+        build = java + " on " + cpu;
         prefix = "java" + java.feature() + '.';
         if (Files.exists(file))
         {
@@ -54,7 +55,7 @@ final class CountBudgets
 
     private boolean isOfThisBuild()
     {
-        return java.toString().equals(entries.get(prefix + "build"));
+        return build.equals(entries.get(prefix + "build"));
     }
 
     String describe()
@@ -104,7 +105,7 @@ final class CountBudgets
     /** Writes the highest round of each figure. Other Java releases and other cases keep their budgets. */
     void renew(final Map<CountCase, CountResult> results) throws IOException
     {
-        entries.put(prefix + "build", java.toString());
+        entries.put(prefix + "build", build);
         results.forEach((counted, result) ->
         {
             CountFigure.COSTS.forEach((figure) -> put(key(counted, figure), result.values(figure).max()));

@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.cluster;
 
+import io.lockstep.benchmarks.compare.MachineInfo;
 import io.lockstep.benchmarks.compare.Baseline;
 import io.lockstep.benchmarks.compare.ProcessRunner;
 import io.lockstep.benchmarks.compare.RoundValues;
@@ -53,7 +54,8 @@ final class CountRunner
     {
         InstructionCounter.requirePlatform();
         final CountBudgets budgets =
-            null == options.budgets ? null : new CountBudgets(options.budgets, Runtime.version(), options.isRenewing);
+            null == options.budgets ? null :
+            new CountBudgets(options.budgets, Runtime.version(), MachineInfo.cpu(), options.isRenewing);
         final List<CountCase> cases = flows.stream()
             .flatMap((flow) -> options.gathered.stream().map((gathered) -> new CountCase(flow, gathered))).toList();
         final Map<CountCase, CountResult> ours = measure(cases, rounds, false);

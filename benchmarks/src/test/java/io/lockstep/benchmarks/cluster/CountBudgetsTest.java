@@ -37,12 +37,12 @@ class CountBudgetsTest
         final String java, final int instructions, final double egressBytes, final String expected) throws IOException
     {
         final Path file = dir.resolve("budgets.properties");
-        new CountBudgets(file, Runtime.Version.parse("17.0.15+6"), true)
+        new CountBudgets(file, Runtime.Version.parse("17.0.15+6"), "cpu", true)
             .renew(Map.of(CASE, new CountResult().add(round(10_000, 432)).add(round(10_200, 432))));
-        new CountBudgets(file, Runtime.Version.parse("25.0.1+8"), true)
+        new CountBudgets(file, Runtime.Version.parse("25.0.1+8"), "cpu", true)
             .renew(Map.of(CASE, new CountResult().add(round(9_000, 432))));
 
-        final List<String> excesses = new CountBudgets(file, Runtime.Version.parse(java), false)
+        final List<String> excesses = new CountBudgets(file, Runtime.Version.parse(java), "cpu", false)
             .excesses(CASE, new CountResult().add(round(instructions, egressBytes)));
         assertEquals(expected, String.join("", excesses).replaceAll("( is |;).*", ""));
     }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Describes the CPU, operating system and Java that results were measured on. Stateless. */
-final class MachineInfo
+public final class MachineInfo
 {
     private MachineInfo()
     {
@@ -35,7 +35,8 @@ final class MachineInfo
         return release.contains(name + "=") ? release.replaceAll("(?s).*" + name + "=\"([^\"]*)\".*", "$1") : "";
     }
 
-    private static String cpu() throws IOException
+    /** Returns the processor's model. */
+    public static String cpu() throws IOException
     {
         final Path cpuInfo = Path.of("/proc/cpuinfo");
         return Files.exists(cpuInfo) ?
