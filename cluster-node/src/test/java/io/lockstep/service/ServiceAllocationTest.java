@@ -64,7 +64,7 @@ class ServiceAllocationTest
         @Override
         public void commit()
         {
-            // Nobody reads it.
+            // The event is discarded.
         }
     }
 
@@ -94,7 +94,7 @@ class ServiceAllocationTest
         @Override
         protected void sendNow(final ConnectedSession session, final DirectBuffer buffer, final int length)
         {
-            // Nobody reads it.
+            // The reply is discarded.
         }
     }
 

@@ -36,7 +36,7 @@ import static io.lockstep.benchmarks.cluster.BenchSide.EXCHANGE;
 import static io.lockstep.benchmarks.cluster.BenchSide.WITHOUT_PROOF;
 
 /**
- * Benchmarks three exchange nodes against three nodes that only echo, in turns and with the same
+ * Benchmarks three exchange nodes against three nodes that only echo, interleaved and with the same
  * settings. The ratio is the exchange's overhead on top of Aeron Cluster.
  */
 @Command(
