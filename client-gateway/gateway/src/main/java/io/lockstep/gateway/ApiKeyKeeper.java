@@ -7,6 +7,7 @@ import io.lockstep.gateway.cluster.GenesisStarter;
 import io.lockstep.gateway.cluster.KeyMigrator;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
+import io.lockstep.gateway.security.KeysInDoubtException;
 import io.lockstep.settings.KeyLine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +40,7 @@ final class ApiKeyKeeper implements AutoCloseable
     private final KeyMigrator migrator;
     /** Null without genesis.chain.id. */
     private final GenesisStarter genesis;
+    private final CompletableFuture<KeysInDoubtException> startFailure = new CompletableFuture<>();
     private boolean wasFresh;
 
     /** Call it before the agent runs. */
@@ -50,7 +53,7 @@ final class ApiKeyKeeper implements AutoCloseable
         final byte[] principalSecret = Base64.getDecoder().decode(KeyLine.read(configuration.keyFile()).secret());
         store = new ApiKeyStore(
             configuration.importsApiKeys() ? file : file.withoutKeys(), file.sealer(principalSecret), agent, maxAgeNs);
-        migrator = new KeyMigrator(agent, store);
+        migrator = new KeyMigrator(agent, store, configuration.doubtPolicy());
         genesis = null == configuration.genesisChainId() ? null : new GenesisStarter(
             agent, configuration.genesisChainId(), Path.of(configuration.apiKeysFile() + ".genesis"),
             new BridgeProbe(configuration.watchedProcesses())::hasEvents);
@@ -60,6 +63,11 @@ final class ApiKeyKeeper implements AutoCloseable
     ApiKeyStore store()
     {
         return store;
+    }
+
+    CompletableFuture<KeysInDoubtException> startFailure()
+    {
+        return startFailure;
     }
 
     long unreadableCount()
@@ -80,7 +88,15 @@ final class ApiKeyKeeper implements AutoCloseable
         {
             genesis.poll();
         }
-        migrator.poll();
+        try
+        {
+            migrator.poll();
+        }
+        catch (final KeysInDoubtException ex)
+        {
+            executor.shutdown();
+            startFailure.complete(ex);
+        }
     }
 
     private void watch(final Consumer<String> onStale)

@@ -9,6 +9,7 @@ import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.gateway.security.DoubtPolicy;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.gateway.websocket.WebSocketLimits;
@@ -143,6 +144,9 @@ public final class GatewayConfiguration
     private static final Setting<String> API_KEYS_IMPORT = KEYS.add(
         "api.keys.import", Rule.matching("true or false", Pattern.compile("true|false")), "true",
         "false ignores the API keys in api.keys.file; for an added gateway, whose copy may hold revoked keys");
+    private static final Setting<DoubtPolicy> API_KEYS_IN_DOUBT = KEYS.add(
+        "api.keys.in.doubt", Rule.choice(DoubtPolicy.class), "stop",
+        "what a start does with the keys that api.keys.file may have withdrawn while it had no journal");
     private static final Setting<Long> API_KEYS_MAX_AGE_MS = KEYS.add(
         "api.keys.max.age.ms", Rule.number(500, 3_600_000, "milliseconds"), "10000",
         "how long a gateway that lags or is cut off from the cluster still accepts API keys");
@@ -392,6 +396,11 @@ public final class GatewayConfiguration
     boolean importsApiKeys()
     {
         return Boolean.parseBoolean(values.get(API_KEYS_IMPORT));
+    }
+
+    DoubtPolicy doubtPolicy()
+    {
+        return values.get(API_KEYS_IN_DOUBT);
     }
 
     /** Null if an administrator sends the genesis. */

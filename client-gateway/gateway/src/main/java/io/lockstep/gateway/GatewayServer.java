@@ -11,6 +11,7 @@ import io.lockstep.gateway.fix.FixAcceptor;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
+import io.lockstep.gateway.security.KeysInDoubtException;
 import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.gateway.stream.StreamHub;
@@ -31,6 +32,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -205,6 +207,12 @@ public final class GatewayServer implements AutoCloseable
         System.exit(run(args));
     }
 
+    /** Completes if the key file turns out to need an operator. The gateway then never gets ready. */
+    public CompletableFuture<KeysInDoubtException> startFailure()
+    {
+        return apiKeys.startFailure();
+    }
+
     int port()
     {
         return server.port();
@@ -291,7 +299,14 @@ public final class GatewayServer implements AutoCloseable
         try (GatewayServer gateway = new GatewayServer(configuration))
         {
             Runtime.getRuntime().addShutdownHook(hook);
+            gateway.startFailure().thenRun(signalled::countDown);
             signalled.await();
+            if (gateway.startFailure().isDone())
+            {
+                // The hook would turn the exit code into 0.
+                Runtime.getRuntime().removeShutdownHook(hook);
+                throw gateway.startFailure().join();
+            }
             LOGGER.info("stopping; closing port {}", gateway.port());
         }
         finally

@@ -4,9 +4,11 @@ import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;
+import io.lockstep.gateway.security.DoubtPolicy;
 import io.lockstep.gateway.security.KeyFileReconciler;
 import io.lockstep.gateway.security.KeyFileReconciler.Action;
 import io.lockstep.gateway.security.KeyFileReconciler.Decision;
+import io.lockstep.gateway.security.KeysInDoubtException;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.RejectCode;
 import org.slf4j.Logger;
@@ -41,6 +43,7 @@ public final class KeyMigrator
 
     private final AsyncClusterClient port;
     private final ApiKeyStore keys;
+    private final DoubtPolicy doubtPolicy;
     private final KeyImporter importer;
     private final Set<String> logged = new HashSet<>();
     private long nextNs = System.nanoTime();
@@ -49,8 +52,9 @@ public final class KeyMigrator
     private boolean isFileWritable = true;
     private volatile long unreadableCount;
 
-    public KeyMigrator(final AsyncClusterClient port, final ApiKeyStore keys)
+    public KeyMigrator(final AsyncClusterClient port, final ApiKeyStore keys, final DoubtPolicy doubtPolicy)
     {
+        this.doubtPolicy = doubtPolicy;
         this.port = port;
         this.keys = keys;
         this.importer = new KeyImporter(port, keys);
@@ -62,6 +66,7 @@ public final class KeyMigrator
         return unreadableCount;
     }
 
+    /** @throws KeysInDoubtException if the gateway must not start. It then accepts no key. */
     public void poll()
     {
         final boolean isDue = System.nanoTime() - nextNs >= 0 || wasReplicated != keys.isReplicated();
@@ -81,6 +86,10 @@ public final class KeyMigrator
                 return;
             }
             migrate();
+        }
+        catch (final KeysInDoubtException ex)
+        {
+            throw ex;
         }
         catch (final ExecutionException | IOException | RuntimeException ex)
         {
@@ -139,7 +148,7 @@ public final class KeyMigrator
         {
             return;
         }
-        final long withoutLine = reconciler.recordNewKeys();
+        final long withoutLine = reconciler.recordNewKeys(doubtPolicy);
         if (withoutLine > 0)
         {
             LOGGER.warn("{} imported API keys have no line in api.keys.file, and stay valid. To end one, run: " +

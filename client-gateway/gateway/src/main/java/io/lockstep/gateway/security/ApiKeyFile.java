@@ -205,7 +205,7 @@ public final class ApiKeyFile
         return byDigest.get(digest);
     }
 
-    /** A live view of the keys, in the order of their import, on which {@link DeletedKeyFinder} relies. */
+    /** A live view of the keys. */
     public Collection<ApiKey> unordered()
     {
         return Collections.unmodifiableCollection(keys.values());

@@ -4,6 +4,8 @@ import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,13 +72,14 @@ public final class KeyFileReconciler
      * records are up to date, and {@link #flush} before importing a key.
      *
      * @return at the first call without a journal, the number of imported keys that stay valid without a line; else 0.
+     * @throws KeysInDoubtException if the policy does not decide on a key. Nothing is journaled then.
      */
-    public long recordNewKeys()
+    public long recordNewKeys(final DoubtPolicy policy)
     {
         long withoutLine = 0;
         if (!hasBegun)
         {
-            withoutLine = journal.isNew() ? doubtDeletedKeys() : 0;
+            withoutLine = journal.isNew() ? beginJournal(policy) : 0;
             doubtIfFileWasLost();
             hasBegun = true;
         }
@@ -86,12 +89,56 @@ public final class KeyFileReconciler
         return withoutLine;
     }
 
-    private long doubtDeletedKeys()
+    private long beginJournal(final DoubtPolicy policy)
     {
         final List<SealedKey> records = replica.sealedKeys().oldestFirst();
-        new DeletedKeyFinder(file, sealer, records).find().forEach(journal::recordDoubt);
+        final List<SealedKey> missing = DoubtPolicy.KEEP == policy ? List.of() : mayBeDeleted(records);
+        final List<SealedKey> differing = records.stream().filter((key) -> null != file.find(key.digest()))
+            .filter((key) -> Action.REJECT == decide(key.digest(), file.find(key.digest()), key).action()).toList();
+        if (DoubtPolicy.REJECT != policy && !(missing.isEmpty() && differing.isEmpty()))
+        {
+            throw new KeysInDoubtException(missing, differing);
+        }
+        missing.forEach((key) -> journal.recordDoubt(key.digest()));
         return records.stream().filter((key) -> !key.isRevoked() && !key.wasIssuedByApi())
             .filter((key) -> null == file.find(key.digest()) && null == journal.history(key.digest())).count();
+    }
+
+    /**
+     * An import does not name its file, so any key that arrived before this file's last change may have been in it.
+     * But a file that is left without trading keys was tidied, as the manual of release 0.6.0 advises.
+     */
+    private List<SealedKey> mayBeDeleted(final List<SealedKey> oldestFirst)
+    {
+        final Deque<SealedKey> missing = new ArrayDeque<>();
+        boolean hasKeptTrader = false;
+        long arrivalTimeNs = Long.MAX_VALUE;
+        for (int i = oldestFirst.size() - 1; i >= 0; i--)
+        {
+            final SealedKey sealed = oldestFirst.get(i);
+            final ApiKey ofFile = file.find(sealed.digest());
+            // A rotated key has lost the time of its arrival, but has kept its place.
+            final boolean isRotated = sealed.issuedTimeNs() > arrivalTimeNs;
+            if (sealer.hasSealingKeyOf(sealed))
+            {
+                arrivalTimeNs = Math.min(arrivalTimeNs, sealed.issuedTimeNs());
+                if (file.modifiedTimeNs() > arrivalTimeNs)
+                {
+                    hasKeptTrader |= null != ofFile && isCustomers(ofFile);
+                    if (null == ofFile && (isRotated && hasKeptTrader || !isCreatedByApi(sealed)))
+                    {
+                        missing.addFirst(sealed);
+                    }
+                }
+            }
+        }
+        return hasKeptTrader ? List.copyOf(missing) : List.of();
+    }
+
+    private static boolean isCustomers(final ApiKey key)
+    {
+        return ApiKey.NO_ACCOUNT != key.accountId() &&
+            !key.permits(Permission.ADMIN) && !key.permits(Permission.CASHIER);
     }
 
     private void doubtIfFileWasLost()

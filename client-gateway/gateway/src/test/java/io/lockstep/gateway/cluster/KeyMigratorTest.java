@@ -2,6 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.api.FakeCluster;
 import io.lockstep.gateway.security.ApiKeyStore;
+import io.lockstep.gateway.security.DoubtPolicy;
 import io.lockstep.gateway.security.TestReplica;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,12 +32,12 @@ class KeyMigratorTest
         {
             cluster.script.reference();
             cluster.notReady = ApiKeyStore.NOT_RECONCILED;
-            new KeyMigrator(cluster, keys).poll();
+            new KeyMigrator(cluster, keys, DoubtPolicy.STOP).poll();
             assertNull(keys.whyStale());
             assertNotNull(keys.find("k"));
 
             cluster.notReady = null;
-            new KeyMigrator(cluster, keys).poll();
+            new KeyMigrator(cluster, keys, DoubtPolicy.STOP).poll();
             assertEquals(0, cluster.commands.size());
         }
     }

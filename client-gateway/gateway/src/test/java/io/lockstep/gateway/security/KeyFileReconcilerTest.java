@@ -84,7 +84,7 @@ class KeyFileReconcilerTest
     {
         load(text);
         final boolean wasAccepted = null != store.find(KEY);
-        store.reconciler().recordNewKeys();
+        store.reconciler().recordNewKeys(DoubtPolicy.REJECT);
         store.file().unordered().stream().filter((key) -> null == store.sealed(key.digest()))
             .forEach(cluster::importKey);
         store.reconciler().unsettled().stream().filter((digest) -> !KEY.equals(digest)).forEach(this::apply);
@@ -308,10 +308,10 @@ class KeyFileReconcilerTest
     void shouldCarryAnEditFromBelowLevel7OverAnotherFilesImport() throws IOException
     {
         load(OTHER + linesOf("same"));
-        store.reconciler().recordNewKeys();
+        store.reconciler().recordNewKeys(DoubtPolicy.REJECT);
         store.reconciler().flush();
         load(OTHER + linesOf("secret=s2"));
-        store.reconciler().recordNewKeys();
+        store.reconciler().recordNewKeys(DoubtPolicy.REJECT);
         store.reconciler().flush();
 
         run("FOREIGN_IMPORT");
@@ -372,7 +372,7 @@ class KeyFileReconcilerTest
         load(OTHER + linesOf("same"));
         Files.delete(journal());
         Files.createDirectory(journal());
-        store.reconciler().recordNewKeys();
+        store.reconciler().recordNewKeys(DoubtPolicy.REJECT);
         assertTrue(assertThrows(IOException.class, store.reconciler()::flush).getMessage().contains("model.file"));
     }
 

@@ -5,7 +5,7 @@ import io.lockstep.gateway.model.keys.SealedKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 
 import static io.lockstep.gateway.security.TestReplica.SEALER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The first start after release 0.6.0, which has imported key files and left no journal. */
 class KeyFileUpgradeTest
@@ -97,13 +99,31 @@ class KeyFileUpgradeTest
         cluster.put(inImportOrder(List.of(name)).get(0), SEALER, nowNs, "admin", nowNs);
     }
 
-    private List<String> rejectedWith(final List<String> file) throws IOException
+    private List<String> inDoubtWith(final List<String> file) throws IOException
     {
-        return rejectedWith(file, nowNs + HOUR_NS);
+        return inDoubtWith(file, nowNs + HOUR_NS);
     }
 
-    /** Starts a gateway without a journal, and again with the one that it wrote. The file is absent if null. */
-    private List<String> rejectedWith(final List<String> file, final long modifiedTimeNs) throws IOException
+    /** The keys that stop a gateway without a journal, and that it rejects if told to. The file is absent if null. */
+    private List<String> inDoubtWith(final List<String> file, final long modifiedTimeNs) throws IOException
+    {
+        final List<String> inDoubt = startTwice(keyFile(file, modifiedTimeNs), DoubtPolicy.REJECT);
+        final Path path = keyFile(file, modifiedTimeNs);
+        if (!inDoubt.isEmpty())
+        {
+            final String message =
+                assertThrows(KeysInDoubtException.class, () -> start(path, DoubtPolicy.STOP)).getMessage();
+            assertEquals(inDoubt.stream().limit(20).toList(),
+                names.stream().filter((name) -> message.contains(KeyDigest.of(name).hex())).toList());
+            assertEquals(inDoubt.size() > 20, message.contains(" and " + (inDoubt.size() - 20) + " more. "));
+            assertThrows(KeysInDoubtException.class, () -> start(path, DoubtPolicy.STOP), "a restart decides nothing");
+        }
+        logged.clear();
+        assertEquals(NONE, startTwice(path, inDoubt.isEmpty() ? DoubtPolicy.STOP : DoubtPolicy.KEEP));
+        return inDoubt;
+    }
+
+    private Path keyFile(final List<String> file, final long modifiedTimeNs) throws IOException
     {
         final Path path = Files.createTempDirectory(directory, "gateway").resolve("keys");
         if (null != file)
@@ -111,15 +131,20 @@ class KeyFileUpgradeTest
             TestReplica.write(path, linesOf(file));
             Files.setLastModifiedTime(path, FileTime.from(modifiedTimeNs, TimeUnit.NANOSECONDS));
         }
-        final List<String> rejected = start(path);
-        assertEquals(rejected, start(path), "at the second start");
+        return path;
+    }
+
+    private List<String> startTwice(final Path path, final DoubtPolicy policy) throws IOException
+    {
+        final List<String> rejected = start(path, policy);
+        assertEquals(rejected, start(path, DoubtPolicy.STOP), "the journal keeps the decision");
         return rejected;
     }
 
-    private List<String> start(final Path path) throws IOException
+    private List<String> start(final Path path, final DoubtPolicy policy) throws IOException
     {
         final ApiKeyStore store = new ApiKeyStore(ApiKeyFile.load(path), SEALER, cluster, TestReplica.MAX_AGE_NS);
-        logged.add(store.reconciler().recordNewKeys() + store.reconciler().recordNewKeys());
+        logged.add(store.reconciler().recordNewKeys(policy) + store.reconciler().recordNewKeys(policy));
         store.reconciler().unsettled().forEach((digest) -> store.reconciler().reconcile(digest, store.sealed(digest)));
         store.reconciler().flush();
         return names.stream().filter((name) -> null == store.find(name)).toList();
@@ -130,129 +155,76 @@ class KeyFileUpgradeTest
     {
         importFile(join(List.of("admin", "cashier", "support"), traders("a", 20)));
 
-        assertEquals(NONE, rejectedWith(null));
-        assertEquals(NONE, rejectedWith(NONE));
-        assertEquals(NONE, rejectedWith(List.of("admin")));
-        assertEquals(NONE, rejectedWith(List.of("admin", "cashier", "support")));
-        assertEquals(NONE, rejectedWith(traders("new", 3)));
-        assertEquals(List.of(23L, 0L, 23L, 0L, 22L, 0L, 20L, 0L, 23L, 0L), logged);
+        assertEquals(NONE, inDoubtWith(null));
+        assertEquals(NONE, inDoubtWith(NONE));
+        assertEquals(NONE, inDoubtWith(List.of("admin")));
+        assertEquals(NONE, inDoubtWith(List.of("admin", "cashier", "support")));
+        assertEquals(List.of(20L, 0L), logged);
+        assertEquals(NONE, inDoubtWith(traders("new", 3)));
+        assertEquals(List.of(23L, 0L), logged);
     }
 
     @Test
-    void shouldServeTheKeysOfAnEarlierImportBesideAKeyThatWasAddedLater() throws IOException
+    void shouldDoubtAKeyThatWasImportedAloneButNoneThatArrivedAfterTheFilesLastChange() throws IOException
     {
-        final List<String> order = inImportOrder(traders("a", 8)).stream().map(ApiKey::key).toList();
-        importFile(order.subList(0, 3));
+        importFile(List.of("a"));
         nowNs += HOUR_NS;
-        importFile(order.subList(3, 4));
-        nowNs += HOUR_NS;
-        importFile(order.subList(4, 8));
+        importFile(List.of("b"));
 
-        assertEquals(NONE, rejectedWith(order.subList(3, 4)));
-        assertEquals(order.subList(4, 7), rejectedWith(List.of(order.get(3), order.get(7))));
+        assertEquals(NONE, inDoubtWith(List.of("a"), nowNs));
+        assertEquals(List.of("b"), inDoubtWith(List.of("a"), nowNs + 1));
+        assertEquals(NONE, inDoubtWith(List.of("b"), nowNs), "a tidied file with a new key");
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 11, 12, 30})
-    void shouldRejectWhicheverKeyWasDeletedBesideItsSiblings(final int count) throws IOException
+    @ValueSource(ints = {2, 21, 22})
+    void shouldDoubtWhicheverKeyWasDeletedBesideItsSiblings(final int count) throws IOException
     {
         final List<String> file = importFile(traders("a", count));
         for (final String name : file)
         {
-            assertEquals(List.of(name), rejectedWith(without(file, List.of(name))));
-            assertEquals(without(file, List.of(name)), rejectedWith(List.of(name)));
+            assertEquals(List.of(name), inDoubtWith(without(file, List.of(name))));
+            assertEquals(without(file, List.of(name)), inDoubtWith(List.of(name)));
         }
     }
 
     @Test
-    void shouldRejectADeletedStaffKeyBesideTradingKeysAndLookPastRevokedKeys() throws IOException
+    void shouldDoubtADeletedStaffKeyBesideTradingKeysAndLookPastRevokedKeys() throws IOException
     {
         final List<String> file = importFile(join(List.of("admin", "cashier"), traders("a", 30)));
         final List<String> revoked = without(file, List.of("admin", "cashier")).subList(1, 29);
         revoked.forEach((name) -> cluster.revoke(KeyDigest.of(name)));
         names.removeAll(revoked);
 
-        assertEquals(List.of("cashier"), rejectedWith(without(names, List.of("cashier"))));
+        assertEquals(List.of("cashier"), inDoubtWith(without(names, List.of("cashier"))));
         for (final String name : without(names, List.of("admin", "cashier")))
         {
-            assertEquals(List.of(name), rejectedWith(without(names, List.of(name))));
+            assertEquals(List.of(name), inDoubtWith(without(names, List.of(name))));
         }
     }
 
     @Test
-    void shouldTellTheKeysOfAMergedFileFromDeletedOnes() throws IOException
+    void shouldNotGuessWhichFileAMergedKeyCameFrom() throws IOException
     {
-        final List<String> first = importFile(join(List.of("admin"), traders("a", 30)));
-        final List<String> second = importFile(join(List.of("admin"), traders("b", 6)));
+        final List<String> first = importFile(List.of("a", "b"));
+        final List<String> second = importFile(List.of("c"));
 
-        for (final List<String> file : List.of(first, second))
-        {
-            assertEquals(NONE, rejectedWith(file));
-            for (final String name : without(file, List.of("admin")))
-            {
-                assertEquals(List.of(name), rejectedWith(without(file, List.of(name))));
-            }
-        }
+        assertEquals(NONE, inDoubtWith(first, HOUR_NS), "it has not changed since the import");
+        assertEquals(NONE, inDoubtWith(second, HOUR_NS));
+        assertEquals(second, inDoubtWith(first));
+        assertEquals(first, inDoubtWith(second));
     }
 
-    @Test
-    void shouldServeEveryKeyOfTwoFilesThatWereImportedAtOnce() throws IOException
+    @ParameterizedTest
+    @EnumSource(names = {"STOP", "KEEP"})
+    void shouldNotStartWithAKeyThatDiffersFromTheClusters(final DoubtPolicy policy) throws IOException
     {
-        final List<ApiKey> first = inImportOrder(traders("a", 10));
-        final List<ApiKey> second = inImportOrder(traders("b", 10));
-        IntStream.range(0, 10).forEach((i) -> Stream.of(first.get(i), second.get(i)).forEach(this::importKey));
+        final Path path = directory.resolve("keys");
+        TestReplica.write(path, linesOf(importFile(List.of("a", "b"))).replace("b.secret=s", "b.secret=t"));
 
-        assertEquals(NONE, rejectedWith(traders("a", 10)));
-        assertEquals(NONE, rejectedWith(traders("b", 10)));
-        assertEquals(NONE, rejectedWith(traders("a", 4), HOUR_NS), "a copy that has not changed since the import");
-    }
-
-    @Test
-    void shouldFindADeletedKeyAmongThoseOfAnImportAtTheSameTime() throws IOException
-    {
-        // One-letter names are imported in the order of the alphabet.
-        for (final String name : "a h b i c j d k e".split(" "))
-        {
-            importFile(List.of(name));
-        }
-        assertEquals(List.of("c"), rejectedWith(List.of("a", "b", "d", "e")));
-        assertEquals(List.of(4L, 0L), logged);
-    }
-
-    /** A letter's bucket is its place in the alphabet, modulo 16 in a file of up to 11 keys. */
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-        # The title, the imports, the number of revoked keys, the file, and the rejected keys.
-        too few keys for 32 buckets            | a b c d e p               | 0       | a b c d e               | ''
-        too few with the revoked keys          | b q                       | 9       | b                       | ''
-        enough with the revoked keys           | b q                       | 10      | b                       | q
-        only 32 buckets explain the file       | a b c d e f g h i j k q B | 0       | a b c d e f g h i j k q | ''
-        the file has grown since its import    | p a b c d e f g h i j     | 0       | a b c d e f g h i j X Y | p
-        only 32 buckets explain the other file | a k r c z d e f           | 0       | a c d e f               | ''
-        """)
-    void shouldInferTheNumberOfBuckets(
-        final String title, final String imported, final int revoked, final String file, final String rejected)
-        throws IOException
-    {
-        importFile(traders("gone", revoked)).forEach((name) -> cluster.revoke(KeyDigest.of(name)));
-        names.clear();
-        for (final String name : imported.split(" "))
-        {
-            importFile(List.of(name));
-        }
-        assertEquals(rejected, String.join(" ", rejectedWith(List.of(file.split(" ")))));
-    }
-
-    @Test
-    void shouldFollowAnImportOverAPauseOfThirtySecondsIfTheFileHasChangedSince() throws IOException
-    {
-        importFile(List.of("a"));
-        final long importTimeNs = nowNs;
-        nowNs += TimeUnit.MILLISECONDS.toNanos(29_900);
-        importFile(List.of("b"));
-
-        assertEquals(NONE, rejectedWith(List.of("a"), importTimeNs));
-        assertEquals(List.of("b"), rejectedWith(List.of("a"), importTimeNs + TimeUnit.SECONDS.toNanos(1)));
+        final String message = assertThrows(KeysInDoubtException.class, () -> start(path, policy)).getMessage();
+        assertTrue(message.contains("disagrees with the cluster on key:" + KeyDigest.of("b").hex() + " (account 7). "));
+        assertEquals(List.of("b"), startTwice(path, DoubtPolicy.REJECT));
     }
 
     @Test
@@ -268,11 +240,11 @@ class KeyFileUpgradeTest
             new ApiKeyStore(ApiKeyFile.load(directory.resolve("none")), SEALER, cluster, TestReplica.MAX_AGE_NS);
 
         assertEquals(List.of(created), names.stream().filter((name) -> null != store.find(name)).toList());
-        assertEquals(1, store.reconciler().recordNewKeys());
+        assertEquals(1, store.reconciler().recordNewKeys(DoubtPolicy.STOP));
     }
 
     @Test
-    void shouldRejectADeletedKeyThatWasRotatedButNoKeyThatTheApiCreated() throws IOException
+    void shouldDoubtADeletedKeyThatWasRotatedButNoKeyThatTheApiCreated() throws IOException
     {
         final List<String> file = importFile(traders("a", 5));
         for (int i = 0; i < 20; i++)
@@ -282,12 +254,12 @@ class KeyFileUpgradeTest
         for (final String name : file)
         {
             issue(name, HOUR_NS);
-            assertEquals(List.of(name), rejectedWith(without(file, List.of(name))));
+            assertEquals(List.of(name), inDoubtWith(without(file, List.of(name))));
         }
     }
 
     @Test
-    void shouldTakeARotatedKeyWithANameLikeTheApisAsImportedOnlyBetweenTwoSiblings() throws IOException
+    void shouldTakeARotatedKeyWithANameLikeTheApisAsImportedOnlyBeforeAKeyOfTheFile() throws IOException
     {
         final List<String> order = inImportOrder(IntStream.range(0, 6).mapToObj((i) -> SEALER.apiKeyFor(0, i)).toList())
             .stream().map(ApiKey::key).toList();
@@ -298,6 +270,6 @@ class KeyFileUpgradeTest
         issue(order.get(1), HOUR_NS);
         issue(order.get(5), HOUR_NS);
 
-        assertEquals(List.of(order.get(1), order.get(4)), rejectedWith(List.of(order.get(0), order.get(3))));
+        assertEquals(List.of(order.get(1), order.get(4)), inDoubtWith(List.of(order.get(0), order.get(3))));
     }
 }

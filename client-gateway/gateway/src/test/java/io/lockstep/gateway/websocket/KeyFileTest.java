@@ -119,12 +119,19 @@ class KeyFileTest
     }
 
     @Test
-    void shouldRejectTheEditedKeysOfAnImportThatLeftNoJournal() throws IOException
+    void shouldLetTheOperatorDecideOnTheEditedKeysOfAnImportThatLeftNoJournal() throws IOException
     {
         startAtLevel7(FILE, 5);
         Files.deleteIfExists(directory.resolve("first.journal"));
 
-        restartFirst(EDITED_FILE);
+        first.close();
+        first = new KeyGateway(cluster, directory.resolve("first"), EDITED_FILE, Map.of());
+        assertTrue(first.awaitStartFailure().endsWith("lockstep admin revoke-key KEY"));
+        assertEquals(List.of(503, 503), List.of(first.statusFor(ALICE), first.statusFor(CAROL)));
+
+        first.close();
+        first = new KeyGateway(cluster, directory.resolve("first"), null, Map.of("api.keys.in.doubt", "reject"))
+            .awaitReady();
         assertEquals(List.of(-2015, -2015, -2015, -2015), tradeCodes(first, ALICE, BOB, CAROL, DAVE));
         assertTrue(first.signed("GET", "/api/v3/account", "", ALICE).body().contains("log names the cure"));
         ok(first.signed("PUT", KEYS, "apiKey=dave&addresses=192.0.2.7", ADMIN));

@@ -118,6 +118,12 @@ public final class KeyGateway implements AutoCloseable
         return this;
     }
 
+    String awaitStartFailure()
+    {
+        Await.until("the gateway gives up", server.startFailure()::isDone);
+        return server.startFailure().join().getMessage();
+    }
+
     /** The HTTP status of a read that the key signs. */
     int statusFor(final NewKey key)
     {

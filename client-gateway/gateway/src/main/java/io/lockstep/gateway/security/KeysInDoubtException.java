@@ -1,0 +1,32 @@
+package io.lockstep.gateway.security;
+
+import io.lockstep.gateway.model.keys.SealedKey;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The gateway must not start before an operator has set a {@link DoubtPolicy}, or corrected the key file. */
+public final class KeysInDoubtException extends IllegalArgumentException
+{
+    private static final long serialVersionUID = 1;
+    private static final int MAX_NAMED_KEYS = 20;
+
+    KeysInDoubtException(final List<SealedKey> missing, final List<SealedKey> differing)
+    {
+        super("api.keys.file has no journal yet, and may have been edited to withdraw API keys. " +
+            sentence("It lacks the imported ", missing, "To go on serving them, set api.keys.in.doubt=keep. ") +
+            sentence("It disagrees with the cluster on ", differing,
+            "To go on serving them as the cluster has them, delete their lines and set api.keys.in.doubt=keep. ") +
+            "To withdraw any, set api.keys.in.doubt=reject, start, and run: lockstep admin revoke-key KEY");
+    }
+
+    private static String sentence(final String opening, final List<SealedKey> keys, final String cure)
+    {
+        final String names = keys.stream().limit(MAX_NAMED_KEYS)
+            .map((key) -> ApiKey.nameOf(key.digest()) +
+            (ApiKey.NO_ACCOUNT == key.accountId() ? "" : " (account " + key.accountId() + ")"))
+            .collect(Collectors.joining(", "));
+        final String rest = keys.size() > MAX_NAMED_KEYS ? " and " + (keys.size() - MAX_NAMED_KEYS) + " more" : "";
+        return keys.isEmpty() ? "" : opening + names + rest + ". " + cure;
+    }
+}
