@@ -31,6 +31,8 @@ public final class EventFsyncWorker implements AutoCloseable
     public static final EventFsyncWorker NONE = new EventFsyncWorker(null, (level) -> {}, 0, null, null);
 
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** The log's fsync queues behind the events that the disk is writing, so a busy node writes them in small steps. */
+    private static final int STEP_BYTES = 512 * 1024;
 
     private final Path archiveDir;
     private final IntConsumer archiveSyncLevel;
@@ -39,6 +41,7 @@ public final class EventFsyncWorker implements AutoCloseable
     private final ErrorHandler errorHandler;
     private SegmentFiles files;
     private Thread thread;
+    private long steppedPosition;
     private volatile long recordedPosition;
     private volatile long syncedPosition = Long.MAX_VALUE;
     private volatile boolean isClosed;
@@ -108,6 +111,11 @@ public final class EventFsyncWorker implements AutoCloseable
         if (position > recordedPosition)
         {
             recordedPosition = position;
+            if (position - steppedPosition >= STEP_BYTES)
+            {
+                steppedPosition = position;
+                LockSupport.unpark(thread);
+            }
         }
     }
 
