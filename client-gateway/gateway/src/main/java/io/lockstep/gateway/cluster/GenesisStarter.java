@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.sbe.FillLimit;
@@ -11,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -37,6 +39,7 @@ public final class GenesisStarter
     private final BooleanSupplier hasStoredEvents;
     private long connectedSinceNs = System.nanoTime();
     private boolean hasSeenEvents;
+    private boolean needsFillLimit;
     private boolean isDone;
 
     /**
@@ -61,7 +64,11 @@ public final class GenesisStarter
         final ClusterStatus status = port.status();
         if (status.eventSeq() > 0)
         {
-            finish();
+            if (!hasSeenEvents)
+            {
+                remember();
+            }
+            limitFills();
         }
         else if (!status.isConnected())
         {
@@ -87,49 +94,68 @@ public final class GenesisStarter
         }
     }
 
+    /** Whether a set-up has come no further than its genesis, whose reply or sender may have been lost. */
+    public static boolean lacksFillLimit(final ReadModel model)
+    {
+        return model.referenceData().assets().isEmpty() && FillLimit.UNLIMITED == model.referenceData().maxFills(0);
+    }
+
+    private void limitFills()
+    {
+        if (!needsFillLimit)
+        {
+            final Boolean isLacking =
+                await(port.read(KeyImporter.BACKGROUND, GenesisStarter::lacksFillLimit, () -> null, Runnable::run));
+            needsFillLimit = Boolean.TRUE.equals(isLacking);
+            isDone = Boolean.FALSE.equals(isLacking);
+        }
+        // Below feature level 8 the cluster rejects the command.
+        isDone |= needsFillLimit && null != submit(FILL_LIMIT);
+    }
+
     private void send()
     {
-        final PlainCommand command =
-            new PlainCommand("Genesis", OrderInfo.NONE, false, (client) -> client.genesis(chainId));
+        final Outcome outcome =
+            submit(new PlainCommand("Genesis", OrderInfo.NONE, false, (client) -> client.genesis(chainId)));
+        if (null != outcome && Outcome.Kind.APPLIED == outcome.kind())
+        {
+            LOGGER.info("chain {} {}", chainId, outcome.isDuplicate() ? "exists" : "was created");
+            remember();
+            needsFillLimit = !outcome.isDuplicate();
+            limitFills();
+        }
+        else if (null != outcome)
+        {
+            isDone = true;
+            LOGGER.error("genesis.chain.id: the cluster rejects {} with {}; it must be this exchange's chain id, " +
+                "and cluster.key.file needs the role ADMIN", chainId, outcome.reject());
+        }
+    }
+
+    /** Returns the verdict, or null if the command must be sent again. */
+    private Outcome submit(final PlainCommand command)
+    {
+        final Outcome outcome =
+            await(port.submit(KeyImporter.BACKGROUND, command, null, Long.MAX_VALUE, Runnable::run));
+        return null != outcome && (Outcome.Kind.APPLIED == outcome.kind() ||
+            Outcome.Kind.REJECTED == outcome.kind() && RejectCode.BUSY != outcome.reject()) ? outcome : null;
+    }
+
+    private static <T> T await(final CompletableFuture<T> future)
+    {
         try
         {
-            final Outcome outcome = submit(command);
-            if (Outcome.Kind.APPLIED == outcome.kind())
-            {
-                LOGGER.info("chain {} {}", chainId, outcome.isDuplicate() ? "exists" : "was created");
-                finish();
-                if (!outcome.isDuplicate() && Outcome.Kind.APPLIED != submit(FILL_LIMIT).kind())
-                {
-                    LOGGER.warn("the fills of an order may have no limit; run: lockstep admin set-fill-limit " +
-                        "--max-fills {}", FillLimit.OF_NEW_EXCHANGE);
-                }
-            }
-            else if (Outcome.Kind.REJECTED == outcome.kind() && RejectCode.BUSY != outcome.reject())
-            {
-                isDone = true;
-                LOGGER.error("genesis.chain.id: the cluster rejects {} with {}; it must be this exchange's chain id, " +
-                    "and cluster.key.file needs the role ADMIN", chainId, outcome.reject());
-            }
+            return future.get();
         }
         catch (final ExecutionException ex)
         {
-            LOGGER.debug("cannot send genesis yet; will retry", ex);
+            LOGGER.debug("cannot start the exchange yet; will retry", ex);
         }
         catch (final InterruptedException ex)
         {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private Outcome submit(final PlainCommand command) throws ExecutionException, InterruptedException
-    {
-        return port.submit(KeyImporter.BACKGROUND, command, null, Long.MAX_VALUE, Runnable::run).get();
-    }
-
-    private void finish()
-    {
-        isDone = true;
-        remember();
+        return null;
     }
 
     private void remember()

@@ -25,6 +25,8 @@ class GenesisStarterTest
     private Path dir;
     private boolean isConnected = true;
     private long eventSeq;
+    /** Null while the model is not ready. */
+    private Boolean lacksFillLimit = false;
     private Outcome.Kind answer = Outcome.Kind.APPLIED;
 
     @Test
@@ -44,6 +46,24 @@ class GenesisStarterTest
         start().poll();
 
         assertEquals(List.of("Genesis", "Genesis", "SetFillLimit"), sent);
+    }
+
+    @Test
+    void shouldLimitTheFillsAlthoughRepliesAreLost()
+    {
+        answer = Outcome.Kind.UNKNOWN;
+        start().poll();
+        eventSeq = 1;
+        lacksFillLimit = null;
+        final GenesisStarter restarted = start();
+        restarted.poll();
+        lacksFillLimit = true;
+        restarted.poll();
+        answer = Outcome.Kind.APPLIED;
+        restarted.poll();
+        restarted.poll();
+
+        assertEquals(List.of("Genesis", "SetFillLimit", "SetFillLimit"), sent);
     }
 
     @Test
@@ -116,6 +136,10 @@ class GenesisStarterTest
                 if ("status".equals(method.getName()))
                 {
                     return new ClusterStatus(true, isConnected, null, eventSeq, 0, 0, 0, 0);
+                }
+                if ("read".equals(method.getName()))
+                {
+                    return completedFuture(lacksFillLimit);
                 }
                 sent.add(((ClusterCommand)arguments[1]).name());
                 return completedFuture(Outcome.of(answer, null));

@@ -17,6 +17,8 @@ import java.util.Map;
  */
 public final class SbeGenesis implements GenesisSender
 {
+    private static final long GENESIS_EVENT_SEQ = 1;
+
     @Override
     public String ensure(final Instance instance)
     {
@@ -24,11 +26,16 @@ public final class SbeGenesis implements GenesisSender
         for (int i = 0; i < instance.settings().ports().nodes().size(); i++)
         {
             final Map<String, Object> node = nodes.of(i);
-            if (node.get("eventSeq") instanceof Number eventSeq && 0 < eventSeq.longValue())
+            final long eventSeq = node.get("eventSeq") instanceof Number number ? number.longValue() : 0;
+            if (eventSeq > 0 && node.get("featureLevel") instanceof Number level &&
+                level.intValue() < FeatureLevel.LATEST)
             {
-                return node.get("featureLevel") instanceof Number level && level.intValue() < FeatureLevel.LATEST ?
-                    "feature level " + level + " kept; for level " + FeatureLevel.LATEST +
-                    ", see admin feature-level --dry-run" : "";
+                return "feature level " + level + " kept; for level " + FeatureLevel.LATEST +
+                    ", see admin feature-level --dry-run";
+            }
+            if (eventSeq > GENESIS_EVENT_SEQ)
+            {
+                return "";
             }
         }
         final long chainId = instance.settings().chainId();
@@ -40,7 +47,8 @@ public final class SbeGenesis implements GenesisSender
                 throw new CommandFailure("the cluster rejects chain id " + chainId + ": " + reply.code() +
                     "; the data in " + instance.dir() + " belongs to another chain");
             }
-            if (!reply.duplicate())
+            // The reply is a duplicate if the first one was lost, or an earlier start was interrupted here.
+            if (GENESIS_EVENT_SEQ == reply.eventSeq())
             {
                 client.send((exchange) -> exchange.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE))
                     .requireApplied("the limit on fills");

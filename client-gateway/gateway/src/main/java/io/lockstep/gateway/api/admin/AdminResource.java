@@ -7,12 +7,15 @@ import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.GenesisStarter;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FeatureLevel;
 
 import java.util.concurrent.CompletableFuture;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** The admin routes for genesis, the feature level and the state hash. */
 public final class AdminResource
@@ -51,11 +54,18 @@ public final class AdminResource
         final PlainCommand command = new PlainCommand(
             "Genesis", OrderInfo.NONE, true, (client) -> client.genesis(chainId));
         return cluster.execute(call, call.attributed(command))
-            .thenCompose((outcome) -> outcome.isDuplicate() ? CompletableFuture.completedFuture(outcome) :
-                cluster.execute(call, call.attributed(GenesisStarter.FILL_LIMIT)).thenApply((limited) -> outcome))
+            .thenCompose((outcome) -> limitFills(call, outcome).thenApply((limited) -> outcome))
             .thenApply((outcome) ->
                 AdminParams.applied(outcome).field("chainId", Long.toUnsignedString(chainId)).endObject())
             .thenAccept(call::reply);
+    }
+
+    /** A repeated genesis completes a set-up whose first reply was lost. */
+    private CompletableFuture<Outcome> limitFills(final HttpCall call, final Outcome genesis)
+    {
+        return (genesis.isDuplicate() ? cluster.read(call, GenesisStarter::lacksFillLimit) : completedFuture(true))
+            .thenCompose((isLacking) -> isLacking ?
+            cluster.execute(call, call.attributed(GenesisStarter.FILL_LIMIT)) : completedFuture(genesis));
     }
 
     private CompletableFuture<Void> setFeatureLevel(final HttpCall call)
