@@ -67,6 +67,11 @@ final class OrderWorkload implements Workload
     {
         traffic.finish();
         progress.say(traffic.batchCount() + " messages were batches");
+        // Only the installed topology, which has the gateway, may run a release without batches.
+        if (!usesGateway && 0 == traffic.batchCount())
+        {
+            throw new IllegalStateException("no message was a batch, so the faults have not tested batches");
+        }
         return compare().isNone();
     }
 
