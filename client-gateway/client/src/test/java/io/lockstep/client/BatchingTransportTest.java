@@ -214,7 +214,9 @@ class BatchingTransportTest
             final byte[] reply = Answers.result(correlationId, RejectCode.NONE);
             writer.add(new UnsafeBuffer(reply), 0, reply.length);
         }
-        return Arrays.copyOf(writer.buffer().byteArray(), writer.length());
+        final byte[] bytes = new byte[writer.length()];
+        writer.buffer().getBytes(0, bytes);
+        return bytes;
     }
 
     private List<List<Long>> takeSent()

@@ -5,11 +5,13 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.sbe.batch.BatchFormat;
 import io.lockstep.sbe.batch.BatchWriter;
+import io.lockstep.sbe.client.ReplyBatchEncoder;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.status.ServiceStatus;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -23,15 +25,19 @@ import java.util.List;
 public class Egress
 {
     private static final int MAX_ATTEMPTS = 3;
+    /** The sessions share a few buffers, which stay in the cache. One session more sends the batches early. */
+    private static final int MAX_GATHERING = 8;
 
     private final List<ConnectedSession> behind = new ArrayList<>();
-    private final List<ConnectedSession> gathering = new ArrayList<>();
+    private final List<ConnectedSession> gathering = new ArrayList<>(MAX_GATHERING);
+    private final BatchWriter[] batches = new BatchWriter[MAX_GATHERING];
     private final ServiceStatus status;
     private Cluster cluster;
 
     public Egress(final ServiceStatus status)
     {
         this.status = status;
+        Arrays.setAll(batches, (i) -> new BatchWriter(ReplyBatchEncoder.TEMPLATE_ID));
     }
 
     public void start(final Cluster cluster)
@@ -58,12 +64,7 @@ public class Egress
             sendNow(session, buffer, length);
             return;
         }
-        final BatchWriter batch = session.replies();
-        if (0 == batch.count())
-        {
-            batch.begin(session.packing(), BatchFormat.MAX_LENGTH);
-            gathering.add(session);
-        }
+        final BatchWriter batch = null == session.replies() ? lendBatch(session) : session.replies();
         if (!batch.add(buffer, 0, length))
         {
             sendGathered(session);
@@ -74,13 +75,25 @@ public class Egress
         }
     }
 
+    private BatchWriter lendBatch(final ConnectedSession session)
+    {
+        if (MAX_GATHERING == gathering.size())
+        {
+            flush();
+        }
+        final BatchWriter batch = batches[gathering.size()];
+        batch.begin(session.packing(), BatchFormat.MAX_LENGTH);
+        gathering.add(session);
+        session.replies(batch);
+        return batch;
+    }
+
     /** Answers an empty batch, with which a client asks whether the cluster reads batches. */
     void sendEmptyBatch(final ConnectedSession session)
     {
         if (isSending())
         {
-            final BatchWriter batch = session.replies();
-            batch.begin(session.packing(), BatchFormat.MAX_LENGTH);
+            final BatchWriter batch = lendBatch(session);
             sendNow(session, batch.buffer(), batch.length());
         }
     }
@@ -90,7 +103,9 @@ public class Egress
     {
         for (int i = gathering.size() - 1; i >= 0; i--)
         {
-            sendGathered(gathering.remove(i));
+            final ConnectedSession session = gathering.remove(i);
+            sendGathered(session);
+            session.replies(null);
         }
     }
 

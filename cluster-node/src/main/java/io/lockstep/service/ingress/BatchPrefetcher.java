@@ -23,6 +23,7 @@ final class BatchPrefetcher
     private final RequestId clientOrderId = new RequestId();
     private final VerdictLog[] logs = new VerdictLog[MAX_COMMANDS];
     private final long[] keys = new long[MAX_COMMANDS];
+    private final long[] orderKeys = new long[MAX_COMMANDS];
     private final ExchangeStateMachine core;
     private final VerdictStore verdicts;
     private final CommandPrefetcher records;
@@ -47,7 +48,7 @@ final class BatchPrefetcher
         final boolean hasManyAccounts = records.hasManyAccounts();
         for (int i = first, end = Math.min(batch.count(), first + MAX_COMMANDS); i < end; i++)
         {
-            if (!decode(buffer, batch.offset(i), batch.length(i)))
+            if (!decode(buffer, batch.offset(i), batch.length(i), i - first))
             {
                 continue;
             }
@@ -72,9 +73,16 @@ final class BatchPrefetcher
         records.read();
     }
 
-    /** Notes the key of the command's verdict. Returns false unless the decoder is then at a valid command. */
-    private boolean decode(final DirectBuffer buffer, final int offset, final int length)
+    /** The {@link Deduplicator#blockHash} of a prefetched order without envelopes; otherwise NO_HASH. */
+    long blockHash(final int index)
     {
+        return orderKeys[index % MAX_COMMANDS];
+    }
+
+    /** Notes the key of the command's verdict. Returns false unless the decoder is then at a valid command. */
+    private boolean decode(final DirectBuffer buffer, final int offset, final int length, final int slot)
+    {
+        orderKeys[slot] = Deduplicator.NO_HASH;
         if (RejectCode.NONE != decoder.wrap(buffer, offset, length))
         {
             return false;
@@ -89,7 +97,8 @@ final class BatchPrefetcher
         if (DeduplicationRule.Scope.ORDER == decoder.kind().deduplication.scope())
         {
             logs[keyCount] = verdicts.commands;
-            keys[keyCount++] = Deduplicator.blockHash(core.chainId(), decoder, decoder.kind().blockLength);
+            orderKeys[slot] = Deduplicator.blockHash(core.chainId(), decoder, decoder.kind().blockLength);
+            keys[keyCount++] = orderKeys[slot];
         }
         return true;
     }

@@ -20,8 +20,6 @@ import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
-
 /**
  * Makes commands idempotent: a duplicate gets the original's stored result, its verdict. A client resends a command
  * after a timeout and acts on the first reply. If the core evaluated each duplicate afresh, a rejected withdrawal could
@@ -40,6 +38,8 @@ final class Deduplicator
         /** A duplicate, or possibly one whose verdict was evicted: call {@link #answerCopy}. */
         COPY
     }
+
+    static final long NO_HASH = 0;
 
     private static final long KEY_SALT = 0x6B65_7973;
 
@@ -87,8 +87,12 @@ final class Deduplicator
         return idempotencyKey;
     }
 
-    /** Looks up the current command. The core's time must already be advanced. */
-    Identity identify(final CommandDecoder decoder, final DirectBuffer buffer)
+    /**
+     * Looks up the current command. The core's time must already be advanced.
+     *
+     * @param knownHash its {@link #blockHash}, or {@link #NO_HASH} to compute that.
+     */
+    Identity identify(final CommandDecoder decoder, final DirectBuffer buffer, final long knownHash)
     {
         identity = decoder.kind().deduplication;
         command.verdict.clearResult();
@@ -96,7 +100,7 @@ final class Deduplicator
         isKeyed = idempotencyKey.isPresent && Scope.NONE != identity.scope();
         // Money commands are also matched by their fields, because a caller may retry under another key.
         hasOwnKey = Feature.STORED_VERDICTS.isOn(core.featureLevel()) &&
-            (!isKeyed || Scope.MONEY == identity.scope()) && hashFields(decoder, buffer);
+            (!isKeyed || Scope.MONEY == identity.scope()) && hashFields(decoder, buffer, knownHash);
         isEvicted = false;
         if (isKeyed)
         {
@@ -143,18 +147,17 @@ final class Deduplicator
     }
 
     /** Computes the command's key and digest from its fields. Returns false if its fields do not identify it. */
-    private boolean hashFields(final CommandDecoder decoder, final DirectBuffer buffer)
+    private boolean hashFields(final CommandDecoder decoder, final DirectBuffer buffer, final long knownHash)
     {
         final Scope scope = identity.scope();
-        final int body = decoder.body();
         final boolean hasTime = DeduplicationRule.ABSENT != identity.requestTimeOffset();
-        ownRequestTimeNs = hasTime ? buffer.getLong(body + identity.requestTimeOffset(), LITTLE_ENDIAN) : 0;
+        ownRequestTimeNs = hasTime ? decoder.longAt(identity.requestTimeOffset()) : 0;
         if (Scope.ADMINISTRATION != scope && ownRequestTimeNs <= 0)
         {
             return false;
         }
         final int length = Scope.QUOTES == scope ? decoder.bodyLength() : decoder.kind().blockLength;
-        long hash = blockHash(secret(), decoder, length);
+        long hash = NO_HASH == knownHash ? blockHash(secret(), decoder, length) : knownHash;
         if (options.isPresent())
         {
             hash = options.mixGroup(stirBlock(hash, buffer, options.body(), options.blockLength()));
@@ -201,7 +204,7 @@ final class Deduplicator
         }
         for (; at < limit; at++)
         {
-            hash = stir(hash, buffer.getByte(at));
+            hash = stir(hash, UnsafeApi.getByte(array, address + at));
         }
         return hash;
     }

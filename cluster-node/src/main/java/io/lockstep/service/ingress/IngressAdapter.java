@@ -91,7 +91,7 @@ public final class IngressAdapter
         }
         else
         {
-            onCommand(session, logPosition, timestampNs, buffer, message, messageLength);
+            onCommand(session, logPosition, timestampNs, buffer, message, messageLength, Deduplicator.NO_HASH);
         }
         replies.flush();
     }
@@ -123,7 +123,8 @@ public final class IngressAdapter
             {
                 prefetcher.prefetch(batch, i);
             }
-            onCommand(session, logPosition, timestampNs, batch.buffer(), batch.offset(i), batch.length(i));
+            onCommand(session, logPosition, timestampNs, batch.buffer(), batch.offset(i), batch.length(i),
+                prefetcher.blockHash(i));
         }
     }
 
@@ -148,7 +149,8 @@ public final class IngressAdapter
         final long timestampNs,
         final DirectBuffer buffer,
         final int offset,
-        final int length)
+        final int length,
+        final long blockHash)
     {
         final RejectCode code = admit(beginMessage(session, logPosition, buffer, offset, length), buffer);
         if (RejectCode.NONE != code)
@@ -160,7 +162,7 @@ public final class IngressAdapter
         command.replyOptions = deduplicator.idempotencyKey().replyOptions;
         advanceTime(timestampNs);
         reports.beginAnswer();
-        switch (deduplicator.identify(decoder, buffer))
+        switch (deduplicator.identify(decoder, buffer, blockHash))
         {
             case FIRST -> apply();
             case APPLIED_MONEY -> handlers.dispatch();

@@ -5,7 +5,6 @@ import io.aeron.cluster.service.ClientSession;
 import io.lockstep.aeronpatch.ReplyBacklog;
 import io.lockstep.sbe.batch.BatchWriter;
 import io.lockstep.sbe.client.Packing;
-import io.lockstep.sbe.client.ReplyBatchEncoder;
 
 /**
  * A client session with its principal.
@@ -18,7 +17,6 @@ public final class ConnectedSession
     private ReplyBacklog backlog;
     /** Null until the session sends a batch. */
     private Packing packing;
-    /** Null until the session first gets a batch. */
     private BatchWriter replies;
     private boolean wasProofOffered;
 
@@ -73,14 +71,15 @@ public final class ConnectedSession
         this.packing = packing;
     }
 
-    /** The replies that have gathered for this session. */
+    /** The replies of the current log entry that have gathered for this session; null if there are none. */
     public BatchWriter replies()
     {
-        if (null == replies)
-        {
-            replies = new BatchWriter(ReplyBatchEncoder.TEMPLATE_ID);
-        }
         return replies;
+    }
+
+    public void replies(final BatchWriter replies)
+    {
+        this.replies = replies;
     }
 
     /**

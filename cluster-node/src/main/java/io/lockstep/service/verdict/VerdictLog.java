@@ -16,19 +16,7 @@ import io.lockstep.core.types.Invariants;
  */
 public final class VerdictLog
 {
-    static final int RECORD_LENGTH = 80;
-
     private static final long NEVER = Long.MIN_VALUE;
-    private static final int PREVIOUS = 0;
-    private static final int KEY = 8;
-    private static final int DIGEST = 16;
-    private static final int ACCOUNT_ID = 24;
-    private static final int REQUEST_TIME_NS = 32;
-    private static final int CLUSTER_TIME_NS = 40;
-    private static final int EVENT_SEQ = 48;
-    private static final int CORRELATION_ID = 56;
-    private static final int VALUE = 64;
-    private static final int RESULT = 72;
     /** The remaining 48 bits hold the positions of nine years at a million commands a second. */
     private static final int FILTER_BITS = 16;
     private static final long FILTER_MASK = (1L << FILTER_BITS) - 1;
@@ -36,7 +24,7 @@ public final class VerdictLog
     private final int capacity;
     private final long retentionNs;
     /** Null until {@link #allocate}. */
-    private OffHeapMemory records;
+    private StoredVerdict records;
     private OffHeapMemory buckets;
     /**
      * Positions start at 1. An empty bucket holds 0, which is always below the head and so reads as the end of a chain.
@@ -74,7 +62,7 @@ public final class VerdictLog
     {
         if (null == records)
         {
-            records = new OffHeapMemory((long)capacity * RECORD_LENGTH);
+            records = new StoredVerdict(capacity);
             buckets = new OffHeapMemory((long)capacity * Long.BYTES).clear();
         }
     }
@@ -84,28 +72,18 @@ public final class VerdictLog
     {
         Invariants.require(0 == size(), "only an empty log is overwritten");
         allocate();
-        records.clear();
+        records.clearAll();
     }
 
     public void add(final Verdict verdict)
     {
         Invariants.require(!isFull(), "room for a verdict was made");
         allocate();
-        final long at = offset(tail);
         final long bucket = bucket(verdict.key);
         final long entry = buckets.getLong(bucket);
         final long previous = entry >>> FILTER_BITS;
         final long filter = previous < head ? 0 : entry & FILTER_MASK;
-        records.putLong(at + PREVIOUS, previous);
-        records.putLong(at + KEY, verdict.key);
-        records.putLong(at + DIGEST, verdict.digest);
-        records.putLong(at + ACCOUNT_ID, verdict.accountId);
-        records.putLong(at + REQUEST_TIME_NS, verdict.requestTimeNs);
-        records.putLong(at + CLUSTER_TIME_NS, verdict.clusterTimeNs);
-        records.putLong(at + EVENT_SEQ, verdict.eventSeq);
-        records.putLong(at + CORRELATION_ID, verdict.correlationId);
-        records.putLong(at + VALUE, verdict.value);
-        records.putLong(at + RESULT, verdict.packResult());
+        records.at(tail).write(previous, verdict);
         buckets.putLong(bucket, tail++ << FILTER_BITS | filter | filterBits(verdict.key));
         oldestClusterTimeNs = Math.min(oldestClusterTimeNs, verdict.clusterTimeNs);
     }
@@ -115,15 +93,15 @@ public final class VerdictLog
     {
         final long entry = head == tail ? 0 : buckets.getLong(bucket(key));
         long position = 0 == (filterBits(key) & ~entry) ? entry >>> FILTER_BITS : 0;
-        while (position >= head && records.getLong(offset(position) + KEY) != key)
+        while (position >= head && records.at(position).key() != key)
         {
-            position = records.getLong(offset(position) + PREVIOUS);
+            position = records.previous();
         }
-        if (position < head || records.getLong(offset(position) + DIGEST) != digest)
+        if (position < head || records.digest() != digest)
         {
             return false;
         }
-        read((int)(position - head), found);
+        records.read(found);
         return true;
     }
 
@@ -136,16 +114,7 @@ public final class VerdictLog
     /** @param place the index from the oldest verdict, which is 0. */
     public void read(final int place, final Verdict verdict)
     {
-        final long at = offset(head + place);
-        verdict.key = records.getLong(at + KEY);
-        verdict.digest = records.getLong(at + DIGEST);
-        verdict.accountId = records.getLong(at + ACCOUNT_ID);
-        verdict.requestTimeNs = records.getLong(at + REQUEST_TIME_NS);
-        verdict.clusterTimeNs = records.getLong(at + CLUSTER_TIME_NS);
-        verdict.eventSeq = records.getLong(at + EVENT_SEQ);
-        verdict.correlationId = records.getLong(at + CORRELATION_ID);
-        verdict.value = records.getLong(at + VALUE);
-        verdict.unpackResult(records.getLong(at + RESULT));
+        records.at(head + place).read(verdict);
     }
 
     /** Removes the oldest verdict. If it has not expired, it is recorded as evicted. */
@@ -160,7 +129,7 @@ public final class VerdictLog
             evictedClusterTimeNs = removed.clusterTimeNs;
         }
         head++;
-        oldestClusterTimeNs = head == tail ? Long.MAX_VALUE : records.getLong(offset(head) + CLUSTER_TIME_NS);
+        oldestClusterTimeNs = head == tail ? Long.MAX_VALUE : records.at(head).clusterTimeNs();
     }
 
     /**
@@ -194,10 +163,7 @@ public final class VerdictLog
         long hash = Hashing64.mix(Hashing64.mix(size(), evictedRequestTimeNs), evictedClusterTimeNs);
         for (long position = head; position < tail; position++)
         {
-            for (int field = KEY; field < RECORD_LENGTH; field += Long.BYTES)
-            {
-                hash = Hashing64.mix(hash, records.getLong(offset(position) + field));
-            }
+            hash = records.at(position).mix(hash);
         }
         return Hashing64.finish(hash);
     }
@@ -206,11 +172,6 @@ public final class VerdictLog
     private static long filterBits(final long key)
     {
         return 1L << (key >>> 60) | 1L << (key >>> 56 & FILTER_BITS - 1);
-    }
-
-    private long offset(final long position)
-    {
-        return (position & capacity - 1) * RECORD_LENGTH;
     }
 
     private long bucket(final long key)

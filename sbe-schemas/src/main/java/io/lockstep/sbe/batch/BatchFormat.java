@@ -4,9 +4,11 @@ import io.lockstep.sbe.client.CommandBatchEncoder;
 import io.lockstep.sbe.common.GroupSizeEncodingEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
-import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteBuffer;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -32,7 +34,7 @@ public final class BatchFormat
     static final int PACKED_HEADER_LENGTH = Short.BYTES + Byte.BYTES;
     /** One control byte describes two words. */
     static final int PAIR_LENGTH = 2 * Long.BYTES;
-    /** The array of unpacked messages ends with zeros, which are the reference of a message that has none. */
+    /** The buffer of unpacked messages ends with zeros, which are the reference of a message that has none. */
     static final int ZEROS_OFFSET = MAX_UNPACKED_LENGTH;
     static final int UNPACKED_CAPACITY = ZEROS_OFFSET + MAX_MESSAGE_LENGTH;
 
@@ -49,16 +51,21 @@ public final class BatchFormat
             buffer.getInt(offset + MessageHeaderDecoder.templateIdEncodingOffset(), LITTLE_ENDIAN);
     }
 
-    /** Reads a word without a bounds check, which would double the cost of packing. */
-    static long getWord(final byte[] array, final long index)
+    static UnsafeBuffer offHeap(final int capacity)
     {
-        return UnsafeApi.getLongUnaligned(array, BufferUtil.ARRAY_BASE_OFFSET + index, false);
+        return new UnsafeBuffer(ByteBuffer.allocateDirect(capacity));
+    }
+
+    /** Reads a word without a bounds check, which would double the cost of packing. */
+    static long getWord(final long address)
+    {
+        return UnsafeApi.getLongUnaligned(null, address, false);
     }
 
     /** Writes a word without a bounds check. */
-    static void putWord(final byte[] array, final long index, final long word)
+    static void putWord(final long address, final long word)
     {
-        UnsafeApi.putLongUnaligned(array, BufferUtil.ARRAY_BASE_OFFSET + index, word, false);
+        UnsafeApi.putLongUnaligned(null, address, word, false);
     }
 
     /** A message's length, rounded up to whole pairs of words. */

@@ -5,6 +5,7 @@ import io.lockstep.sbe.client.Packing;
 import io.lockstep.sbe.common.GroupSizeEncodingDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Objects;
@@ -21,6 +22,7 @@ import static io.lockstep.sbe.batch.BatchFormat.PAIR_LENGTH;
 import static io.lockstep.sbe.batch.BatchFormat.UNPACKED_CAPACITY;
 import static io.lockstep.sbe.batch.BatchFormat.ZEROS_OFFSET;
 import static io.lockstep.sbe.batch.BatchFormat.getWord;
+import static io.lockstep.sbe.batch.BatchFormat.offHeap;
 import static io.lockstep.sbe.batch.BatchFormat.putWord;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -30,13 +32,11 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 public final class BatchReader
 {
-    private static final int INVALID = -1;
     private static final int NIBBLE_COUNT = 16;
 
     /** Words are read whole, so there is room for a pair beyond the limit. Those bytes are masked. */
-    private final byte[] encoded = new byte[MAX_LENGTH + PAIR_LENGTH + 1];
-    private final byte[] unpacked = new byte[UNPACKED_CAPACITY];
-    private final UnsafeBuffer unpackedBuffer = new UnsafeBuffer(unpacked);
+    private final UnsafeBuffer encoded = offHeap(MAX_LENGTH + PAIR_LENGTH + 1);
+    private final UnsafeBuffer unpacked = offHeap(UNPACKED_CAPACITY);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
     private final int[] offsets = new int[MAX_MESSAGES];
@@ -69,7 +69,7 @@ public final class BatchReader
         {
             return false;
         }
-        messages = isPacked ? unpackedBuffer : buffer;
+        messages = isPacked ? unpacked : buffer;
         count = size;
         return true;
     }
@@ -98,13 +98,13 @@ public final class BatchReader
     /** Replaces each entry's place with that of its unpacked message. */
     private boolean unpackAll(final DirectBuffer buffer, final int offset, final int length, final int size)
     {
-        buffer.getBytes(offset, encoded, 0, length);
+        encoded.putBytes(0, buffer, offset, length);
         int message = 0;
         for (int i = 0; i < size; i++)
         {
             final int data = offsets[i] - offset;
             final int limit = data + lengths[i];
-            final int packedHeader = (int)getWord(encoded, data);
+            final int packedHeader = (int)getWord(encoded.addressOffset() + data);
             final int messageLength = packedHeader & 0xFFFF;
             final int distance = packedHeader >>> Short.SIZE & 0xFF;
             final int paddedLength = BatchFormat.paddedLength(messageLength);
@@ -115,7 +115,7 @@ public final class BatchReader
                 return false;
             }
             final int reference = 0 == distance ? ZEROS_OFFSET : offsets[i - distance];
-            if (limit != unpack(data + PACKED_HEADER_LENGTH, limit, message, reference, paddedLength))
+            if (!unpack(data + PACKED_HEADER_LENGTH, limit, message, reference, paddedLength))
             {
                 return false;
             }
@@ -126,47 +126,49 @@ public final class BatchReader
         return true;
     }
 
-    /** Returns the end of the packed data. If the data is too short, that is {@link #INVALID} or beyond the limit. */
-    private int unpack(final int data, final int limit, final int message, final int reference, final int paddedLength)
+    /** Returns false unless the packed data is valid, and ends exactly at the limit. */
+    private boolean unpack(
+        final int data, final int limit, final int message, final int reference, final int paddedLength)
     {
-        final byte[] source = encoded;
-        final byte[] target = unpacked;
-        // With these and the test of the limit below, no word lies outside its array.
+        // With these and the test of the limit below, no word lies outside its buffer.
         Objects.checkFromIndexSize(message, paddedLength, MAX_UNPACKED_LENGTH);
-        Objects.checkFromIndexSize(reference, paddedLength, target.length);
-        Objects.checkIndex(limit + PAIR_LENGTH, source.length);
-        int at = data;
-        for (long i = 0; i < paddedLength; i += PAIR_LENGTH)
+        Objects.checkFromIndexSize(reference, paddedLength, UNPACKED_CAPACITY);
+        Objects.checkIndex(limit + PAIR_LENGTH, encoded.capacity());
+        final long end = encoded.addressOffset() + limit;
+        final long toReference = reference - message;
+        long at = encoded.addressOffset() + data;
+        for (long word = unpacked.addressOffset() + message, last = word + paddedLength; word != last;
+            word += PAIR_LENGTH)
         {
-            if (at >= limit)
+            if (at >= end)
             {
-                return INVALID;
+                return false;
             }
-            final int control = source[at++];
-            long first = getWord(target, reference + i);
-            long second = getWord(target, reference + i + Long.BYTES);
+            final int control = UnsafeApi.getByte(at++);
+            long first = getWord(word + toReference);
+            long second = getWord(word + toReference + Long.BYTES);
             if (0 != control)
             {
                 final int firstLength = control & NIBBLE_COUNT - 1;
                 final int secondLength = control >>> 4 & NIBBLE_COUNT - 1;
                 if (firstLength > Long.BYTES || secondLength > Long.BYTES)
                 {
-                    return INVALID;
+                    return false;
                 }
-                first ^= difference(source, at, firstLength);
-                second ^= difference(source, at + firstLength, secondLength);
+                first ^= difference(at, firstLength);
+                second ^= difference(at + firstLength, secondLength);
                 at += firstLength + secondLength;
             }
-            putWord(target, message + i, first);
-            putWord(target, message + i + Long.BYTES, second);
+            putWord(word, first);
+            putWord(word + Long.BYTES, second);
         }
-        return at;
+        return at == end;
     }
 
-    private static long difference(final byte[] source, final int at, final int length)
+    private static long difference(final long at, final int length)
     {
         // Two shifts, because one by 64 bits would shift by none.
-        return Long.rotateRight(getWord(source, at) & ~(-1L << 4 * length << 4 * length), 1);
+        return Long.rotateRight(getWord(at) & ~(-1L << 4 * length << 4 * length), 1);
     }
 
     /** The form of the last valid batch. */

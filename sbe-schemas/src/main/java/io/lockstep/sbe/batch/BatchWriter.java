@@ -19,6 +19,7 @@ import static io.lockstep.sbe.batch.BatchFormat.PAIR_LENGTH;
 import static io.lockstep.sbe.batch.BatchFormat.UNPACKED_CAPACITY;
 import static io.lockstep.sbe.batch.BatchFormat.ZEROS_OFFSET;
 import static io.lockstep.sbe.batch.BatchFormat.getWord;
+import static io.lockstep.sbe.batch.BatchFormat.offHeap;
 import static io.lockstep.sbe.batch.BatchFormat.putWord;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -29,10 +30,8 @@ public final class BatchWriter
     private static final int MAX_DISTANCE = 8;
 
     /** A message is packed before it is known to fit, so there is room for one beyond the limit. */
-    private final byte[] encoded = new byte[MAX_LENGTH + 2 * MAX_MESSAGE_LENGTH];
-    private final byte[] unpacked = new byte[UNPACKED_CAPACITY];
-    private final UnsafeBuffer encodedBuffer = new UnsafeBuffer(encoded);
-    private final UnsafeBuffer unpackedBuffer = new UnsafeBuffer(unpacked);
+    private final UnsafeBuffer encoded = offHeap(MAX_LENGTH + 2 * MAX_MESSAGE_LENGTH);
+    private final UnsafeBuffer unpacked = offHeap(UNPACKED_CAPACITY);
     private final int[] offsets = new int[MAX_MESSAGES];
     private final int[] lengths = new int[MAX_MESSAGES];
     private boolean isPacked;
@@ -44,7 +43,7 @@ public final class BatchWriter
     /** @param templateId that of CommandBatch or of ReplyBatch. */
     public BatchWriter(final int templateId)
     {
-        new MessageHeaderEncoder().wrap(encodedBuffer, 0).blockLength(CommandBatchEncoder.BLOCK_LENGTH)
+        new MessageHeaderEncoder().wrap(encoded, 0).blockLength(CommandBatchEncoder.BLOCK_LENGTH)
             .templateId(templateId).schemaId(CommandBatchEncoder.SCHEMA_ID).version(0);
         begin(Packing.NONE, MAX_LENGTH);
     }
@@ -58,7 +57,7 @@ public final class BatchWriter
     {
         isPacked = Packing.XOR == packing;
         this.maxLength = Math.min(maxLength, MAX_LENGTH);
-        encoded[PACKING_OFFSET] = (byte)packing.value();
+        encoded.putByte(PACKING_OFFSET, (byte)packing.value());
         clear();
     }
 
@@ -82,9 +81,9 @@ public final class BatchWriter
         final int data = encodedLength + ENTRY_HEADER_LENGTH;
         if (isPacked || 0 == count)
         {
-            putWord(unpacked, unpackedLength + paddedLength - PAIR_LENGTH, 0L);
-            putWord(unpacked, unpackedLength + paddedLength - Long.BYTES, 0L);
-            buffer.getBytes(offset, unpacked, unpackedLength, length);
+            putWord(unpacked.addressOffset() + unpackedLength + paddedLength - PAIR_LENGTH, 0L);
+            putWord(unpacked.addressOffset() + unpackedLength + paddedLength - Long.BYTES, 0L);
+            unpacked.putBytes(unpackedLength, buffer, offset, length);
         }
         final int end = isPacked ? pack(data, length, paddedLength) : data + length;
         if (end > maxLength)
@@ -93,9 +92,9 @@ public final class BatchWriter
         }
         if (!isPacked)
         {
-            buffer.getBytes(offset, encoded, data, length);
+            encoded.putBytes(data, buffer, offset, length);
         }
-        encodedBuffer.putShort(encodedLength, (short)(end - data), LITTLE_ENDIAN);
+        encoded.putShort(encodedLength, (short)(end - data), LITTLE_ENDIAN);
         offsets[count] = unpackedLength;
         lengths[count++] = length;
         encodedLength = end;
@@ -103,40 +102,43 @@ public final class BatchWriter
         return true;
     }
 
-    /** Returns the end of the packed data. {@link #add} has checked that both arrays have room. */
+    /** Returns the end of the packed data. {@link #add} has checked that both buffers have room. */
     private int pack(final int data, final int length, final int paddedLength)
     {
         final int distance = distanceToReference(length);
         final int reference = 0 == distance ? ZEROS_OFFSET : offsets[count - distance];
-        final byte[] source = unpacked;
-        final byte[] target = encoded;
-        final int message = unpackedLength;
-        final long toReference = reference - message;
-        putWord(target, data, distance << Short.SIZE | length);
-        long at = data + PACKED_HEADER_LENGTH;
-        for (long word = message, end = word + paddedLength; word < end; word += PAIR_LENGTH)
-        {
-            final long first = difference(source, word, toReference);
-            final long second = difference(source, word + Long.BYTES, toReference);
-            if (0 == (first | second))
-            {
-                putWord(target, at++, 0);
-                continue;
-            }
-            final int firstLength = significantBytes(first);
-            final int secondLength = significantBytes(second);
-            putWord(target, at, secondLength << 4 | firstLength);
-            putWord(target, at + 1, first);
-            putWord(target, at + 1 + firstLength, second);
-            at += 1 + firstLength + secondLength;
-        }
-        return (int)at;
+        putWord(encoded.addressOffset() + data, distance << Short.SIZE | length);
+        final long message = unpacked.addressOffset() + unpackedLength;
+        final long start = encoded.addressOffset();
+        return (int)(packPairs(
+            message, reference - unpackedLength, paddedLength, start + data + PACKED_HEADER_LENGTH) - start);
     }
 
-    /** The rotation makes the sign bit cheap, in which a null differs from a small value. */
-    private static long difference(final byte[] source, final long word, final long toReference)
+    /** Works on addresses, which take half the instructions of an array and an index. Returns the end address. */
+    private static long packPairs(final long message, final long toReference, final int length, final long target)
     {
-        return Long.rotateLeft(getWord(source, word) ^ getWord(source, word + toReference), 1);
+        long at = target;
+        for (long word = message, end = message + length; word != end; word += PAIR_LENGTH)
+        {
+            final long firstXor = getWord(word) ^ getWord(word + toReference);
+            final long secondXor = getWord(word + Long.BYTES) ^ getWord(word + toReference + Long.BYTES);
+            if (0 == (firstXor | secondXor))
+            {
+                putWord(at++, 0);
+                continue;
+            }
+            // The rotation makes the sign bit cheap, in which a null differs from a small value.
+            final long first = Long.rotateLeft(firstXor, 1);
+            final long second = Long.rotateLeft(secondXor, 1);
+            final long firstLength = significantBytes(first);
+            final long secondLength = significantBytes(second);
+            putWord(at, secondLength << 4 | firstLength);
+            putWord(at + 1, first);
+            at += 1 + firstLength;
+            putWord(at, second);
+            at += secondLength;
+        }
+        return at;
     }
 
     private static int significantBytes(final long word)
@@ -165,8 +167,8 @@ public final class BatchWriter
     /** Holds what to send, from offset 0: the batch, or its message alone if it has exactly one. */
     public DirectBuffer buffer()
     {
-        encodedBuffer.putShort(COUNT_OFFSET, (short)count, LITTLE_ENDIAN);
-        return 1 == count ? unpackedBuffer : encodedBuffer;
+        encoded.putShort(COUNT_OFFSET, (short)count, LITTLE_ENDIAN);
+        return 1 == count ? unpacked : encoded;
     }
 
     /** The length in bytes of what {@link #buffer()} holds. */
