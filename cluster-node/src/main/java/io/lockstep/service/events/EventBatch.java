@@ -94,11 +94,13 @@ public final class EventBatch
         Invariants.require(position + frameLength == endPosition, "the stream position matches the events");
         claimedPosition = endPosition;
         final long frame = address + position - startPosition;
-        // Zero the frame's alignment padding, as in Aeron's log buffer.
-        for (int at = DataHeaderFlyweight.HEADER_LENGTH + eventLength & -Long.BYTES; at < frameLength; at += Long.BYTES)
-        {
-            putLong(frame + at, 0);
-        }
+        // Zero the frame's alignment padding, as in Aeron's log buffer. Four words cover the longest padding, and cost
+        // less than a loop.
+        final long end = frame + frameLength;
+        putLong(end - 32, 0);
+        putLong(end - 24, 0);
+        putLong(end - 16, 0);
+        putLong(end - 8, 0);
         putLong(frame, DATA_FRAME | DataHeaderFlyweight.HEADER_LENGTH + eventLength);
         putLong(frame + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET,
             sessionId | position & EventStream.TERM_LENGTH - 1);

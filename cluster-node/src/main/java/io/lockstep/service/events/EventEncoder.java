@@ -540,23 +540,24 @@ public final class EventEncoder implements ExchangeEvents
         final Order order, final long accountSeq, final int holdAsset, final BalanceLeg after)
     {
         final long body = events.open(OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH);
+        final Instrument instrument = order.instrument();
         putLong(body + OrderAcceptedEncoder.orderIdEncodingOffset(), order.orderId());
         putLong(body + OrderAcceptedEncoder.accountIdEncodingOffset(), order.accountId());
         putLong(body + OrderAcceptedEncoder.accountSeqEncodingOffset(), accountSeq);
         putLong(body + OrderAcceptedEncoder.priceEncodingOffset(),
-            WireValues.price(order.instrument(), order.priceTicks()));
+            WireValues.price(instrument, order.priceTicks()));
         putLong(body + OrderAcceptedEncoder.quantityEncodingOffset(),
-            WireValues.quantity(order.instrument(), order.quantityLots()));
+            WireValues.quantity(instrument, order.quantityLots()));
         putLong(body + OrderAcceptedEncoder.quoteQuantityEncodingOffset(), order.quoteQuantity());
         putLong(body + OrderAcceptedEncoder.stopPriceEncodingOffset(),
-            WireValues.price(order.instrument(), order.stopPriceTicks()));
+            WireValues.price(instrument, order.stopPriceTicks()));
         putLong(body + OrderAcceptedEncoder.displayQuantityEncodingOffset(),
-            WireValues.quantity(order.instrument(), order.displayLots()));
+            WireValues.quantity(instrument, order.displayLots()));
         putLong(body + OrderAcceptedEncoder.expireTimeNsEncodingOffset(), order.expireTimeNs());
         putLong(body + OrderAcceptedEncoder.holdAmountEncodingOffset(), order.heldAmount());
         put(body + OrderAcceptedEncoder.balanceEncodingOffset(), after);
         putLong(body + OrderAcceptedEncoder.holdAssetIdEncodingOffset(),
-            join(holdAsset, order.instrument().instrumentId()));
+            join(holdAsset, instrument.instrumentId()));
         EventWordPacker.put(body + OrderAcceptedEncoder.sideEncodingOffset(), order.wireCodes(), order.clientOrderId());
     }
 
@@ -571,19 +572,20 @@ public final class EventEncoder implements ExchangeEvents
         final BalanceLeg after)
     {
         final long body = events.open(OrderClosedEncoder.TEMPLATE_ID, OrderClosedEncoder.BLOCK_LENGTH);
+        final Instrument instrument = order.instrument();
         putLong(body + OrderClosedEncoder.orderIdEncodingOffset(), order.orderId());
         putLong(body + OrderClosedEncoder.accountIdEncodingOffset(), order.accountId());
         putLong(body + OrderClosedEncoder.accountSeqEncodingOffset(), accountSeq);
         putLong(body + OrderClosedEncoder.priceEncodingOffset(),
-            WireValues.price(order.instrument(), order.priceTicks()));
-        putLong(body + OrderClosedEncoder.cumQuantityEncodingOffset(), order.instrument().quantity(order.cumLots()));
+            WireValues.price(instrument, order.priceTicks()));
+        putLong(body + OrderClosedEncoder.cumQuantityEncodingOffset(), instrument.quantity(order.cumLots()));
         putLong(body + OrderClosedEncoder.cumQuoteAmountEncodingOffset(), order.cumQuoteAmount());
         putLong(body + OrderClosedEncoder.leavesQuantityEncodingOffset(),
-            order.instrument().quantity(order.leavesLots()));
+            instrument.quantity(order.leavesLots()));
         putLong(body + OrderClosedEncoder.releasedAmountEncodingOffset(), releasedAmount);
         put(body + OrderClosedEncoder.balanceEncodingOffset(), after);
         putLong(body + OrderClosedEncoder.holdAssetIdEncodingOffset(),
-            join(holdAsset, order.instrument().instrumentId()));
+            join(holdAsset, instrument.instrumentId()));
         final CloseReason released = reason.released();
         final int reasons = released == reason ? reason.code() : released.code() | reason.code() << 8;
         EventWordPacker.put(body + OrderClosedEncoder.sideEncodingOffset(),
