@@ -27,6 +27,11 @@ public final class BookSide
     private PricePage[] finder = new PricePage[8];
     private PricePage lowest;
     private PricePage highest;
+    /**
+     * Null, or the lowest page if it is not in the index. A page in front of all others is often traded away at once,
+     * so it enters the index only when another one overtakes it.
+     */
+    private PricePage unindexed;
     private int pageCount;
     /**
      * The level with the best price, or NO_LEVEL if the side is empty. The field bestKey cannot mark an empty side,
@@ -162,10 +167,21 @@ public final class BookSide
         PricePage page = finder[at];
         if (null == page || page.key != pageKey)
         {
-            page = index.floor(pageKey);
+            page = floor(pageKey);
             finder[at] = page;
         }
         return page;
+    }
+
+    /** Returns the page with the highest key up to this one, or null. */
+    private PricePage floor(final long pageKey)
+    {
+        if (null == lowest || pageKey < lowest.key)
+        {
+            return null;
+        }
+        final PricePage page = index.floor(pageKey);
+        return null == page ? lowest : page;
     }
 
     /** Returns the cached page for a price without reading it, so it may be null or the wrong page. */
@@ -235,7 +251,7 @@ public final class BookSide
 
     private PricePage searchOrAddPage(final long pageKey)
     {
-        final PricePage floor = index.floor(pageKey);
+        final PricePage floor = floor(pageKey);
         final PricePage page = null != floor && floor.key == pageKey ? floor : addPage(pageKey, floor);
         finder[(int)pageKey & finder.length - 1] = page;
         return page;
@@ -245,16 +261,21 @@ public final class BookSide
     {
         final PricePage page = memory.takePage();
         page.key = pageKey;
-        index.insert(page);
         final PricePage higher = null == lower ? lowest : lower.higher;
         page.lower = lower;
         page.higher = higher;
         if (null == lower)
         {
+            if (null != unindexed)
+            {
+                index.insert(unindexed);
+            }
+            unindexed = page;
             lowest = page;
         }
         else
         {
+            index.insert(page);
             lower.higher = page;
         }
         if (null == higher)
@@ -279,7 +300,14 @@ public final class BookSide
         {
             finder[at] = null;
         }
-        index.remove(page.key);
+        if (unindexed == page)
+        {
+            unindexed = null;
+        }
+        else
+        {
+            index.remove(page.key);
+        }
         if (null == page.lower)
         {
             lowest = page.higher;
