@@ -9,7 +9,8 @@ import io.lockstep.core.memory.OffHeapIntArray;
  */
 public final class OrdersById
 {
-    private static final int INITIAL_BUCKETS = 32_768;
+    /** Small, because the orders of a small book scatter over all buckets, which should stay in the cache. */
+    private static final int INITIAL_BUCKETS = 8_192;
 
     private final Order view;
     private final OffHeapIntArray buckets = new OffHeapIntArray(INITIAL_BUCKETS);
