@@ -39,6 +39,8 @@ public final class OffHeapMemory
     /** A power of two. */
     private long length;
     private long reservedLength;
+    /** Keeps the JIT compiler from eliminating the prefetching reads. */
+    private int prefetched;
 
     public OffHeapMemory(final long initialLength)
     {
@@ -139,6 +141,24 @@ public final class OffHeapMemory
     {
         check(offset, Integer.BYTES);
         UnsafeApi.putInt(address + offset, value);
+    }
+
+    /**
+     * Loads the cache lines of many records. The loop has no stores and few instructions, so the processor overlaps
+     * as many misses as it can. An offset outside the block wraps around.
+     *
+     * @param indexes the records' offsets, in units of {@code unitLength} bytes, which is a multiple of four.
+     */
+    public void prefetch(final int[] indexes, final int count, final int unitLength)
+    {
+        final long start = address;
+        final long mask = length - 1;
+        int read = 0;
+        for (int i = 0; i < count; i++)
+        {
+            read += UnsafeApi.getInt(start + ((long)indexes[i] * unitLength & mask));
+        }
+        prefetched += read;
     }
 
     public void copyTo(final long from, final OffHeapMemory target, final long to, final int bytes)

@@ -62,6 +62,18 @@ public final class HashIndex
         return scan(slots, hash, home(slots, hash));
     }
 
+    /** Returns the reference in the slot that {@link #first} finds, or 0. */
+    public int firstReference(final long hash)
+    {
+        final long[] slots = shards[shard(hash)];
+        int slot = home(slots, hash);
+        while (((slots[slot] ^ hash) & TAG_MASK) != 0 && 0 != slots[slot])
+        {
+            slot = after(slots, slot);
+        }
+        return (int)slots[slot];
+    }
+
     /** Returns the next slot after {@code slot} that may have this hash, or {@link #MISSING}. */
     public int next(final long hash, final int slot)
     {

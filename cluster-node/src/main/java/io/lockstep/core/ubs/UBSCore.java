@@ -41,6 +41,7 @@ public final class UBSCore
     private final OffHeapMemory balances = new OffHeapMemory(64L * Balance.LENGTH);
     private final HashIndex accountById = new HashIndex(128);
     private final HashIndex balanceByOwner = new HashIndex(128);
+    private final BalanceHandleCache handles = new BalanceHandleCache();
     private final long[] netDeposits = new long[ExchangeLimits.MAX_ASSETS + 1];
     private final Account view = new Account(accounts);
     private final Balance balance = new Balance(balances);
@@ -55,6 +56,12 @@ public final class UBSCore
 
     /** Returns the index of the account, or {@link #NO_ACCOUNT}. */
     public int accountIndex(final long accountId)
+    {
+        final int likely = accountById.firstReference(Hashing64.mix(0, accountId)) - 1;
+        return NO_ACCOUNT == likely || view.at(likely).accountId() == accountId ? likely : searchAccount(accountId);
+    }
+
+    private int searchAccount(final long accountId)
     {
         final long hash = Hashing64.mix(0, accountId);
         for (int slot = accountById.first(hash); HashIndex.MISSING != slot; slot = accountById.next(hash, slot))
@@ -115,6 +122,12 @@ public final class UBSCore
     /** Returns the handle of the account's balance of an asset, or {@link #NO_BALANCE}. */
     public int balance(final int accountIndex, final int assetId)
     {
+        final int cached = handles.get(accountIndex, assetId);
+        return NO_BALANCE == cached ? searchBalance(accountIndex, assetId) : cached;
+    }
+
+    private int searchBalance(final int accountIndex, final int assetId)
+    {
         final long owner = owner(accountIndex, assetId);
         final long hash = Hashing64.mix(0, owner);
         for (int slot = balanceByOwner.first(hash); HashIndex.MISSING != slot; slot = balanceByOwner.next(hash, slot))
@@ -122,6 +135,7 @@ public final class UBSCore
             final int handle = balanceByOwner.reference(hash, slot) - 1;
             if ((ownerAndNext(handle) & OWNER_MASK) == owner)
             {
+                handles.put(accountIndex, assetId, handle);
                 return handle;
             }
         }
@@ -131,7 +145,21 @@ public final class UBSCore
     /** For prefetching: returns the likely handle of the balance, or {@link #NO_BALANCE}, without reading a record. */
     public int peekBalance(final int accountIndex, final int assetId)
     {
-        return (int)balanceByOwner.peek(Hashing64.mix(0, owner(accountIndex, assetId))) - 1;
+        final int cached = handles.get(accountIndex, assetId);
+        return NO_BALANCE != cached ? cached :
+            (int)balanceByOwner.peek(Hashing64.mix(0, owner(accountIndex, assetId))) - 1;
+    }
+
+    /** Loads the first cache line of each account. Wrong indexes are harmless. */
+    public void prefetchAccounts(final int[] accountIndexes, final int count)
+    {
+        accounts.prefetch(accountIndexes, count, Account.LENGTH);
+    }
+
+    /** Wrong handles are harmless. */
+    public void prefetchBalances(final int[] handles, final int count)
+    {
+        balances.prefetch(handles, count, Balance.LENGTH);
     }
 
     private static long owner(final int accountIndex, final int assetId)
@@ -179,6 +207,7 @@ public final class UBSCore
         balance.ownerAndNext(next << OWNER_BITS | owner);
         view.latestBalance(handle);
         balanceByOwner.add(Hashing64.mix(0, owner), handle + 1);
+        handles.onCreated(accountIndex, assetId, handle);
         return handle;
     }
 

@@ -46,6 +46,15 @@ class OffHeapRecordTest
         }
     }
 
+    /** A read this far outside the block would crash the JVM. */
+    @Test
+    void shouldStayInsideTheMemoryWhenPrefetchingWrongIndexes()
+    {
+        memory.putLong(0, 7);
+        memory.prefetch(new int[]{Integer.MIN_VALUE, -1, 0, Integer.MAX_VALUE}, 4, 1 << 30);
+        assertEquals(7, memory.getLong(0));
+    }
+
     @Test
     void shouldRefuseARecordOutsideUntilTheMemoryHasIt()
     {

@@ -1,11 +1,13 @@
 package io.lockstep.core.ubs;
 
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.InvariantViolation;
 import io.lockstep.core.types.RequestId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 
@@ -39,6 +41,16 @@ class UBSCoreTest
         {
             assertThrows(InvariantViolation.class, changes[i], "change " + i);
         }
+    }
+
+    @Test
+    void shouldTellApartAccountsWhoseHashesShareTheirUpperHalf()
+    {
+        final long step = BigInteger.valueOf(Hashing64.mix(0, 1)).modInverse(BigInteger.TWO.pow(64)).longValue();
+        assertEquals(Hashing64.mix(0, 7) >>> 32, Hashing64.mix(0, 7 - step) >>> 32);
+        assertEquals(UBSCore.NO_ACCOUNT, ubs.accountIndex(7 - step));
+        final int other = ubs.createAccount(7 - step, 0).accountIndex();
+        assertEquals(List.of(account, other), List.of(ubs.accountIndex(7), ubs.accountIndex(7 - step)));
     }
 
     @Test
