@@ -55,13 +55,18 @@ public final class BookAllocator
 
     static long offset(final int ref)
     {
-        return (long)ref << UNIT_BITS;
+        return Integer.toUnsignedLong(ref) << UNIT_BITS;
     }
 
     /** Creates a separate order flyweight, for callers that read several orders at a time. */
     public Order newView()
     {
         return new Order(memory, ubs, referenceData);
+    }
+
+    void prefetch(final int[] refs, final int count)
+    {
+        memory.prefetch(refs, count, 1 << UNIT_BITS);
     }
 
     OffHeapMemory records()

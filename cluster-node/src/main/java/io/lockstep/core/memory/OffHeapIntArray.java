@@ -13,7 +13,7 @@ public final class OffHeapIntArray
 
     private static long offset(final int index)
     {
-        return (long)index * Integer.BYTES;
+        return Integer.toUnsignedLong(index) * Integer.BYTES;
     }
 
     public void ensure(final int length)

@@ -19,8 +19,7 @@ public abstract class OffHeapRecord
     protected final OffHeapMemory memory;
     private long address;
     private long start;
-    /** Mask of the bits that are zero in every valid offset. */
-    private long outside;
+    private long blockLength;
 
     protected OffHeapRecord(final OffHeapMemory memory, final int length)
     {
@@ -34,13 +33,16 @@ public abstract class OffHeapRecord
     {
         address += newStart - start;
         start = newStart;
-        outside = -length;
+        blockLength = length;
     }
 
-    /** Moves the flyweight to the record at this byte offset. */
+    /**
+     * Moves the flyweight to the record at this byte offset. If that comes from an unsigned int, the JIT compiler
+     * reduces the bounds check to one comparison.
+     */
     protected final void moveTo(final long offset)
     {
-        if (OffHeapMemory.IS_CHECKED && (offset & outside) != 0)
+        if (OffHeapMemory.IS_CHECKED && (offset < 0 || offset >= blockLength))
         {
             memory.throwOutOfBounds(offset);
         }

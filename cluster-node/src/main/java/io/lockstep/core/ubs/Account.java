@@ -53,7 +53,7 @@ public final class Account extends OffHeapRecord
     public Account at(final int accountIndex)
     {
         this.accountIndex = accountIndex;
-        moveTo((long)accountIndex * LENGTH);
+        moveTo(Integer.toUnsignedLong(accountIndex) * LENGTH);
         return this;
     }
 

@@ -22,7 +22,7 @@ final class Balance extends OffHeapRecord
 
     Balance at(final int handle)
     {
-        moveTo((long)handle * LENGTH);
+        moveTo(Integer.toUnsignedLong(handle) * LENGTH);
         return this;
     }
 
