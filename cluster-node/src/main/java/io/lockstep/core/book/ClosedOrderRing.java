@@ -18,6 +18,8 @@ public final class ClosedOrderRing
     private final Order view;
     private final int capacity;
     private int nextExtension;
+    /** Keeps the JIT compiler from eliminating the prefetching reads. */
+    private long sum;
 
     public ClosedOrderRing(final int capacity, final UBSCore ubs, final ReferenceData referenceData)
     {
@@ -30,6 +32,18 @@ public final class ClosedOrderRing
     public Order at(final int index)
     {
         return view.at(index * ORDER_UNITS);
+    }
+
+    /** Loads the entries from an index on, and fills the array with their accounts, which are arbitrary if unused. */
+    public void prefetch(final int index, final int[] accountIndexes)
+    {
+        long read = 0;
+        for (int i = 0; i < accountIndexes.length; i++)
+        {
+            accountIndexes[i] = at(index + i).accountIndex();
+            read += view.cumLots();
+        }
+        sum += read;
     }
 
     /** Overwrites the entry at an index with a copy of an order. Returns the copy, valid until the next call. */

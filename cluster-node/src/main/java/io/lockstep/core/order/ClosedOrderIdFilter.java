@@ -21,6 +21,7 @@ final class ClosedOrderIdFilter
     private static final int GROUPS_CLEARED_PER_ID = 4;
     private static final long SPREAD = 0x9E37_79B9_7F4A_7C15L;
 
+    private final OffHeapMemory groups;
     private final Group group;
     private final int groupMask;
     private final int clearingIds;
@@ -35,7 +36,8 @@ final class ClosedOrderIdFilter
     ClosedOrderIdFilter(final int window, final int capacity)
     {
         final int groupCount = Math.max(1, capacity / (2 * CHAINS));
-        group = new Group(new OffHeapMemory((long)groupCount * Group.LENGTH).clear());
+        groups = new OffHeapMemory((long)groupCount * Group.LENGTH).clear();
+        group = new Group(groups);
         groupMask = groupCount - 1;
         clearingIds = Math.max(1, groupCount / GROUPS_CLEARED_PER_ID);
         idsPerFilter = (window + clearingIds) / (FILTERS - 1) + 1;
@@ -59,7 +61,12 @@ final class ClosedOrderIdFilter
 
     private Group group(final long spread)
     {
-        return group.at((int)(spread >>> 32) & groupMask);
+        return group.at(groupNumber(spread));
+    }
+
+    private int groupNumber(final long spread)
+    {
+        return (int)(spread >>> 32) & groupMask;
     }
 
     private static int chain(final long spread)
@@ -116,6 +123,16 @@ final class ClosedOrderIdFilter
         return group(spread(idHash)).firstFilter();
     }
 
+    /** Prefetches the cache lines that {@link #add} will change. Overwrites {@code scratch}. */
+    void prefetch(final int[] idHashes, final int count, final int[] scratch)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            scratch[i] = groupNumber(spread(idHashes[i]));
+        }
+        groups.prefetch(scratch, count, Group.LENGTH);
+    }
+
     /** One cache line: four 64-bit Bloom filters, then the head of each hash chain. */
     private static final class Group extends OffHeapRecord
     {
@@ -129,7 +146,7 @@ final class ClosedOrderIdFilter
 
         Group at(final int number)
         {
-            moveTo((long)number * LENGTH);
+            moveTo(Integer.toUnsignedLong(number) * LENGTH);
             return this;
         }
 

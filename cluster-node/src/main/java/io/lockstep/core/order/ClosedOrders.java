@@ -35,6 +35,8 @@ public final class ClosedOrders
     private final ClosedOrderIdFilter idFilter = new ClosedOrderIdFilter(WINDOW, CAPACITY);
     private final int[] unlistedIdHashes = new int[BATCH];
     private final int[] unlistedBuckets = new int[BATCH];
+    private final int[] unlistedGroups = new int[BATCH];
+    private final int[] evictedAccounts = new int[BATCH];
     private final Order kept;
     private final Order lastKept;
     private int next;
@@ -64,27 +66,28 @@ public final class ClosedOrders
         unlistedIdHashes[unlistedCount] = idHash;
         unlistedBuckets[unlistedCount++] = (int)order.orderId() & MASK;
         count(order.owner());
-        if (0 == next % BATCH)
+        if (0 == (next & BATCH - 1))
         {
             prefetch();
             listLatest();
         }
     }
 
-    /** Prefetches the index entries that {@link #listLatest} changes, and the ring entries of the next batch. */
+    /**
+     * Prefetches the index entries that {@link #listLatest} changes, the ring entries of the next batch, and the
+     * accounts whose orders it evicts.
+     */
     private void prefetch()
     {
-        long read = 0;
-        for (int i = 0; i < BATCH; i++)
-        {
-            final Order oldest = ring.at(next + i);
-            read += oldest.orderId() + oldest.cumLots();
-        }
+        ring.prefetch(next, evictedAccounts);
+        idFilter.prefetch(unlistedIdHashes, unlistedCount, unlistedGroups);
+        int read = 0;
         for (int i = 0; i < unlistedCount; i++)
         {
-            read += idFilter.peek(unlistedIdHashes[i]) + latestById[unlistedBuckets[i]];
+            read += latestById[unlistedBuckets[i]];
         }
         sum += read;
+        ubs.prefetchAccounts(evictedAccounts, BATCH);
     }
 
     /** Adds the current batch of orders to the hash chains and the Bloom filter. */
