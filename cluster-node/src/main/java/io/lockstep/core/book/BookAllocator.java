@@ -64,11 +64,6 @@ public final class BookAllocator
         return new Order(memory, ubs, referenceData);
     }
 
-    void prefetch(final int[] refs, final int count)
-    {
-        memory.prefetch(refs, count, 1 << UNIT_BITS);
-    }
-
     OffHeapMemory records()
     {
         return memory;

@@ -156,12 +156,6 @@ public final class UBSCore
         accounts.prefetch(accountIndexes, count, Account.LENGTH);
     }
 
-    /** Wrong handles are harmless. */
-    public void prefetchBalances(final int[] handles, final int count)
-    {
-        balances.prefetch(handles, count, Balance.LENGTH);
-    }
-
     private static long owner(final int accountIndex, final int assetId)
     {
         return (long)accountIndex << ASSET_BITS | assetId;
