@@ -128,7 +128,8 @@ public final class EventChain
             long lane2 = PRIME_2;
             long lane3 = 0;
             long lane4 = -PRIME_1;
-            for (; at + STRIPE_LENGTH <= lastWordAt; at += STRIPE_LENGTH)
+            // A loop that counts an int has no safepoint poll.
+            for (int stripes = (length - Long.BYTES) / STRIPE_LENGTH; stripes > 0; stripes--, at += STRIPE_LENGTH)
             {
                 lane1 = round(lane1, word(array, at));
                 lane2 = round(lane2, word(array, at + 8));
