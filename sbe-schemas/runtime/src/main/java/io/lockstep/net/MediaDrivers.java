@@ -1,15 +1,24 @@
 package io.lockstep.net;
 
 import io.aeron.CommonContext;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import org.agrona.ErrorHandler;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.DatagramChannel;
+
+import static java.net.StandardSocketOptions.SO_RCVBUF;
+
 /** The contexts of embedded media drivers. Each driver has one thread, and owns its directory. */
 public final class MediaDrivers
 {
+    private static final int WINDOWS_PER_RECEIVE_BUFFER = 4;
+
     private MediaDrivers()
     {
     }
@@ -26,7 +35,30 @@ public final class MediaDrivers
                 null == directory || directory.isEmpty() ? CommonContext.generateRandomDirName() : directory)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
+            .socketRcvbufLength(receiveBufferLength())
             .threadingMode(ThreadingMode.SHARED);
+    }
+
+    /**
+     * Aeron's default equals its flow control window. But the kernel charges a datagram more than its length, and so
+     * drops a part of a full window. This asks for more, as far as the kernel allows, because Aeron warns otherwise.
+     */
+    private static int receiveBufferLength()
+    {
+        final int configured = Configuration.socketRcvbufLength();
+        if (null != System.getProperty(Configuration.SOCKET_RCVBUF_LENGTH_PROP_NAME))
+        {
+            return configured;
+        }
+        try (DatagramChannel probe = DatagramChannel.open())
+        {
+            probe.setOption(SO_RCVBUF, WINDOWS_PER_RECEIVE_BUFFER * Configuration.INITIAL_WINDOW_LENGTH_DEFAULT);
+            return Math.max(configured, probe.getOption(SO_RCVBUF));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     /** A driver that sleeps until the group wakes it, and that survives steps of the system clock. */
