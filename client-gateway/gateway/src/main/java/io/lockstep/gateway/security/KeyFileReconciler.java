@@ -106,11 +106,12 @@ public final class KeyFileReconciler
 
     /**
      * An import does not name its file, so any key that arrived before this file's last change may have been in it.
-     * But a file that is left without trading keys was tidied, as the manual of release 0.6.0 advises.
+     * But a file that has lost several keys, and with them all trading keys, was tidied as 0.6.0's manual advises.
      */
     private List<SealedKey> mayBeDeleted(final List<SealedKey> oldestFirst)
     {
         final Deque<SealedKey> missing = new ArrayDeque<>();
+        boolean hasKeptKey = false;
         boolean hasKeptTrader = false;
         long arrivalTimeNs = Long.MAX_VALUE;
         for (int i = oldestFirst.size() - 1; i >= 0; i--)
@@ -124,6 +125,7 @@ public final class KeyFileReconciler
                 arrivalTimeNs = Math.min(arrivalTimeNs, sealed.issuedTimeNs());
                 if (file.modifiedTimeNs() > arrivalTimeNs)
                 {
+                    hasKeptKey |= null != ofFile;
                     hasKeptTrader |= null != ofFile && isCustomers(ofFile);
                     if (null == ofFile && (isRotated && hasKeptTrader || !isCreatedByApi(sealed)))
                     {
@@ -132,7 +134,7 @@ public final class KeyFileReconciler
                 }
             }
         }
-        return hasKeptTrader ? List.copyOf(missing) : List.of();
+        return hasKeptTrader || hasKeptKey && 1 == missing.size() ? List.copyOf(missing) : List.of();
     }
 
     private static boolean isCustomers(final ApiKey key)

@@ -203,6 +203,15 @@ class KeyFileUpgradeTest
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "cashier"})
+    void shouldDoubtASingleDeletedKeyAlthoughOnlyStaffIsLeft(final String name) throws IOException
+    {
+        importFile(List.of("admin", name));
+        assertEquals(List.of(name), inDoubtWith(List.of("admin")));
+        assertEquals(NONE, inDoubtWith(NONE));
+    }
+
     @Test
     void shouldNotGuessWhichFileAMergedKeyCameFrom() throws IOException
     {
