@@ -128,7 +128,7 @@ final class SliceRunner implements AutoCloseable
             System.err.println("the compilers take " + Math.round(100 * share) + " %");
             restingPasses = share <= RESTING_SHARE ? restingPasses + 1 : 0;
         }
-        report.note(name + (2 == restingPasses ? ": the compilers rested after " : ": NOT WARM after ") +
+        report.note(name + (restingPasses >= 2 ? ": the compilers rested after " : ": NOT WARM after ") +
             (System.nanoTime() - beginNs) / SECOND_NS + " s");
     }
 

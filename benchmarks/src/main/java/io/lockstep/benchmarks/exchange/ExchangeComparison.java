@@ -47,6 +47,7 @@ public final class ExchangeComparison implements Callable<Integer>
     private CommandSpec spec;
 
     private int runCount;
+    private int repeatedCount;
 
     private ExchangeComparison()
     {
@@ -88,6 +89,7 @@ public final class ExchangeComparison implements Callable<Integer>
                 }
             }
         }
+        System.out.println("runs that failed and were repeated: " + repeatedCount + "\n");
         return print(ours, theirs);
     }
 
@@ -101,6 +103,7 @@ public final class ExchangeComparison implements Callable<Integer>
         catch (final IOException ex)
         {
             System.err.println(ex.getMessage() + "repeating that once");
+            repeatedCount++;
             return scenario.measure(exchange, launcher, new Run(runCount++, seconds));
         }
     }
