@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import com.sun.net.httpserver.HttpServer;
+import io.lockstep.gateway.api.FakeCluster;
 import io.lockstep.settings.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,8 @@ import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class GenesisStarterTest
 {
@@ -64,6 +67,18 @@ class GenesisStarterTest
         restarted.poll();
 
         assertEquals(List.of("Genesis", "SetFillLimit", "SetFillLimit"), sent);
+    }
+
+    @Test
+    void shouldTakeOnlyAnExchangeWithoutAssetsAsNew()
+    {
+        try (FakeCluster cluster = new FakeCluster())
+        {
+            cluster.script.genesis();
+            assertTrue(GenesisStarter.lacksFillLimit(cluster.model));
+            cluster.script.asset(1, "BTC", 8);
+            assertFalse(GenesisStarter.lacksFillLimit(cluster.model));
+        }
     }
 
     @Test
