@@ -17,7 +17,8 @@ public final class KeysInDoubtException extends IllegalArgumentException
             sentence("It lacks the imported ", missing, "To go on serving them, set api.keys.in.doubt=keep. ") +
             sentence("It disagrees with the cluster on ", differing,
             "To go on serving them as the cluster has them, delete their lines and set api.keys.in.doubt=keep. ") +
-            "To withdraw any, set api.keys.in.doubt=reject, start, and run: lockstep admin revoke-key KEY");
+            "To reject them all, also any ADMIN key among them, set api.keys.in.doubt=reject. " +
+            "After either, start, and end each withdrawn key with: lockstep admin revoke-key KEY");
     }
 
     private static String sentence(final String opening, final List<SealedKey> keys, final String cure)
