@@ -16,8 +16,8 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
 {
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
     /**
-     * By default, an agent wakes all threads of the group after this many messages. That is fewer than fit in Aeron's
-     * receiver window, so flow control sees progress before the sender stalls.
+     * By default, an agent wakes all threads of the group after this many messages. Unless they are batches, that is
+     * fewer than fit in Aeron's receiver window, so flow control sees progress before the sender stalls.
      */
     private static final int BROADCAST_WORK_COUNT = 64;
 

@@ -18,12 +18,18 @@ final class DriverIdleStrategy implements IdleStrategy
      * so a back-pressured publisher is woken before the driver runs out of data to send.
      */
     private static final int BROADCAST_BYTES = 16 * 1024;
+    /**
+     * This many sleeps after a broadcast are short. A few batches fill a flow control window, and their consumer does
+     * not wake the driver for so few messages. The sender would then wait for a status message until the sleep ends.
+     */
+    private static final int SHORT_SLEEPS = 16;
 
     private final WakeupGroup group;
     private final Runnable wakeBorrower;
     private DriverMonitor monitor;
     private long pollingDeadlineNs;
     private int bytes;
+    private int shortSleepsLeft;
 
     DriverIdleStrategy(final WakeupGroup group)
     {
@@ -90,7 +96,9 @@ final class DriverIdleStrategy implements IdleStrategy
     void sleep(final long timeoutNs)
     {
         final boolean mustRetry = timeoutNs > 0 && monitor.takeShortSend();
-        final long limitNs = mustRetry || group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs();
+        final boolean isAfterBurst = timeoutNs > 0 && shortSleepsLeft > 0;
+        shortSleepsLeft -= isAfterBurst ? 1 : 0;
+        final long limitNs = mustRetry || isAfterBurst || group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs();
         group.driver().sleep(Math.min(Math.min(timeoutNs, limitNs), group.coalescer().untilResumeNs()));
     }
 
@@ -100,6 +108,7 @@ final class DriverIdleStrategy implements IdleStrategy
         if (bytes >= BROADCAST_BYTES || group.isPolling())
         {
             bytes = 0;
+            shortSleepsLeft = SHORT_SLEEPS;
             group.wakeAgents(null);
         }
         group.coalescer().onWork();
