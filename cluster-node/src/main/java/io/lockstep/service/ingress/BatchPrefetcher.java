@@ -15,7 +15,8 @@ import static io.lockstep.core.CommandPrefetcher.MAX_COMMANDS;
 
 /**
  * Reads what the next commands of a batch will need: their verdicts' buckets, accounts and balances. The reads are
- * independent, so their cache misses overlap. No state or event depends on them. Allocates nothing.
+ * independent, so their cache misses overlap. No state or event depends on the values read, but deduplication reuses
+ * each {@link #blockHash}. Allocates nothing.
  */
 final class BatchPrefetcher
 {
