@@ -25,7 +25,7 @@ import java.util.List;
 public class Egress
 {
     private static final int MAX_ATTEMPTS = 3;
-    /** The sessions share a few buffers, which stay in the cache. One session more sends the batches early. */
+    /** The sessions share a few buffers, which stay in the cache. When all are in use, they are flushed early. */
     private static final int MAX_GATHERING = 8;
 
     private final List<ConnectedSession> behind = new ArrayList<>();
