@@ -7,7 +7,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.security.SecureRandom;
-import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 
 /** Finds free loopback ports. Another process may still take a port after the check. Thread-safe. */
 public final class Ports
@@ -24,23 +25,26 @@ public final class Ports
     }
 
     /**
-     * Picks a random layout whose ports are all free for TCP and UDP.
+     * Picks a random layout whose ports are all free for TCP and UDP, including those of FIX and of further gateways.
      *
      * @throws CommandFailure if none is found.
      */
     public static PortLayout pickFree()
     {
-        final SecureRandom random = new SecureRandom();
+        return pickFree(new SecureRandom());
+    }
+
+    static PortLayout pickFree(final Random random)
+    {
         for (int i = 0; i < MAX_ATTEMPTS; i++)
         {
             final int first = LOWEST + random.nextInt((HIGHEST - LOWEST) / STRIDE) * STRIDE;
-            final PortLayout layout = PortLayout.from(first);
-            if (layout.byProcess().values().stream().flatMap(List::stream).allMatch(Ports::isFree))
+            if (IntStream.range(first, first + STRIDE).allMatch(Ports::isFree))
             {
-                return layout;
+                return PortLayout.from(first);
             }
         }
-        throw new CommandFailure("no " + PortLayout.SPAN +
+        throw new CommandFailure("no " + STRIDE +
             " consecutive free ports between " + LOWEST + " and " + HIGHEST +
             "; choose a range with --ports-from");
     }

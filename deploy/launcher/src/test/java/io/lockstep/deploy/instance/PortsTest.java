@@ -2,6 +2,7 @@ package io.lockstep.deploy.instance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.net.ServerSocket;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Properties;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +58,20 @@ class PortsTest
             assertTrue(seen.add(port), "twice: " + port);
             assertTrue(Ports.isFree(port), "taken: " + port);
             assertTrue(port >= layout.gateway() && port < layout.gateway() + PortLayout.SPAN, "outside: " + port);
+        }
+    }
+
+    @Test
+    void shouldNotPickALayoutWithATakenPortOfFixOrOfAFurtherGateway() throws IOException
+    {
+        final long seed = Long.getLong("lockstep.seed", 1);
+        final PortLayout first = Ports.pickFree(new Random(seed));
+        for (final int port : List.of(first.gateway(2), first.fixMarketData(PortLayout.MAX_GATEWAYS)))
+        {
+            try (ServerSocket other = new ServerSocket(port, 1, LOOPBACK))
+            {
+                assertNotEquals(first, Ports.pickFree(new Random(seed)), "seed " + seed + ", taken: " + other);
+            }
         }
     }
 

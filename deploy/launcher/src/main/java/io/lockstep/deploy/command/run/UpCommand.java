@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -200,7 +201,7 @@ public final class UpCommand extends InstanceCommand
     {
         final boolean isNew = !instance.exists();
         final boolean hasNewPorts =
-            isNew || ports.given() || ports.free() && (exchange.lacksPorts() || lacksFixPorts(instance, exchange));
+            isNew || ports.given() || ports.free() && (exchange.lacksPorts() || lacksAddedPorts(instance, exchange));
         if (!hasNewPorts && null == profile && null == isLowLatency && !hasMarket())
         {
             return null;
@@ -214,10 +215,33 @@ public final class UpCommand extends InstanceCommand
             settings.withMarket(null == marketSeed ? kept.marketSeed().orElse(DEFAULT_SEED) : marketSeed);
     }
 
-    private boolean lacksFixPorts(final Instance instance, final LocalExchange exchange)
+    /** Whether a port is taken that the instance needs only once this command's options are applied. */
+    private boolean lacksAddedPorts(final Instance instance, final LocalExchange exchange)
     {
-        return Boolean.TRUE.equals(hasFix) && exchange.runningNames().isEmpty() &&
-            !instance.settings().ports().fix(1).stream().allMatch(Ports::isFree);
+        final PortLayout layout = instance.settings().ports();
+        final List<Integer> needed = new ArrayList<>();
+        final int gatewayCount = null == gateways ? instance.gatewayNames().size() : gateways;
+        for (int number = 1; number <= gatewayCount; number++)
+        {
+            needed.add(layout.gateway(number));
+            if (null == hasFix ? instance.hasFix() : hasFix)
+            {
+                needed.addAll(layout.fix(number));
+            }
+        }
+        if (Boolean.TRUE.equals(hasFeed))
+        {
+            Instance.FEEDS.forEach((feed) -> needed.addAll(layout.byProcess().get(feed)));
+        }
+        if (Boolean.TRUE.equals(hasStandby))
+        {
+            needed.addAll(layout.byProcess().get(Instance.STANDBY));
+        }
+        if (hasMarket())
+        {
+            needed.add(layout.market());
+        }
+        return exchange.runningNames().isEmpty() && !needed.stream().allMatch(Ports::isFree);
     }
 
     private boolean hasMarket()

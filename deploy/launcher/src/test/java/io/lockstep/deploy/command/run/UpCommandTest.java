@@ -4,6 +4,9 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 import java.io.IOException;
@@ -16,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -86,14 +91,32 @@ class UpCommandTest
         assertEquals(false, instance.hasFix());
     }
 
-    @Test
-    void shouldTakeFreePortsWhenAFixPortIsTaken() throws IOException
+    static Stream<Arguments> addedPorts()
+    {
+        return Stream.of(
+            added("--fix", (ports) -> ports.fixDropCopy(1)),
+            added("--fix --gateways=2", (ports) -> ports.fixOrderEntry(2)),
+            added("--gateways=3", (ports) -> ports.gateway(3)),
+            added("--feed", (ports) -> ports.feedHttp(1)),
+            added("--standby", PortLayout::standbyHttp),
+            added("--market", PortLayout::market));
+    }
+
+    private static Arguments added(final String options, final ToIntFunction<PortLayout> port)
+    {
+        return Arguments.of(options, port);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("addedPorts")
+    void shouldTakeFreePortsWhenThePortOfAnAddedPartIsTaken(
+        final String options, final ToIntFunction<PortLayout> port) throws IOException
     {
         final PortLayout first = up("--free-ports");
-        try (ServerSocket other = new ServerSocket(first.fixDropCopy(1), 1, InetAddress.getLoopbackAddress()))
+        try (ServerSocket other = new ServerSocket(port.applyAsInt(first), 1, InetAddress.getLoopbackAddress()))
         {
-            assertEquals(first, up("--free-ports"), "FIX is off");
-            assertNotEquals(first, up("--free-ports", "--fix"), "taken: " + other);
+            assertEquals(first, up("--free-ports"), "the part is off");
+            assertNotEquals(first, up(("--free-ports " + options).split(" ")), "taken: " + other);
         }
     }
 
