@@ -93,8 +93,7 @@ public final class KeyFileReconciler
     {
         final List<SealedKey> records = replica.sealedKeys().oldestFirst();
         final List<SealedKey> missing = DoubtPolicy.KEEP == policy ? List.of() : mayBeDeleted(records);
-        final List<SealedKey> differing = records.stream().filter((key) -> null != file.find(key.digest()))
-            .filter((key) -> Action.REJECT == decide(key.digest(), file.find(key.digest()), key).action()).toList();
+        final List<SealedKey> differing = records.stream().filter(this::conflictsWithFile).toList();
         if (DoubtPolicy.REJECT != policy && !(missing.isEmpty() && differing.isEmpty()))
         {
             throw new KeysInDoubtException(missing, differing);
@@ -104,15 +103,23 @@ public final class KeyFileReconciler
             .filter((key) -> null == file.find(key.digest()) && null == journal.history(key.digest())).count();
     }
 
+    /** Fewer permissions are applied first, which must not hide a conflict over anything else. */
+    private boolean conflictsWithFile(final SealedKey sealed)
+    {
+        final ApiKey ofFile = file.find(sealed.digest());
+        final ApiKey ofCluster = null == ofFile || sealed.isRevoked() ? null : sealer.open(sealed);
+        return null != ofCluster &&
+            Action.REJECT == merge(ofFile, ofCluster.limitedTo(ofFile.permissions()), sealed).action();
+    }
+
     /**
      * An import does not name its file, so any key that arrived before this file's last change may have been in it.
-     * But a file that has lost several keys, and with them all trading keys, was tidied as 0.6.0's manual advises.
+     * But a file that has lost all of them was tidied as 0.6.0's manual advises.
      */
     private List<SealedKey> mayBeDeleted(final List<SealedKey> oldestFirst)
     {
         final Deque<SealedKey> missing = new ArrayDeque<>();
         boolean hasKeptKey = false;
-        boolean hasKeptTrader = false;
         long arrivalTimeNs = Long.MAX_VALUE;
         for (int i = oldestFirst.size() - 1; i >= 0; i--)
         {
@@ -126,21 +133,14 @@ public final class KeyFileReconciler
                 if (file.modifiedTimeNs() > arrivalTimeNs)
                 {
                     hasKeptKey |= null != ofFile;
-                    hasKeptTrader |= null != ofFile && isCustomers(ofFile);
-                    if (null == ofFile && (isRotated && hasKeptTrader || !isCreatedByApi(sealed)))
+                    if (null == ofFile && (isRotated && hasKeptKey || !isCreatedByApi(sealed)))
                     {
                         missing.addFirst(sealed);
                     }
                 }
             }
         }
-        return hasKeptTrader || hasKeptKey && 1 == missing.size() ? List.copyOf(missing) : List.of();
-    }
-
-    private static boolean isCustomers(final ApiKey key)
-    {
-        return ApiKey.NO_ACCOUNT != key.accountId() &&
-            !key.permits(Permission.ADMIN) && !key.permits(Permission.CASHIER);
+        return hasKeptKey ? List.copyOf(missing) : List.of();
     }
 
     private void doubtIfFileWasLost()

@@ -17,7 +17,8 @@ public final class KeysInDoubtException extends IllegalArgumentException
             sentence("It lacks the imported ", missing, "To go on serving them, set api.keys.in.doubt=keep. ") +
             sentence("It disagrees with the cluster on ", differing,
             "To go on serving them as the cluster has them, delete their lines and set api.keys.in.doubt=keep. ") +
-            "To reject them all, also any ADMIN key among them, set api.keys.in.doubt=reject. " +
+            "To reject them at this gateway, also any ADMIN key among them, set api.keys.in.doubt=reject. " +
+            "With up, the setting goes into settings/gateway.properties of the instance. " +
             "After either, start, and end each withdrawn key with: lockstep admin revoke-key KEY");
     }
 

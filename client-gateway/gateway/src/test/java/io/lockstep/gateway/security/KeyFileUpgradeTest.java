@@ -5,7 +5,7 @@ import io.lockstep.gateway.model.keys.SealedKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -157,9 +157,6 @@ class KeyFileUpgradeTest
 
         assertEquals(NONE, inDoubtWith(null));
         assertEquals(NONE, inDoubtWith(NONE));
-        assertEquals(NONE, inDoubtWith(List.of("admin")));
-        assertEquals(NONE, inDoubtWith(List.of("admin", "cashier", "support")));
-        assertEquals(List.of(20L, 0L), logged);
         assertEquals(NONE, inDoubtWith(traders("new", 3)));
         assertEquals(List.of(23L, 0L), logged);
     }
@@ -203,13 +200,16 @@ class KeyFileUpgradeTest
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"a", "cashier"})
-    void shouldDoubtASingleDeletedKeyAlthoughOnlyStaffIsLeft(final String name) throws IOException
+    @Test
+    void shouldDoubtEveryChoiceOfDeletedKeysButAll() throws IOException
     {
-        importFile(List.of("admin", name));
-        assertEquals(List.of(name), inDoubtWith(List.of("admin")));
-        assertEquals(NONE, inDoubtWith(NONE));
+        final List<String> file = importFile(List.of("admin", "cashier", "support", "a", "b"));
+        for (int choice = 0; choice < (1 << file.size()) - 1; choice++)
+        {
+            final int bits = choice;
+            final List<String> deleted = file.stream().filter((name) -> 0 != (bits & 1 << file.indexOf(name))).toList();
+            assertEquals(deleted, inDoubtWith(without(file, deleted)));
+        }
     }
 
     @Test
@@ -225,11 +225,13 @@ class KeyFileUpgradeTest
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STOP", "KEEP"})
-    void shouldNotStartWithAKeyThatDiffersFromTheClusters(final DoubtPolicy policy) throws IOException
+    @CsvSource({"STOP, 'READ,TRADE'", "KEEP, 'READ,TRADE'", "STOP, TRADE", "KEEP, TRADE"})
+    void shouldNotStartWithAKeyThatDiffersFromTheClusters(final DoubtPolicy policy, final String permissions)
+        throws IOException
     {
         final Path path = directory.resolve("keys");
-        TestReplica.write(path, linesOf(importFile(List.of("a", "b"))).replace("b.secret=s", "b.secret=t"));
+        TestReplica.write(path, linesOf(importFile(List.of("a", "b"))).replace("b.secret=s", "b.secret=t")
+            .replace("b.permissions=READ,TRADE", "b.permissions=" + permissions));
 
         final String message = assertThrows(KeysInDoubtException.class, () -> start(path, policy)).getMessage();
         assertTrue(message.contains("disagrees with the cluster on key:" + KeyDigest.of("b").hex() + " (account 7). "));

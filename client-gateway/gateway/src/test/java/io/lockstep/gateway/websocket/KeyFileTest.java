@@ -146,7 +146,7 @@ class KeyFileTest
     {
         startAtLevel7(FILE, 5);
         Files.delete(directory.resolve("first.journal"));
-        restartFirst(ADMIN_LINES);
+        restartFirst("");
         assertEquals(List.of(0, 0, 0, 0), tradeCodes(first, ALICE, BOB, CAROL, DAVE));
     }
 
