@@ -14,28 +14,24 @@ final class FillLimits
     static final int EXCHANGE_WIDE = 0;
 
     private static final int UNLIMITED = 0;
-    private static final int INHERITED = -1;
+    /** For the exchange-wide limit this is unlimited too, but shows that no operator has chosen so. */
+    private static final int UNSET = -1;
 
     private final int[] limits = new int[ExchangeLimits.MAX_INSTRUMENTS + 1];
 
     FillLimits()
     {
-        Arrays.setAll(limits, FillLimits::initial);
-    }
-
-    private static int initial(final int instrumentId)
-    {
-        return EXCHANGE_WIDE == instrumentId ? UNLIMITED : INHERITED;
+        Arrays.fill(limits, UNSET);
     }
 
     static boolean isValid(final int instrumentId, final int maxFills)
     {
-        return maxFills >= initial(instrumentId);
+        return maxFills >= (EXCHANGE_WIDE == instrumentId ? UNLIMITED : UNSET);
     }
 
     boolean isSet(final int instrumentId)
     {
-        return limits[instrumentId] != initial(instrumentId);
+        return UNSET != limits[instrumentId];
     }
 
     /** Returns the value that was set: 0 is unlimited, and -1 selects the exchange-wide limit. */
@@ -52,7 +48,7 @@ final class FillLimits
     /** Returns the limit that applies in an instrument; Long.MAX_VALUE if there is none. */
     long inForce(final int instrumentId)
     {
-        final int limit = limits[INHERITED == limits[instrumentId] ? EXCHANGE_WIDE : instrumentId];
-        return UNLIMITED == limit ? Long.MAX_VALUE : limit;
+        final int limit = limits[UNSET == limits[instrumentId] ? EXCHANGE_WIDE : instrumentId];
+        return limit <= UNLIMITED ? Long.MAX_VALUE : limit;
     }
 }

@@ -367,7 +367,7 @@ public final class StateAudit implements StateVisitor
     @Override
     public void onFillLimit(final int instrumentId, final int maxFills)
     {
-        assertTrue(maxFills >= (0 == instrumentId ? 1 : 0), "a limit on fills is set");
+        assertTrue(maxFills >= 0, "a limit on fills is set");
     }
 
     @Override

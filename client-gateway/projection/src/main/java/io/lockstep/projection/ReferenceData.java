@@ -112,9 +112,7 @@ public final class ReferenceData
     /** Sets an instrument's limit on the fills of one order, or with id 0 the exchange-wide one. */
     public ReferenceData withMaxFills(final int instrumentId, final int maxFills)
     {
-        // A snapshot has no record for this case, and must lead to an equal model.
-        final boolean isUnset = 0 == instrumentId && FillLimit.UNLIMITED == maxFills;
-        return with(instrumentId, orderLimits(instrumentId).withMaxFills(isUnset ? FillLimit.EXCHANGE_WIDE : maxFills));
+        return with(instrumentId, orderLimits(instrumentId).withMaxFills(maxFills));
     }
 
     /** Returns the limit on the fills of one order that applies in an instrument; 0 is unlimited. */

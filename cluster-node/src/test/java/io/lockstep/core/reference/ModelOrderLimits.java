@@ -54,12 +54,12 @@ final class ModelOrderLimits
 
     Answer setFillLimit(final int instrumentId, final int wanted)
     {
-        final int unset = 0 == instrumentId ? 0 : -1;
+        final int unset = -1;
         if (0 != instrumentId)
         {
             catalog.instrument(instrumentId);
         }
-        Refused.when(wanted < 0 && wanted != unset, RejectCode.INVALID_REFERENCE_DATA);
+        Refused.when(wanted < 0 && (0 == instrumentId || wanted != unset), RejectCode.INVALID_REFERENCE_DATA);
         if (wanted == catalog.fillLimits.getOrDefault(instrumentId, unset))
         {
             return Answer.duplicate();

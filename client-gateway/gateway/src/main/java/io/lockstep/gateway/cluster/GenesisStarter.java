@@ -97,7 +97,8 @@ public final class GenesisStarter
     /** Whether a set-up has come no further than its genesis, whose reply or sender may have been lost. */
     public static boolean lacksFillLimit(final ReadModel model)
     {
-        return model.referenceData().assets().isEmpty() && FillLimit.UNLIMITED == model.referenceData().maxFills(0);
+        return model.referenceData().assets().isEmpty() &&
+            FillLimit.EXCHANGE_WIDE == model.referenceData().orderLimits(0).maxFills();
     }
 
     private void limitFills()
