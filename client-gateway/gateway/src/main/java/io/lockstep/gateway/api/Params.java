@@ -339,15 +339,18 @@ public final class Params
 
     private static long parseLong(final String name, final String text, final long min, final long max)
     {
-        if (!DIGITS.matcher(text).matches())
+        final boolean isNegative = min < 0 && text.startsWith("-");
+        final String digits = isNegative ? text.substring(1) : text;
+        if (!DIGITS.matcher(digits).matches())
         {
             throw ApiErrors.illegal(name, DIGITS.pattern());
         }
-        final long value = Decimals.parse(text, 0);
-        if (Decimals.TOO_LARGE == value || value < min || value > max)
+        final long magnitude = Decimals.parse(digits, 0);
+        final long value = isNegative ? -magnitude : magnitude;
+        if (Decimals.TOO_LARGE == magnitude || value < min || value > max)
         {
             final String rule = "must be " + min + " to " + max + ", not " + text;
-            throw Decimals.TOO_LARGE == value ? ApiErrors.overflow(name, rule) : ApiErrors.invalid(name, rule);
+            throw Decimals.TOO_LARGE == magnitude ? ApiErrors.overflow(name, rule) : ApiErrors.invalid(name, rule);
         }
         return value;
     }

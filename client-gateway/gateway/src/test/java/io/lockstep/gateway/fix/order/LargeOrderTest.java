@@ -2,6 +2,8 @@ package io.lockstep.gateway.fix.order;
 
 import io.lockstep.gateway.fix.FixClient;
 import io.lockstep.gateway.fix.FixExchange;
+import io.lockstep.gateway.websocket.KeyGateway;
+import io.lockstep.testing.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +58,12 @@ class LargeOrderTest
             {
                 assertCutShort(client, "11=b", "25056=5");
             }
+
+            exchange.admin("fill-limit", "symbol=BTCUSDT&maxFills=-1");
+            assertContains(exchange.get("/api/v3/exchangeInfo"), "\"maxFills\":40");
+            assertContains(exchange.signed(ADMIN, "POST", "/api/v1/admin/fill-limit", "symbol=BTCUSDT&maxFills=-2")
+                .body(), "must be -1 to 2147483647, not -2");
+            assertEquals(400, exchange.signed(ADMIN, "POST", "/api/v1/admin/fill-limit", "maxFills=-1").statusCode());
         }
     }
 
@@ -71,6 +79,25 @@ class LargeOrderTest
             }
             final String taken = exchange.ok(BOB, "POST", PATH, "symbol=BTCUSDT&type=MARKET&side=BUY&quantity=1100");
             assertEquals(1_100, taken.split("\"tradeId\"").length - 1);
+        }
+    }
+
+    @Test
+    void shouldKeepALiftedLimitThroughARepeatedGenesis(@TempDir final Path directory)
+    {
+        try (TestCluster cluster = TestCluster.launch(1);
+            KeyGateway gateway = new KeyGateway(cluster, directory.resolve("api.keys"), ADMIN.lines(), Map.of()))
+        {
+            gateway.awaitReady();
+            // A limit that is in force already is a duplicate.
+            for (final String step : List.of("genesis chainId=42 false", "fill-limit maxFills=500 true",
+                "fill-limit maxFills=0 false", "genesis chainId=42 true", "fill-limit maxFills=0 true"))
+            {
+                final String[] words = step.split(" ");
+                final String body =
+                    gateway.signed("POST", "/api/v1/admin/" + words[0], words[1], ADMIN.forHttp()).body();
+                assertTrue(body.contains("\"duplicate\":" + words[2]), step + ": " + body);
+            }
         }
     }
 
