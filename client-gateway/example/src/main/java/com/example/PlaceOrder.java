@@ -10,7 +10,6 @@ import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.Side;
 
 import java.nio.file.Path;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Buys 0.01 BTC for account 1001 at 50,000 USDT or less, and ends when the order is filled.
@@ -38,20 +37,12 @@ public final class PlaceOrder implements ExchangeListener
 
             while (client.newOrder(order) < 0)
             {
-                poll(client);       // nothing was sent: back pressure, or no leader just now
+                client.idle(client.poll());   // nothing was sent: back pressure, or no leader just now
             }
             while (!listener.isDone)
             {
-                poll(client);
+                client.idle(client.poll());
             }
-        }
-    }
-
-    private static void poll(final ExchangeClient client)
-    {
-        if (0 == client.poll())
-        {
-            LockSupport.parkNanos(50_000);
         }
     }
 
