@@ -270,7 +270,7 @@ public final class ClusterBench implements Callable<Integer>
             report.plotted().forEach((side, latencies) -> plot.add(side.name().toLowerCase(Locale.ROOT), latencies));
             plot.write(plotFile);
         }
-        return 0 == report.lost() && report.regressions().isEmpty() ? 0 : 1;
+        return 0 == report.lost() && !report.isCold() && report.regressions().isEmpty() ? 0 : 1;
     }
 
     /**

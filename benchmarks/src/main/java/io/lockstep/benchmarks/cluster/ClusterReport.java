@@ -32,6 +32,7 @@ final class ClusterReport
     private final boolean areSlicesPaired;
     private int round;
     private long lost;
+    private boolean isCold;
 
     private record Cell(BenchSide side, BenchCase slice, BenchFigure figure)
     {
@@ -102,6 +103,17 @@ final class ClusterReport
     long lost()
     {
         return lost;
+    }
+
+    void markCold()
+    {
+        isCold = true;
+    }
+
+    /** Whether a cluster was measured while its compilers were still busy. */
+    boolean isCold()
+    {
+        return isCold;
     }
 
     /** The latencies of all slices at 10,000 orders/s. */

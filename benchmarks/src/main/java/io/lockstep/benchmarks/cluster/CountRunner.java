@@ -156,11 +156,17 @@ final class CountRunner
         out.println();
     }
 
+    private static boolean isCold(final CountResult result)
+    {
+        return result.values(CountFigure.OPTIMISED_PERCENT).min() < MIN_OPTIMISED_PERCENT;
+    }
+
     /** @param other the baseline's result; null for none. */
     private static List<String> faultsOf(final CountCase counted, final CountResult result, final CountResult other)
     {
         final List<String> faults = new ArrayList<>();
-        if (result.values(CountFigure.OPTIMISED_PERCENT).min() < MIN_OPTIMISED_PERCENT)
+        // A cold baseline would hide a loss.
+        if (isCold(result) || null != other && isCold(other))
         {
             faults.add("not warm: " + counted + ": under " + MIN_OPTIMISED_PERCENT + " % of the instructions are " +
                 "in C2's code; see --methods");

@@ -130,6 +130,11 @@ final class SliceRunner implements AutoCloseable
         }
         report.note(name + (restingPasses >= 2 ? ": the compilers rested after " : ": NOT WARM after ") +
             (System.nanoTime() - beginNs) / SECOND_NS + " s");
+        // A warm-up of a fixed length is the user's choice.
+        if (restingPasses < 2 && minWarmUpS < maxWarmUpS)
+        {
+            report.markCold();
+        }
     }
 
     /**

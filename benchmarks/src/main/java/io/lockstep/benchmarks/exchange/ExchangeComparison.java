@@ -118,7 +118,7 @@ public final class ExchangeComparison implements Callable<Integer>
             final RoundValues theirs = values(theirRounds, figure);
             System.out.println("| " + figure.name() + " | " + ours.withInterval() + " | " + theirs.withInterval() +
                 " | " + theirs.ratioOf(ours).withInterval() + " |");
-            if (Bound.ABOVE == figure.bound() && ours.isClearlyAbove(theirs) ||
+            if (Bound.ABOVE == figure.bound() && ours.median() > figure.tolerated() && ours.isClearlyAbove(theirs) ||
                 Bound.BELOW == figure.bound() && theirs.isClearlyAbove(ours))
             {
                 worse.add(figure.name());

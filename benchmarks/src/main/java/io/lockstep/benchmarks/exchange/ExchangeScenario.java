@@ -24,7 +24,7 @@ enum ExchangeScenario
             return Map.of(
                 new Figure(name + "report p50, µs", Bound.ABOVE), value(lines, "ack_p50_us"),
                 new Figure(name + "report p99, µs", Bound.ABOVE), value(lines, "ack_p99_us"),
-                new Figure(name + "rows p99, ms", Bound.NONE), value(lines, "row_p99_ms"));
+                new Figure(name + "rows p99, ms", Bound.ABOVE, TOLERATED_ROW_AGE_MS), value(lines, "row_p99_ms"));
         }
     },
 
@@ -62,6 +62,8 @@ enum ExchangeScenario
         }
     };
 
+    /** The age of rows may be traded for the latency of reports, up to here. */
+    private static final double TOLERATED_ROW_AGE_MS = 2_000;
     private static final long FIRST_ACCOUNT_ID = 400_001;
     private static final long ACCOUNTS_PER_RUN = 10;
 
@@ -74,8 +76,13 @@ enum ExchangeScenario
         NONE, ABOVE, BELOW
     }
 
-    record Figure(String name, Bound bound)
+    /** @param tolerated a figure whose median is at most this is never above its bound. */
+    record Figure(String name, Bound bound, double tolerated)
     {
+        Figure(final String name, final Bound bound)
+        {
+            this(name, bound, 0);
+        }
     }
 
     /** @param number differs for each run. */

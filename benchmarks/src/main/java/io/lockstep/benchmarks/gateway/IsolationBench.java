@@ -31,8 +31,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
     name = "bench isolation",
     sortOptions = false,
     description = {
-        "Measure one user's order latency in interleaved rounds: alone, during a flood of bad requests, and during " +
-        "that flood plus orders with very many fills whose owner reads the account stream."},
+        "Measure one user's order latency in interleaved rounds: alone, beside orders with very many fills whose " +
+        "owner reads the account stream, during a flood of bad requests, and beside both."},
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:all requests were answered", "1:the run is void or failed", "2:usage error"})
 public final class IsolationBench implements Callable<Integer>
@@ -41,6 +41,7 @@ public final class IsolationBench implements Callable<Integer>
         "--transport", "http", "--rate", "250", "--duration", "10", "--warm-up", "0", "--accounts", "2");
     private static final int WARM_UP_S = 15;
     private static final int MAX_FILLS = 1_000_000;
+    private static final int NO_SWEEPS = -1;
     private static final double MILLI_NS = 1_000_000;
 
     @Mixin
@@ -71,16 +72,18 @@ public final class IsolationBench implements Callable<Integer>
         private final Histogram answers = new Histogram(3);
         private final String name;
         private final boolean hasBadRequests;
+        private final int taker;
         private final boolean hasSweeps;
         private long rejected;
         private long badRequests;
         private long sweeps;
 
-        private Scenario(final String name, final boolean hasBadRequests, final boolean hasSweeps)
+        private Scenario(final String name, final boolean hasBadRequests, final int taker)
         {
             this.name = name;
             this.hasBadRequests = hasBadRequests;
-            this.hasSweeps = hasSweeps;
+            this.taker = taker;
+            this.hasSweeps = NO_SWEEPS != taker;
         }
     }
 
@@ -105,8 +108,8 @@ public final class IsolationBench implements Callable<Integer>
                 "--fills: must be a multiple of 100 from 100 to " + MAX_FILLS + ", not " + fills);
         }
         final List<Scenario> scenarios = List.of(
-            new Scenario("nothing", false, false), new Scenario("bad requests", true, false),
-            new Scenario("bad requests and large orders", true, true));
+            new Scenario("nothing", false, NO_SWEEPS), new Scenario("large orders", false, 1),
+            new Scenario("bad requests", true, NO_SWEEPS), new Scenario("bad requests and large orders", true, 2));
         try (LoadSession session = new LoadSession(options, System.err);
             SweepFlood sweeps = new SweepFlood(options, fills, maxFills))
         {
@@ -114,7 +117,7 @@ public final class IsolationBench implements Callable<Integer>
             // Warm up with all floods, so that the JIT has compiled every path before the measurement.
             final long durationS = options.durationS;
             options.durationS = Math.min(durationS, WARM_UP_S);
-            measure(new Scenario("warm-up", true, true), session, sweeps);
+            measure(new Scenario("warm-up", true, 0), session, sweeps);
             options.durationS = durationS;
             sweeps.endWarmUp();
             faults.clear();
@@ -127,7 +130,7 @@ public final class IsolationBench implements Callable<Integer>
                 }
             }
             print(scenarios, sweeps);
-            if (0 == scenarios.get(2).sweeps)
+            if (scenarios.stream().anyMatch((scenario) -> scenario.hasSweeps && 0 == scenario.sweeps))
             {
                 faults.add("no large order was placed");
             }
@@ -148,6 +151,7 @@ public final class IsolationBench implements Callable<Integer>
         Future<Long> sweeping = CompletableFuture.completedFuture(0L);
         if (scenario.hasSweeps)
         {
+            sweeps.useTaker(scenario.taker);
             sweeps.fillBook(isRunning::get);
             sweeping = threads.submit(() -> sweeps.run(isRunning::get));
         }

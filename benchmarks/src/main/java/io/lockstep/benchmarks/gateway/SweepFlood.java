@@ -45,7 +45,7 @@ final class SweepFlood implements AutoCloseable
     private int resting;
 
     /**
-     * Uses the four account ids that follow those of the main load. Every second of these accounts is funded as a
+     * Uses the six account ids that follow those of the main load. Every second of these accounts is funded as a
      * buyer.
      *
      * @param fills of a sweep, unless the market allows fewer.
@@ -56,7 +56,7 @@ final class SweepFlood implements AutoCloseable
         url = options.gatewayUrl;
         final ApiKey admin = ApiKey.read(options.adminKeyFile);
         accounts = new GatewaySetup(
-            url, admin, ApiKey.read(options.cashierKeyFile), null, options.firstAccountId + options.accounts, 4);
+            url, admin, ApiKey.read(options.cashierKeyFile), null, options.firstAccountId + options.accounts, 6);
         accounts.create();
         accounts.createInstrument(INSTRUMENT_ID, SYMBOL);
         if (null != maxFills)
@@ -72,13 +72,16 @@ final class SweepFlood implements AutoCloseable
         icebergs = Math.min(fills, limit) / ICEBERG_PARTS;
         accounts.fund("sweep" + System.currentTimeMillis(), FUNDED_ORDERS);
         maker = accounts.keys().get(0);
-        taker = accounts.keys().get(1);
     }
 
-    /** Switches to another taker account, whose fill rate limit the warm-up has not used up. */
+    /** Switches to taker 0, 1 or 2. Each scenario needs its own, whose fill rate limit no other has used up. */
+    void useTaker(final int index)
+    {
+        taker = accounts.keys().get(2 * index + 1);
+    }
+
     void endWarmUp()
     {
-        taker = accounts.keys().get(3);
         reports.reset();
     }
 

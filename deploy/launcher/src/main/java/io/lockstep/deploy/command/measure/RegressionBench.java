@@ -49,18 +49,20 @@ final class RegressionBench implements Callable<Integer>
     private static final int MIN_ROUNDS = 5;
     /** A round of the core takes a second, so it can have many, and it needs them to show a loss of 10 %. */
     private static final int CORE_ROUNDS_PER_ROUND = 5;
+    /** The rates of five rounds spread too far to show a loss of 10 %. */
+    private static final int GATEWAY_ROUNDS_PER_ROUND = 2;
     private static final int CLUSTER_SECONDS_PER_ROUND = 2;
 
     @Parameters(paramLabel = "DIR", description = "The other checkout, built with mvn -DskipTests package.")
     private Path baseline;
 
     @Option(names = "--part", paramLabel = "PART", split = ",", defaultValue = "counts,core,cluster",
-        description = "Parts to run; each takes 2 to 6 minutes (default: ${DEFAULT-VALUE}).")
+        description = "Parts to run; each takes 2 to 8 minutes (default: ${DEFAULT-VALUE}).")
     private List<Part> parts;
 
     @Option(names = "--rounds", defaultValue = "5", paramLabel = "N",
-        description = "Rounds of each timed benchmark, at least 5. For each the core runs five times, and the " +
-            "cluster eight slices (default: ${DEFAULT-VALUE}).")
+        description = "Rounds of each timed benchmark, at least 5. For each the core runs five times, the " +
+            "gateway twice, and the cluster eight slices (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -98,8 +100,9 @@ final class RegressionBench implements Callable<Integer>
             case CLUSTER -> ToolCommandFactory.cluster(sources, arguments(
                 "--profile=durable", "--idle=backoff", "--no-echo", "--load=1,1000/s,10000/s,512,4096",
                 "--rounds=1", "--duration=" + CLUSTER_SECONDS_PER_ROUND * rounds));
-            default -> ToolCommandFactory.exchanges(sources,
-                arguments("--part=" + part, "--rounds=" + rounds, "--launcher=" + LauncherScript.program(), work));
+            default -> ToolCommandFactory.exchanges(sources, arguments(
+                "--part=" + part, "--rounds=" + (Part.GATEWAY == part ? GATEWAY_ROUNDS_PER_ROUND : 1) * rounds,
+                "--launcher=" + LauncherScript.program(), work));
         };
     }
 
