@@ -10,6 +10,7 @@
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.openhft</groupId><artifactId>zero-allocation-hashing</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>uk.co.real-logic</groupId><artifactId>sbe-tool</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 final class MessageSample
 {
-    private static final int GROUP_ENTRIES = 3;
+    static final int GROUP_ENTRIES = 3;
 
     private final SplittableRandom random;
 
@@ -141,7 +141,7 @@ final class MessageSample
         return parts;
     }
 
-    private static List<Method> groupCounts(final Class<?> type)
+    static List<Method> groupCounts(final Class<?> type)
     {
         final List<Method> counts = new ArrayList<>();
         for (final Method method : type.getMethods())

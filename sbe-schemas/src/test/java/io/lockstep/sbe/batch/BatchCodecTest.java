@@ -1,5 +1,6 @@
 package io.lockstep.sbe.batch;
 
+import io.lockstep.sbe.SbeManual;
 import io.lockstep.sbe.client.CommandBatchDecoder;
 import io.lockstep.sbe.client.CommandBatchEncoder;
 import io.lockstep.sbe.client.Packing;
@@ -19,8 +20,6 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -50,9 +49,7 @@ class BatchCodecTest
     @CsvSource({"NONE, plain", "XOR, packed"})
     void shouldWriteAndReadTheManualsVector(final Packing packing, final String label) throws IOException
     {
-        final String vector = Files.readAllLines(Path.of("../docs/api/sbe.md")).stream()
-            .filter((line) -> line.startsWith(label + "  ")).findFirst().orElseThrow()
-            .substring(label.length()).replace(" ", "");
+        final String vector = HEX.formatHex(SbeManual.vector(label));
         final List<String> messages = List.of("08004d00010000000700000000000000", "08004d00010000000800000000000000");
         writer.begin(packing, MAX_LENGTH);
         messages.forEach((message) -> assertTrue(add(HEX.parseHex(message))));

@@ -8,12 +8,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
+import static io.lockstep.sbe.SbeManual.vector;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,29 +46,21 @@ class ProofVectorTest
     @Test
     void shouldMatchTheVectorOfTheManual() throws IOException
     {
-        final String page = Files.readString(Path.of("..", "docs", "api", "sbe.md"));
-        final byte[] secret = row(page, "secret");
-        final byte[] challenge = row(page, "challenge");
-        final byte[] response = ProofLogon.response(secret, challenge, row(page, "nonce"));
-        assertArrayEquals(row(page, "response"), response);
+        final byte[] secret = vector("secret");
+        final byte[] challenge = vector("challenge");
+        final byte[] response = ProofLogon.response(secret, challenge, vector("nonce"));
+        assertArrayEquals(vector("response"), response);
         assertTrue(ProofLogon.isAccepted(secret, challenge, response));
-        assertArrayEquals(row(page, "session key"), ProofLogon.sessionKey(secret, challenge, response));
+        assertArrayEquals(vector("session key"), ProofLogon.sessionKey(secret, challenge, response));
 
-        final DirectBuffer message = new UnsafeBuffer(row(page, "message"));
-        final byte[] command = row(page, "command");
+        final DirectBuffer message = new UnsafeBuffer(vector("message"));
+        final byte[] command = vector("command");
         final ProofEnvelope envelope = new ProofEnvelope();
         assertTrue(envelope.wrap(message, 0, message.capacity()));
         assertEquals(ProofEnvelope.LENGTH + command.length, message.capacity());
         assertEquals(1, envelope.counter());
         assertEquals(
-            new SessionKey(row(page, "session key")).tag(5, 1, new UnsafeBuffer(command), 0, command.length),
+            new SessionKey(vector("session key")).tag(5, 1, new UnsafeBuffer(command), 0, command.length),
             envelope.tag());
-    }
-
-    private static byte[] row(final String page, final String name)
-    {
-        final Matcher row = Pattern.compile("(?m)^" + name + " +([0-9a-f ]+)$").matcher(page);
-        assertTrue(row.find(), name);
-        return HEX.parseHex(row.group(1).replace(" ", ""));
     }
 }
