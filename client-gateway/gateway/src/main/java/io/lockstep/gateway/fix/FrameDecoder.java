@@ -1,24 +1,14 @@
 package io.lockstep.gateway.fix;
 
-import com.paritytrading.philadelphia.FIXConfig;
-import com.paritytrading.philadelphia.FIXMessage;
-import com.paritytrading.philadelphia.FIXMessageOverflowException;
-import com.paritytrading.philadelphia.FIXMessageParser;
-import com.paritytrading.philadelphia.FIXValue;
-import com.paritytrading.philadelphia.FIXValueOverflowException;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.util.concurrent.FastThreadLocal;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * Turns a connection's bytes into {@link Frame}s. Philadelphia verifies the checksum and splits the fields. It trusts
- * BodyLength, even a negative or a huge one, so it only gets frames whose bounds have been checked here.
- */
+/** Turns a connection's bytes into {@link Frame}s. */
 final class FrameDecoder extends ByteToMessageDecoder
 {
     static final String BEGIN_STRING = "FIX.4.4";
@@ -30,60 +20,14 @@ final class FrameDecoder extends ByteToMessageDecoder
     private static final String HEAD = "8=FIX.#.#\u00019=";
     private static final String TRAILER = "\u000110=###\u0001";
     private static final int MAX_LENGTH_DIGITS = 18;
+    /** A longer tag could overflow an int, and become another tag. */
+    private static final int MAX_TAG_DIGITS = 9;
     private static final int INCOMPLETE = -1;
     private static final int MISMATCH = -2;
-    /** A parser preallocates the largest message, so the connections of an event loop share one. */
-    private static final FastThreadLocal<FieldParser> PARSERS = new FastThreadLocal<>()
-    {
-        @Override
-        protected FieldParser initialValue()
-        {
-            return new FieldParser();
-        }
-    };
 
     private final int maxBodyBytes;
     private boolean isSkipping;
     private boolean hasFailed;
-
-    private static final class FieldParser
-    {
-        private final FIXMessageParser parser = new FIXMessageParser(
-            FIXConfig.newBuilder().setMaxFieldCount(MAX_FIELDS).setFieldCapacity(MAX_VALUE_BYTES + 1).build(),
-            this::copy);
-        private final byte[] bytes = new byte[MAX_VALUE_BYTES];
-        private Frame frame;
-
-        private Frame parse(final ByteBuf whole) throws IOException
-        {
-            try
-            {
-                return parser.parse(whole.nioBuffer()) ? frame : Frame.GARBLED;
-            }
-            catch (final FIXMessageOverflowException ex)
-            {
-                return Frame.fatal("a message has at most " + MAX_FIELDS + " fields");
-            }
-            catch (final FIXValueOverflowException ex)
-            {
-                return Frame.fatal("a value has at most " + MAX_VALUE_BYTES + " bytes");
-            }
-        }
-
-        private void copy(final FIXMessage message)
-        {
-            final int[] tags = new int[message.getFieldCount()];
-            final String[] values = new String[tags.length];
-            for (int i = 0; i < tags.length; i++)
-            {
-                final FIXValue value = message.valueAt(i);
-                value.copyTo(bytes);
-                tags[i] = message.tagAt(i);
-                values[i] = new String(bytes, 0, value.length(), StandardCharsets.UTF_8);
-            }
-            frame = tags.length > 0 && Tags.MSG_TYPE == tags[0] ? new Frame(tags, values, null) : Frame.GARBLED;
-        }
-    }
 
     FrameDecoder(final int maxBodyBytes)
     {
@@ -92,7 +36,6 @@ final class FrameDecoder extends ByteToMessageDecoder
 
     @Override
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out)
-        throws IOException
     {
         final Frame frame = hasFailed ? null : next(in);
         if (null != frame)
@@ -107,7 +50,7 @@ final class FrameDecoder extends ByteToMessageDecoder
     }
 
     /** Null if more bytes are needed, or if a stretch of garbled bytes goes on. */
-    private Frame next(final ByteBuf in) throws IOException
+    private Frame next(final ByteBuf in)
     {
         final int begin = in.readerIndex();
         int at = match(in, begin, HEAD);
@@ -133,7 +76,78 @@ final class FrameDecoder extends ByteToMessageDecoder
             return Frame.fatal("BeginString(8): must be " + BEGIN_STRING + ", not " +
                 whole.toString(2, BEGIN_STRING.length(), StandardCharsets.US_ASCII));
         }
-        return PARSERS.get().parse(whole);
+        final byte[] bytes = ByteBufUtil.getBytes(whole);
+        return hasValidCheckSum(bytes) ? split(bytes, at - begin, at - begin + (int)bodyBytes) : Frame.GARBLED;
+    }
+
+    private static boolean hasValidCheckSum(final byte[] frame)
+    {
+        final int trailer = frame.length - TRAILER.length() + 1;
+        int sum = 0;
+        for (int i = 0; i < trailer; i++)
+        {
+            sum += frame[i];
+        }
+        return (sum & 0xFF) == numberOf(frame, trailer + "10=".length(), frame.length - 1);
+    }
+
+    /** Splits a body, whose last byte is SOH. A tag that is no number becomes 0, which no dictionary has. */
+    private static Frame split(final byte[] bytes, final int begin, final int end)
+    {
+        int count = 0;
+        for (int i = begin; i < end; i++)
+        {
+            count += FixWriter.SOH == bytes[i] ? 1 : 0;
+        }
+        if (count > MAX_FIELDS)
+        {
+            return Frame.fatal("a message has at most " + MAX_FIELDS + " fields");
+        }
+        final int[] tags = new int[count];
+        final String[] values = new String[count];
+        for (int i = 0, field = begin; i < count; i++)
+        {
+            final int fieldEnd = indexOf(FixWriter.SOH, bytes, field, end);
+            final int value = indexOf('=', bytes, field, fieldEnd) + 1;
+            if (value > fieldEnd)
+            {
+                return Frame.GARBLED;
+            }
+            if (fieldEnd - value > MAX_VALUE_BYTES)
+            {
+                return Frame.fatal("a value has at most " + MAX_VALUE_BYTES + " bytes");
+            }
+            tags[i] = numberOf(bytes, field, value - 1);
+            values[i] = new String(bytes, value, fieldEnd - value, StandardCharsets.UTF_8);
+            field = fieldEnd + 1;
+        }
+        return count > 0 && Tags.MSG_TYPE == tags[0] ? new Frame(tags, values, null) : Frame.GARBLED;
+    }
+
+    /** Returns {@code end} if the character is absent. */
+    private static int indexOf(final char wanted, final byte[] bytes, final int begin, final int end)
+    {
+        int index = begin;
+        while (index < end && wanted != bytes[index])
+        {
+            index++;
+        }
+        return index;
+    }
+
+    /** Returns 0 for anything but a few digits. */
+    private static int numberOf(final byte[] bytes, final int begin, final int end)
+    {
+        int number = 0;
+        for (int i = begin; i < end; i++)
+        {
+            if (bytes[i] < '0' || bytes[i] > '9' || i - begin == MAX_TAG_DIGITS)
+            {
+                return 0;
+            }
+            number = 10 * number + bytes[i] - '0';
+        }
+        return number;
     }
 
     /** Skips to where the next message may begin. */
