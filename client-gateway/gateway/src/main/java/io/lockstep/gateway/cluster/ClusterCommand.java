@@ -8,6 +8,7 @@ import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.model.order.MassCancelCollector;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.Side;
 
 import java.util.List;
 
@@ -365,14 +366,16 @@ public sealed interface ClusterCommand
     /**
      * Cancels all open orders of an account in one instrument.
      *
+     * @param side null for both.
      * @param collector receives the cancelled orders. It is complete when the outcome arrives, unless the read model
      *     has stalled.
      */
-    record MassCancel(long accountId, int instrumentId, MassCancelCollector collector) implements ClusterCommand
+    record MassCancel(long accountId, int instrumentId, Side side, MassCancelCollector collector)
+        implements ClusterCommand
     {
         public MassCancel(final long accountId, final int instrumentId)
         {
-            this(accountId, instrumentId, new MassCancelCollector());
+            this(accountId, instrumentId, null, new MassCancelCollector());
         }
 
         @Override
@@ -384,7 +387,7 @@ public sealed interface ClusterCommand
         @Override
         public Request request()
         {
-            return (client) -> client.massCancel(accountId, instrumentId, null);
+            return (client) -> client.massCancel(accountId, instrumentId, side);
         }
     }
 

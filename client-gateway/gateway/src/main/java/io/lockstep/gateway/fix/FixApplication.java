@@ -28,6 +28,12 @@ public interface FixApplication
      */
     boolean onMessage(FixMessage message);
 
+    /** The client has sent a Logout. Run the task to confirm it, after the last message that the client is owed. */
+    default void onLogout(final Runnable confirmation)
+    {
+        confirmation.run();
+    }
+
     /** False pauses the session's input until {@link FixSession#resume()}. */
     default boolean hasRoom()
     {

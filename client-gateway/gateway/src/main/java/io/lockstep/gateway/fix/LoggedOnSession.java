@@ -103,6 +103,10 @@ final class LoggedOnSession implements FixSession
         {
             answer.add(Tags.RESET_SEQ_NUM_FLAG, true);
         }
+        if (logon.has(Tags.NEXT_EXPECTED_MSG_SEQ_NUM))
+        {
+            answer.add(Tags.NEXT_EXPECTED_MSG_SEQ_NUM, logon.seqNum() + 1);
+        }
         sender.send(answer);
         LOGGER.debug("{} logged on", this);
         application.onLogon();

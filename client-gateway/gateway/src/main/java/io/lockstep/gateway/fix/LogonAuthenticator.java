@@ -80,6 +80,11 @@ final class LogonAuthenticator
             throw ApiErrors.badRequest(RESET_REQUIRED, "Each connection starts at sequence number 1.",
                 "Send ResetSeqNumFlag(141)=Y and MsgSeqNum(34)=1; this Logon has MsgSeqNum " + logon.seqNum());
         }
+        if (1 != logon.optionalLong(Tags.NEXT_EXPECTED_MSG_SEQ_NUM, 1))
+        {
+            throw FixRejectException.invalid(Tags.NEXT_EXPECTED_MSG_SEQ_NUM,
+                "NextExpectedMsgSeqNum(789): must be 1, not " + logon.required(Tags.NEXT_EXPECTED_MSG_SEQ_NUM));
+        }
         final int minSeconds = FixProfile.BINANCE == profile ? MIN_BINANCE_HEARTBEAT_SECONDS : 1;
         final long seconds = logon.requiredLong(Tags.HEART_BT_INT);
         if (seconds < minSeconds || seconds > MAX_HEARTBEAT_SECONDS)

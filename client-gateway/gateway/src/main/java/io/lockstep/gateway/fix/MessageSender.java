@@ -146,7 +146,9 @@ final class MessageSender
     {
         services.metrics().rejects.increment();
         final FixWriter reject = new FixWriter(profile, rejectType);
-        return (seqNum > 0 ? reject.add(Tags.REF_SEQ_NUM, seqNum) : reject).add(Tags.REF_MSG_TYPE, type);
+        // FIX 4.4 requires RefSeqNum, also for a SequenceReset whose own number is 0.
+        final boolean hasNumber = seqNum > 0 || 0 == seqNum && FixProfile.PLAIN == profile;
+        return (hasNumber ? reject.add(Tags.REF_SEQ_NUM, seqNum) : reject).add(Tags.REF_MSG_TYPE, type);
     }
 
     private FixWriter header(final String type, final long seqNum, final long nowUs)

@@ -125,7 +125,8 @@ final class SessionRules
     private static void checkCompId(final Frame frame, final int tag, final String label, final String expected)
     {
         final String value = frame.find(tag);
-        if (null != value && !expected.equals(value))
+        // The parser rejects an absent or empty field, with a reason of its own.
+        if (null != value && !value.isEmpty() && !expected.equals(value))
         {
             throw new FixRejectException(
                 SessionRejectReason.COMP_ID_PROBLEM, tag, label + ": must be " + expected + ", not " + value);
@@ -160,12 +161,13 @@ final class SessionRules
     /** The early message is dropped: the request has no end, so the client sends it again. */
     private void onGap(final Frame frame)
     {
+        final boolean isLogout = MsgTypes.LOGOUT.equals(frame.type());
         // A ResendRequest is served first, or both sides would wait for each other.
-        if (MsgTypes.LOGOUT.equals(frame.type()) || MsgTypes.RESEND_REQUEST.equals(frame.type()))
+        if (isLogout || MsgTypes.RESEND_REQUEST.equals(frame.type()))
         {
             serve(frame);
         }
-        if (requestedSeqNum != expectedSeqNum)
+        if (!isLogout && requestedSeqNum != expectedSeqNum)
         {
             requestedSeqNum = expectedSeqNum;
             session.send(session.message(MsgTypes.RESEND_REQUEST)
@@ -224,7 +226,8 @@ final class SessionRules
                 session.message(MsgTypes.HEARTBEAT).add(Tags.TEST_REQ_ID, message.required(Tags.TEST_REQ_ID)));
             case MsgTypes.RESEND_REQUEST -> fillGap(message);
             case MsgTypes.SEQUENCE_RESET -> resetSequence(message.requiredLong(Tags.NEW_SEQ_NO));
-            case MsgTypes.LOGOUT -> session.end(EndReason.LOGOUT, "Logout acknowledgment.");
+            case MsgTypes.LOGOUT ->
+                session.application().onLogout(() -> session.end(EndReason.LOGOUT, "Logout acknowledgment."));
             case MsgTypes.LOGON -> throw ApiErrors.badRequest(ALREADY_LOGGED_ON, "The session is logged on.", null);
             default ->
             {

@@ -30,6 +30,7 @@ public final class Tags
     public static final int BUSINESS_REJECT_REASON = 380;
     public static final int USERNAME = 553;
     public static final int PASSWORD = 554;
+    public static final int NEXT_EXPECTED_MSG_SEQ_NUM = 789;
     public static final int DROP_COPY_FLAG = 9406;
     public static final int RECV_WINDOW = 25000;
     public static final int ERROR_CODE = 25016;

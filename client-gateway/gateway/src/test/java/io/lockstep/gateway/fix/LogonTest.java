@@ -102,6 +102,14 @@ class LogonTest
     }
 
     @Test
+    void shouldTakeTheOptionalFieldsOfAStandardLogon() throws IOException
+    {
+        plain().sendLogon(ALICE, "383=65536", "384=1|372=D|385=S", "464=N").next("A", "789=null");
+        plain().sendLogon(ALICE, "789=1").next("A", "789=2");
+        assertLogout("NextExpectedMsgSeqNum(789): must be 1, not 7", plain().sendLogon(ALICE, "789=7"));
+    }
+
+    @Test
     void shouldRefuseAKeyThatIsNotProven() throws IOException
     {
         assertLogout("Password(554): must be", plain().sendLogon(new FixKey("alice", 0, "", BOB.secret(), null)));

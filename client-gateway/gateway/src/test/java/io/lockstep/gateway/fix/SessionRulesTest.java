@@ -100,6 +100,7 @@ class SessionRulesTest
     {
         client.at(77).send("4", "36=20").at(20).assertQuiet();
         client.at(1).send("4", "36=5").next("3", "371=36", "373=5");
+        client.at(0).send("4", "36=1").next("3", "45=0", "371=36", "373=5");
         client.at(21).send("4", "123=Y|36=21").next("3", "45=21", "371=36", "373=5");
         client.assertQuiet();
     }
@@ -181,6 +182,10 @@ class SessionRulesTest
         "11=a|55=X|54=1|40=2|18=G;    18;   5;  5;  'ExecInst(18): must be one of 6; not G'",
         "11=a|55=X|54=1|40=1|38=1e3;  38;   6;  6;  OrderQty(38): must be a decimal number, not 1e3",
         "11=a|55=X|54=1|40=1|55=Y;    55;   13; 13; Symbol(55): appears more than once",
+        "11=a|55=X|54=1|40=1|0=1;     null; 0;  0;  a tag must be a number above 0",
+        "11=a|55=X|54=1|40=2|3>=1;    null; 0;  0;  a tag must be a number above 0",
+        "11=a|55=X|54=1|40=2|4294967340=1; null; 0; 0; a tag must be a number above 0",
+        "11=a|55=X|54=1|40=1|=1;      null; 0;  0;  a tag must be a number above 0",
         "11=a|55=X|54=1|40=1|-1=1;    null; 0;  0;  a tag must be a number above 0"})
     void shouldRejectWhatBreaksTheDictionaryAndGoOn(
         final String body, final String tag, final int reason, final int binanceReason, final String text)
@@ -206,6 +211,31 @@ class SessionRulesTest
         client.send("F", "11=a|41=b|55=X").next("j", "372=F", "380=3");
         client.send("A", "98=0|108=30").next("j", "372=A");
         client.send("3", "45=1").send("j", "372=8|380=0").assertQuiet();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"49=RAW\\d+, 49", "56=LOCKSTEP, 56"})
+    void shouldRejectAnEmptyCompIdAndGoOn(final String field, final int tag)
+    {
+        client.write(frame(client.fields("0").replaceFirst(field, tag + "="))).next("3", "371=" + tag, "373=4");
+        client.assertQuiet();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"21=1, 21=4", "63=0, 63=6", "423=2, 423=1", "544=1, 544=2", "854=0, 854=1"})
+    void shouldTakeAStandardFieldOnlyWithAValueThatFitsASpotOrder(final String fitting, final String other)
+    {
+        client.send("D", "11=a", ORDER, fitting).assertQuiet();
+        client.send("D", "11=b", ORDER, other).next("3", "371=" + other.split("=")[0], "373=5");
+        assertEquals(List.of("D a"), fixture.calls);
+    }
+
+    @Test
+    void shouldTakeTheStandardFieldsThatOnlyDescribeAnOrder()
+    {
+        client.send("D", "11=a", ORDER, "75=20260101|107=text|229=20260101|376=c|377=N|461=MRCXXX|529=5 6|581=1|582=4",
+            "583=link|660=99|453=2|448=desk|802=1|523=name|803=2|448=firm|452=1").assertQuiet();
+        assertEquals(List.of("D a"), fixture.calls);
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.Side;
 
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -183,9 +184,10 @@ public final class OrderChangeResource
     private CompletableFuture<Void> cancelAllAndCount(final HttpCall call)
     {
         final Instrument instrument = symbols.optionalInstrument(call);
+        final Side side = call.params().has("side") ? OrderParams.side(call.params(), "side") : null;
         call.params().requireAllRead();
         final int instrumentId = null == instrument ? EVERYWHERE : instrument.instrumentId();
-        return cluster.execute(call, new MassCancel(call.accountId(), instrumentId))
+        return cluster.execute(call, new MassCancel(call.accountId(), instrumentId, side, new MassCancelCollector()))
             .thenAccept((outcome) -> call.tryReply(new CallResult.MassCancelled(outcome.affectedOrders())));
     }
 

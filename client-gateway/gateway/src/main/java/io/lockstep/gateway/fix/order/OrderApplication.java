@@ -1,5 +1,6 @@
 package io.lockstep.gateway.fix.order;
 
+import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.fix.FixApplication;
 import io.lockstep.gateway.fix.FixMessage;
 import io.lockstep.gateway.fix.FixProfile;
@@ -80,6 +81,7 @@ final class OrderApplication implements FixApplication
         {
             return false;
         }
+        ContradictionChecker.check(message, accountId, shared.port.referenceData());
         final boolean isPossDup = message.isSet(POSS_DUP_FLAG);
         final long sendingTimeUs = !isPossDup ? message.sendingTimeUs() :
             message.has(ORIG_SENDING_TIME) ? message.timeUs(ORIG_SENDING_TIME) : Long.MIN_VALUE;
@@ -95,6 +97,29 @@ final class OrderApplication implements FixApplication
         }
         lastSendingTimeUs = Math.max(lastSendingTimeUs, sendingTimeUs);
         return true;
+    }
+
+    /**
+     * The requests in flight finish first. The model then answers a read only once it has published their reports.
+     * Meanwhile the scheduler has no room, so no later message is served.
+     */
+    @Override
+    public void onLogout(final Runnable confirmation)
+    {
+        scheduler.submit(true, () -> shared.port
+            .read(new Caller(Caller.Lane.CANCEL, accountId), (model) -> true, () -> false, Runnable::run)
+            .whenComplete((isCurrent, error) ->
+            {
+                if (Boolean.TRUE.equals(isCurrent))
+                {
+                    queue.flushThen(confirmation);
+                }
+                else
+                {
+                    queue.logOut("the gateway is behind the exchange");
+                }
+                queue.execute(scheduler::finish);
+            }));
     }
 
     @Override

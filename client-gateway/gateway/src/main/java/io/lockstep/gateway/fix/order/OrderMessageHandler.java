@@ -45,6 +45,7 @@ import static io.lockstep.gateway.fix.order.OrderTags.PEG_PRICE_TYPE;
 import static io.lockstep.gateway.fix.order.OrderTags.PRICE;
 import static io.lockstep.gateway.fix.order.OrderTags.RECV_WINDOW;
 import static io.lockstep.gateway.fix.order.OrderTags.REQ_ID;
+import static io.lockstep.gateway.fix.order.OrderTags.SIDE;
 import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
 import static io.lockstep.gateway.fix.order.OrderTags.TOTAL_AFFECTED_ORDERS;
 import static io.lockstep.gateway.fix.order.OrderTags.TOT_NUM_REPORTS;
@@ -291,6 +292,10 @@ final class OrderMessageHandler
     private Runnable massCancel()
     {
         final Route route = OrderTranslator.openOrders("DELETE", message, MASS_CANCEL_REQUEST_TYPE);
+        if (message.has(SIDE))
+        {
+            route.params().add("side", OrderTranslator.sideOf(message));
+        }
         return () -> call(route, (result) ->
         {
             if (result instanceof CallResult.MassCancelled cancelled)
@@ -342,6 +347,7 @@ final class OrderMessageHandler
     private Runnable massStatus()
     {
         final Route route = OrderTranslator.openOrders("GET", message, MASS_STATUS_REQ_TYPE);
+        final String side = message.has(SIDE) ? OrderTranslator.sideOf(message) : null;
         return () -> call(route, (result) ->
         {
             if (result instanceof CallResult.Failed failed)
@@ -349,7 +355,8 @@ final class OrderMessageHandler
                 rejectMessage(failed.error());
                 return;
             }
-            final List<OrderInfo> orders = ((CallResult.Orders)result).orders();
+            final List<OrderInfo> orders = ((CallResult.Orders)result).orders().stream()
+                .filter((order) -> null == side || side.equals(order.side().name())).toList();
             queue.addAll(IntStream.range(0, Math.max(1, orders.size()))
                 .<Supplier<FixWriter>>mapToObj((index) -> () ->
                     (orders.isEmpty() ? rejects.noStatus(message) : statusOf(orders.get(index)))

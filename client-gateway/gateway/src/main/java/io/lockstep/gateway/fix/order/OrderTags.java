@@ -3,9 +3,11 @@ package io.lockstep.gateway.fix.order;
 /** The tags of order entry and drop copy. */
 final class OrderTags
 {
+    static final int ACCOUNT = 1;
     static final int AVG_PX = 6;
     static final int CL_ORD_ID = 11;
     static final int CUM_QTY = 14;
+    static final int CURRENCY = 15;
     static final int EXEC_ID = 17;
     static final int EXEC_INST = 18;
     static final int LAST_PX = 31;

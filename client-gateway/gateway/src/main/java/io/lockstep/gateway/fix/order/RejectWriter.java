@@ -171,7 +171,7 @@ final class RejectWriter
         final FixWriter message = session.message("r")
             .add(ORDER_ID, isPlain ? idOf(request) : null)
             .add(MASS_CANCEL_RESPONSE, response);
-        echo(request, message, CL_ORD_ID, SYMBOL, MASS_CANCEL_REQUEST_TYPE);
+        echo(request, message, CL_ORD_ID, SYMBOL, SIDE, MASS_CANCEL_REQUEST_TYPE);
         return message;
     }
 

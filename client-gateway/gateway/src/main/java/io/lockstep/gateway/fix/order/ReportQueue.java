@@ -135,6 +135,25 @@ final class ReportQueue
         }
     }
 
+    /** Writes the backlog without waiting for the client, which is disconnected if too much of it stays unread. */
+    void flushThen(final Runnable task)
+    {
+        execute(() ->
+        {
+            while (!backlog.isEmpty() && session.isOpen())
+            {
+                sendFirst();
+            }
+            task.run();
+        });
+    }
+
+    private void sendFirst()
+    {
+        budget.usedMessages().decrementAndGet();
+        session.send(backlog.removeFirst().get());
+    }
+
     void logOut(final String reason)
     {
         execute(() -> end(reason));
@@ -177,8 +196,7 @@ final class ReportQueue
             {
                 while (!backlog.isEmpty() && session.isWritable())
                 {
-                    budget.usedMessages().decrementAndGet();
-                    session.send(backlog.removeFirst().get());
+                    sendFirst();
                 }
             });
             isDraining = false;

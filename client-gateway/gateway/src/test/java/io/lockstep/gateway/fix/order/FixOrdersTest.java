@@ -31,6 +31,7 @@ import static io.lockstep.gateway.fix.FixClient.get;
 import static io.lockstep.gateway.fix.FixExchange.BOB;
 import static io.lockstep.gateway.fix.FixProfile.BINANCE;
 import static io.lockstep.gateway.fix.FixProfile.PLAIN;
+import static io.lockstep.gateway.fix.RawFixClient.frame;
 import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
 import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -45,7 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("system")
 class FixOrdersTest
 {
-    private static final int ACCOUNTS = 16;
+    private static final int ACCOUNTS = 19;
     private static final String BUY = "55=BTCUSDT|54=1|60=20260101-00:00:00";
     private static final List<FixKey> HMAC_KEYS =
         IntStream.range(0, ACCOUNTS).mapToObj((i) -> FixKey.hmac("hmac" + i, 2000 + i, "READ,TRADE")).toList();
@@ -541,6 +542,59 @@ class FixOrdersTest
         {
             client.send("F", "11=b|41=a", BUY);
             client.next("8", "150=4", "58=USER_REQUEST");
+        }
+    }
+
+    @Test
+    void shouldSendTheReportsOfEveryEarlierRequestBeforeItConfirmsALogout() throws IOException
+    {
+        for (int i = 0; i < 10; i++)
+        {
+            bob("SELL", "1", "100");
+            try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(key))
+            {
+                client.write(frame(client.fields("D", "11=a" + i, BUY, "40=2|38=2|44=100|59=3")) +
+                    frame(client.fields("5")) + frame(client.fields("D", "11=late", BUY, "40=2|38=1|44=90")));
+                client.next("8", "11=a" + i, "150=0");
+                client.next("8", "150=F", "32=1.000000");
+                client.next("8", "150=4");
+                assertEquals("Logout acknowledgment.", client.awaitLogout());
+            }
+        }
+        assertEquals("[]", exchange.ok(key, "GET", "/api/v3/openOrders", ""));
+    }
+
+    @Test
+    void shouldListAndCancelTheOrdersOfOneSide() throws IOException
+    {
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(key))
+        {
+            client.send("D", "11=bid", BUY, "40=2|38=1|44=90").next("8", "150=0");
+            client.send("D", "11=ask|55=BTCUSDT|54=2|40=2|38=1|44=110").next("8", "150=0");
+            client.send("AF", "584=s|585=7|54=2").next("8", "11=ask", "911=1", "912=Y");
+            client.send("q", "11=q|530=7|54=7").next("3", "371=54", "373=5");
+            client.send("q", "11=q|530=7|54=2").next("8", "11=ask", "150=4");
+            client.next("r", "533=1", "54=2");
+            client.send("AF", "584=s|585=7").next("8", "11=bid", "911=1");
+        }
+    }
+
+    @Test
+    void shouldRejectARequestThatNamesAnotherAccountOrCurrency() throws IOException
+    {
+        final String order = BUY + "|40=2|38=1|44=90";
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(key))
+        {
+            assertText(client.send("D", "11=a|1=1002", order).next("3", "371=1", "373=5"),
+                "Account (1) must be " + key.accountId());
+            client.send("D", "11=a|15=JPY", order)
+                .next("3", "371=15", "58=Currency (15) must be BTC or USDT, not JPY");
+            client.send("D", "11=b|15=USDT|1=00" + key.accountId(), order).next("8", "11=b", "150=0");
+            client.send("D", "11=c|15=BTC|1=DESK7", order).next("8", "11=c", "150=0");
+            client.send("q", "11=q|530=7|1=1002").next("3", "371=1");
+            client.send("q", "11=q|530=7").next("8", "11=b", "150=4");
+            client.next("8", "11=c", "150=4");
+            client.next("r", "533=2");
         }
     }
 

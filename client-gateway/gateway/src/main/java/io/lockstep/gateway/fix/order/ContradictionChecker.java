@@ -1,0 +1,48 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.fix.FixFields;
+import io.lockstep.gateway.fix.FixRejectException;
+import io.lockstep.projection.Instrument;
+import io.lockstep.projection.ReferenceData;
+
+import java.math.BigInteger;
+import java.util.regex.Pattern;
+
+import static io.lockstep.gateway.fix.order.OrderTags.ACCOUNT;
+import static io.lockstep.gateway.fix.order.OrderTags.CURRENCY;
+import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
+
+/**
+ * The key decides a request's account, and the symbol its currencies. A request that names others is rejected, because
+ * it would act where its sender does not expect it. Stateless.
+ */
+final class ContradictionChecker
+{
+    /** Any other value is the client's own name for its account. */
+    private static final Pattern ACCOUNT_ID = Pattern.compile("[0-9]+");
+
+    private ContradictionChecker()
+    {
+    }
+
+    static void check(final FixFields request, final long accountId, final ReferenceData data)
+    {
+        final String account = request.optional(ACCOUNT);
+        if (null != account && ACCOUNT_ID.matcher(account).matches() &&
+            !BigInteger.valueOf(accountId).equals(new BigInteger(account)))
+        {
+            throw FixRejectException.invalid(
+                ACCOUNT, "Account (1) must be " + accountId + ", the account of the key, not " + account);
+        }
+        final String currency = request.optional(CURRENCY);
+        // The route rejects an unknown symbol.
+        final Instrument instrument =
+            null != currency && request.has(SYMBOL) ? data.instrument(request.required(SYMBOL)) : null;
+        if (null != instrument && !currency.equalsIgnoreCase(instrument.base().code()) &&
+            !currency.equalsIgnoreCase(instrument.quote().code()))
+        {
+            throw FixRejectException.invalid(CURRENCY, "Currency (15) must be " + instrument.base().code() + " or " +
+                instrument.quote().code() + ", not " + currency);
+        }
+    }
+}
