@@ -7,14 +7,12 @@ import io.lockstep.gateway.cluster.GenesisStarter;
 import io.lockstep.gateway.cluster.KeyMigrator;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
-import io.lockstep.gateway.security.DoubtPolicy;
 import io.lockstep.gateway.security.KeysInDoubtException;
 import io.lockstep.settings.KeyLine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +20,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Sets up a gateway's API keys, and runs their background work: the migration of the key file, the genesis that must
@@ -56,28 +53,11 @@ final class ApiKeyKeeper implements AutoCloseable
         final byte[] principalSecret = Base64.getDecoder().decode(KeyLine.read(configuration.keyFile()).secret());
         store = new ApiKeyStore(
             configuration.importsApiKeys() ? file : file.withoutKeys(), file.sealer(principalSecret), agent, maxAgeNs);
-        // A new gateway's file never had the keys that it lacks.
-        final boolean isNew = DoubtPolicy.STOP == configuration.doubtPolicy() && hasNeverRun(configuration.modelFile());
-        migrator = new KeyMigrator(agent, store, isNew ? DoubtPolicy.KEEP : configuration.doubtPolicy());
+        migrator = new KeyMigrator(agent, store, configuration.doubtPolicy());
         genesis = null == configuration.genesisChainId() ? null : new GenesisStarter(
             agent, configuration.genesisChainId(), Path.of(configuration.apiKeysFile() + ".genesis"),
             new BridgeProbe(configuration.watchedProcesses())::hasEvents);
         agent.confirmKeys(Math.min(MAX_PROBE_INTERVAL_NS, maxAgeNs / MIN_PROBES_PER_MAX_AGE), store::whyStale);
-    }
-
-    /** Every release leaves a model file where it can write one. A restore only appends to that file's name. */
-    private static boolean hasNeverRun(final Path modelFile) throws IOException
-    {
-        final Path folder = modelFile.toAbsolutePath().getParent();
-        if (!Files.isWritable(folder))
-        {
-            return false;
-        }
-        try (Stream<Path> files = Files.list(folder))
-        {
-            final String name = modelFile.getFileName().toString();
-            return files.noneMatch((file) -> file.getFileName().toString().startsWith(name));
-        }
     }
 
     ApiKeyStore store()

@@ -90,12 +90,12 @@ public final class FixExchange implements AutoCloseable
                 .statusCode()));
     }
 
-    /** Starts another gateway with these keys and a drop copy port. */
+    /** Starts another gateway with a copy of these keys and a drop copy port. */
     public KeyGateway addGateway(final Path keyFile, final int dropCopyPort, final FixKey... keys)
     {
         return new KeyGateway(
             cluster, keyFile, Stream.of(keys).map(FixKey::lines).collect(Collectors.joining()),
-            Map.of(SessionKind.DROP_COPY.portKey(), "" + dropCopyPort)).awaitReady();
+            Map.of(SessionKind.DROP_COPY.portKey(), "" + dropCopyPort, "api.keys.import", "false")).awaitReady();
     }
 
     public int port(final SessionKind kind)

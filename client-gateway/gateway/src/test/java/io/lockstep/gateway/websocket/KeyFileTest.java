@@ -151,20 +151,6 @@ class KeyFileTest
     }
 
     @Test
-    void shouldAskAboutMissingKeysAfterARestoreButNotAtANewGateway() throws IOException
-    {
-        startAtLevel7(FILE, 5);
-        second = launch("second", ADMIN_LINES);
-        assertEquals(List.of(0, 0, 0, 0), tradeCodes(second, ALICE, BOB, CAROL, DAVE));
-
-        first.close();
-        Files.delete(directory.resolve("first.journal"));
-        Files.move(directory.resolve("first.model"), directory.resolve("first.model.before-1"));
-        first = new KeyGateway(cluster, directory.resolve("first"), ADMIN_LINES, Map.of());
-        assertTrue(first.awaitStartFailure().contains("It lacks the imported "));
-    }
-
-    @Test
     void shouldMakeAStaffKeyWithAnEditedSecretWaitForASecondPerson()
     {
         final NewKey edited = new NewKey("deputy", "known-to-the-editor");

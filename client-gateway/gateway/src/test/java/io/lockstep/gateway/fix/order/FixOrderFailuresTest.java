@@ -161,7 +161,8 @@ class FixOrderFailuresTest
             "http.port=" + cluster.freePort(), "http.rehearsal.orders=0", "fix.order.entry.port=" + fixPort,
             "cluster.ingress=" + cluster.ingressEndpoints(), "cluster.archives=" + cluster.archiveEndpoints(),
             "cluster.key.file=" + cluster.keyFile(TestPrincipals.GATEWAY), "cluster.max.wait.ms=0",
-            "aeron.dir=" + directory.resolve("aeron"), "api.keys.file=" + keys, "api.keys.max.age.ms=600000"));
+            "aeron.dir=" + directory.resolve("aeron"), "api.keys.file=" + keys, "api.keys.max.age.ms=600000",
+            "api.keys.import=false"));
         return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:TieredStopAtLevel=1",
             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
