@@ -45,7 +45,6 @@
 
     <!-- Gateway, tools, logging -->
     <netty.version>4.2.22.Final</netty.version>
-    <philadelphia.version>2.0.0</philadelphia.version>
     <quickfixj.version>2.3.2</quickfixj.version>
     <jackson.version>2.22.4</jackson.version>
     <fastcsv.version>4.0.0</fastcsv.version>
@@ -122,7 +121,6 @@
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.cassandra</groupId><artifactId>java-driver-core-shaded</artifactId><version>${cql-driver.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><version>${netty.version}</version></dependency>
-      <dependency><groupId>com.paritytrading.philadelphia</groupId><artifactId>philadelphia-core</artifactId><version>${philadelphia.version}</version></dependency>
       <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId><version>${quickfixj.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-fix44</artifactId><version>${quickfixj.version}</version><scope>test</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>

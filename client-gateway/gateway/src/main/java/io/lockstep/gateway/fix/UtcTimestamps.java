@@ -4,7 +4,7 @@ import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
-/** Converts UTCTimestamp values. Philadelphia's own conversion knows no microseconds. */
+/** Converts UTCTimestamp values. */
 final class UtcTimestamps
 {
     static final long MALFORMED = Long.MIN_VALUE;
