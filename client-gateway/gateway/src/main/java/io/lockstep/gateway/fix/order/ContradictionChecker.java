@@ -2,6 +2,7 @@ package io.lockstep.gateway.fix.order;
 
 import io.lockstep.gateway.fix.FixFields;
 import io.lockstep.gateway.fix.FixRejectException;
+import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.ReferenceData;
 
@@ -13,13 +14,14 @@ import static io.lockstep.gateway.fix.order.OrderTags.CURRENCY;
 import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
 
 /**
- * The key decides a request's account, and the symbol its currencies. A request that names others is rejected, because
- * it would act where its sender does not expect it. Stateless.
+ * The key decides an order's account, and the symbol its currencies. An order that names others is rejected, because
+ * it would trade where its sender does not expect it. Stateless.
  */
 final class ContradictionChecker
 {
     /** Any other value is the client's own name for its account. */
     private static final Pattern ACCOUNT_ID = Pattern.compile("[0-9]+");
+    private static final int ISO_CODE_LENGTH = 3;
 
     private ContradictionChecker()
     {
@@ -38,11 +40,17 @@ final class ContradictionChecker
         // The route rejects an unknown symbol.
         final Instrument instrument =
             null != currency && request.has(SYMBOL) ? data.instrument(request.required(SYMBOL)) : null;
-        if (null != instrument && !currency.equalsIgnoreCase(instrument.base().code()) &&
-            !currency.equalsIgnoreCase(instrument.quote().code()))
+        if (null != instrument && !names(currency, instrument.base()) && !names(currency, instrument.quote()))
         {
             throw FixRejectException.invalid(CURRENCY, "Currency (15) must be " + instrument.base().code() + " or " +
                 instrument.quote().code() + ", not " + currency);
         }
+    }
+
+    /** The standard's currencies have three letters, so a client may write USD for USDT. */
+    private static boolean names(final String currency, final Asset asset)
+    {
+        return currency.equalsIgnoreCase(asset.code()) ||
+            ISO_CODE_LENGTH == currency.length() && asset.code().regionMatches(true, 0, currency, 0, ISO_CODE_LENGTH);
     }
 }

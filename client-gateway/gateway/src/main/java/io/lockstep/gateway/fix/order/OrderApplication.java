@@ -8,6 +8,8 @@ import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.SessionKind;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 import static io.lockstep.gateway.fix.order.OrderTags.CANCEL_ON_DISCONNECT;
 import static io.lockstep.gateway.fix.order.OrderTags.MESSAGE_HANDLING;
@@ -21,6 +23,7 @@ final class OrderApplication implements FixApplication
 {
     private static final int UNORDERED = 1;
     private static final int ONLY_ACKS = 2;
+    private static final int LOGOUT_TIMEOUT_S = 30;
 
     private final OrderSessions shared;
     private final FixSession session;
@@ -31,6 +34,7 @@ final class OrderApplication implements FixApplication
     private final RequestScheduler scheduler;
     private final OrderMessageHandler.Context context;
     private DisconnectGuard guard;
+    private boolean isLoggingOut;
     /** When the client first sent the latest message that was handled. */
     private long lastSendingTimeUs;
 
@@ -81,7 +85,10 @@ final class OrderApplication implements FixApplication
         {
             return false;
         }
-        ContradictionChecker.check(message, accountId, shared.port.referenceData());
+        if (handler.placesPlainOrder())
+        {
+            ContradictionChecker.check(message, accountId, shared.port.referenceData());
+        }
         final boolean isPossDup = message.isSet(POSS_DUP_FLAG);
         final long sendingTimeUs = !isPossDup ? message.sendingTimeUs() :
             message.has(ORIG_SENDING_TIME) ? message.timeUs(ORIG_SENDING_TIME) : Long.MIN_VALUE;
@@ -101,18 +108,31 @@ final class OrderApplication implements FixApplication
 
     /**
      * The requests in flight finish first. The model then answers a read only once it has published their reports.
-     * Meanwhile the scheduler has no room, so no later message is served.
+     * No later message is served, and cancel on disconnect does not wait for any of this.
      */
     @Override
     public void onLogout(final Runnable confirmation)
     {
+        if (null != guard)
+        {
+            guard.cancelOrders();
+        }
+        final Future<?> timeout = session.channel().eventLoop().schedule(
+            () -> queue.logOut("the last reports were not sent within " + LOGOUT_TIMEOUT_S + " s"),
+            LOGOUT_TIMEOUT_S, TimeUnit.SECONDS);
+        session.channel().closeFuture().addListener((closed) ->
+        {
+            timeout.cancel(false);
+            confirmation.run();
+        });
+        isLoggingOut = true;
         scheduler.submit(true, () -> shared.port
             .read(new Caller(Caller.Lane.CANCEL, accountId), (model) -> true, () -> false, Runnable::run)
             .whenComplete((isCurrent, error) ->
             {
                 if (Boolean.TRUE.equals(isCurrent))
                 {
-                    queue.flushThen(confirmation);
+                    queue.whenDrained(confirmation);
                 }
                 else
                 {
@@ -125,7 +145,7 @@ final class OrderApplication implements FixApplication
     @Override
     public boolean hasRoom()
     {
-        return scheduler.hasRoom();
+        return !isLoggingOut && scheduler.hasRoom();
     }
 
     @Override

@@ -30,6 +30,7 @@ final class ReportQueue
     private final Deque<Supplier<FixWriter>> backlog = new ArrayDeque<>();
     /** The acknowledgements to come, with their counts; null if the session gets every report. */
     private final Map<String, Integer> awaited;
+    private Runnable onDrained;
     private boolean isClosed;
     private boolean isDraining;
 
@@ -135,23 +136,14 @@ final class ReportQueue
         }
     }
 
-    /** Writes the backlog without waiting for the client, which is disconnected if too much of it stays unread. */
-    void flushThen(final Runnable task)
+    /** Runs a task on the event loop once all earlier messages are written. */
+    void whenDrained(final Runnable task)
     {
         execute(() ->
         {
-            while (!backlog.isEmpty() && session.isOpen())
-            {
-                sendFirst();
-            }
-            task.run();
+            onDrained = task;
+            drain();
         });
-    }
-
-    private void sendFirst()
-    {
-        budget.usedMessages().decrementAndGet();
-        session.send(backlog.removeFirst().get());
     }
 
     void logOut(final String reason)
@@ -196,7 +188,12 @@ final class ReportQueue
             {
                 while (!backlog.isEmpty() && session.isWritable())
                 {
-                    sendFirst();
+                    budget.usedMessages().decrementAndGet();
+                    session.send(backlog.removeFirst().get());
+                }
+                if (backlog.isEmpty() && !isClosed && null != onDrained)
+                {
+                    onDrained.run();
                 }
             });
             isDraining = false;

@@ -580,7 +580,7 @@ class FixOrdersTest
     }
 
     @Test
-    void shouldRejectARequestThatNamesAnotherAccountOrCurrency() throws IOException
+    void shouldRejectAnOrderThatNamesAnotherAccountOrCurrency() throws IOException
     {
         final String order = BUY + "|40=2|38=1|44=90";
         try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(key))
@@ -589,10 +589,10 @@ class FixOrdersTest
                 "Account (1) must be " + key.accountId());
             client.send("D", "11=a|15=JPY", order)
                 .next("3", "371=15", "58=Currency (15) must be BTC or USDT, not JPY");
-            client.send("D", "11=b|15=USDT|1=00" + key.accountId(), order).next("8", "11=b", "150=0");
+            client.send("D", "11=b|15=USD|1=00" + key.accountId(), order).next("8", "11=b", "150=0");
             client.send("D", "11=c|15=BTC|1=DESK7", order).next("8", "11=c", "150=0");
-            client.send("q", "11=q|530=7|1=1002").next("3", "371=1");
-            client.send("q", "11=q|530=7").next("8", "11=b", "150=4");
+            client.send("G", "11=d|41=c|1=1002", order).next("3", "371=1");
+            client.send("q", "11=q|530=7|1=1002").next("8", "11=b", "150=4");
             client.next("8", "11=c", "150=4");
             client.next("r", "533=2");
         }

@@ -60,6 +60,20 @@ class ReportQueueTest
     }
 
     @Test
+    void shouldConfirmALogoutOnlyOnceTheClientHasTakenTheBacklog()
+    {
+        room = 2;
+        final List<FixWriter> messages = add(5);
+        queue.whenDrained(() -> logouts.add("confirmed"));
+        channel.runPendingTasks();
+        assertEquals(List.of(), logouts);
+        room = 5;
+        queue.drain();
+        assertEquals(messages, sent);
+        assertEquals(List.of("confirmed"), logouts);
+    }
+
+    @Test
     void shouldLogOutASlowReaderInsteadOfSkippingAMessage()
     {
         add(100);
