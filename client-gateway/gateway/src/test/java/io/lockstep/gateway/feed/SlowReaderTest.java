@@ -56,6 +56,8 @@ class SlowReaderTest
                 feed.send(numbered(-1), 0, Integer.BYTES);
                 return !stalled.poll().packets.isEmpty() && !fast.poll().packets.isEmpty();
             });
+            // A publication is connected a moment before it has a window, and drops the probes of that moment.
+            final long droppedProbes = feed.droppedCount();
             for (int i = 0; i < PACKETS; i++)
             {
                 feed.send(numbered(i), 0, PACKET_LENGTH);
@@ -69,13 +71,13 @@ class SlowReaderTest
             }
             assertTrue(stalled.isConnected());
             assertInOrder(PACKETS, fast.packets);
-            assertEquals(0, feed.droppedCount());
+            assertEquals(droppedProbes, feed.droppedCount());
 
             for (int i = 0; i < PACKETS; i++)
             {
                 feed.send(packet, 0, PACKET_LENGTH);
             }
-            assertTrue(feed.droppedCount() > 0);
+            assertTrue(feed.droppedCount() > droppedProbes);
         }
     }
 
