@@ -36,6 +36,9 @@ final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
     private static final double INCREMENT_LOSS = 0.03;
     /** Without retransmission, a higher rate would let no long snapshot through. */
     private static final double SNAPSHOT_LOSS = 0.002;
+    /** Random loss rarely hits a packet in both feeds, so a short run might see no recovery without such outages. */
+    private static final int OUTAGE_DATAGRAMS = 40;
+    private static final int OUTAGE_PERIOD_DATAGRAMS = 400;
     private static final int SNAPSHOT_STREAM_ID = 202;
     private static final long IDLE_MS = 4;
     private static final long CATCH_UP_TIMEOUT_MS = 120_000;
@@ -50,12 +53,16 @@ final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
     private final List<PublicTrade> trades = new ArrayList<>();
     private final Map<Integer, Long> digests = new HashMap<>();
     private int changedBookCount;
+    private volatile boolean needsOutage;
+    /** Confined to the driver's thread. */
+    private int incrementCount;
 
     /** @param isReliable false to have Aeron skip lost datagrams, so that the reader must close the gaps. */
     LossyFeedReader(final Endpoints endpoints, final boolean isReliable, final ClientHistory history, final long seed)
     {
         this.name = isReliable ? "feed-reader-reliable" : "feed-reader-unreliable";
         this.history = history;
+        this.needsOutage = !isReliable;
         driver = MediaDriver.launch(MediaDrivers.context(endpoints.instance().aeronDir(name).toString())
             .sharedIdleStrategy(new SleepingMillisIdleStrategy(IDLE_MS))
             .reliableStream(isReliable)
@@ -141,6 +148,7 @@ final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
         if (!states.isEmpty() && changedBookCount == digests.size())
         {
             history.tally().add(RunCounters.Note.FEED_RECOVERIES, 1);
+            needsOutage = false;
         }
         changedBookCount = 0;
         states.add(new BookState(reader.keeper().timeNs(), digests.values().stream().reduce(0L, Long::sum)));
@@ -162,6 +170,17 @@ final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
         history.fail(name + ": " + error);
     }
 
+    private boolean isLost(final int streamId, final Random random)
+    {
+        if (SNAPSHOT_STREAM_ID == streamId)
+        {
+            return random.nextDouble() < SNAPSHOT_LOSS;
+        }
+        incrementCount = (incrementCount + 1) % OUTAGE_PERIOD_DATAGRAMS;
+        return needsOutage && incrementCount >= OUTAGE_PERIOD_DATAGRAMS - OUTAGE_DATAGRAMS ||
+            random.nextDouble() < INCREMENT_LOSS;
+    }
+
     private ReceiveChannelEndpointSupplier lossyEndpoints(final Random random)
     {
         return (channel, dispatcher, status, context) ->
@@ -172,8 +191,7 @@ final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
                     final DataHeaderFlyweight header, final UnsafeBuffer buffer, final int length,
                     final InetSocketAddress source, final int transportIndex)
                 {
-                    if (random.nextDouble() >=
-                        (SNAPSHOT_STREAM_ID == header.streamId() ? SNAPSHOT_LOSS : INCREMENT_LOSS))
+                    if (!isLost(header.streamId(), random))
                     {
                         return super.onDataPacket(header, buffer, length, source, transportIndex);
                     }
