@@ -14,7 +14,7 @@ final class FillLimits
     static final int EXCHANGE_WIDE = 0;
 
     private static final int UNLIMITED = 0;
-    /** For the exchange-wide limit this is unlimited too, but shows that no operator has chosen so. */
+    /** An instrument then inherits the exchange-wide limit. If that is unset too, there is no limit. */
     private static final int UNSET = -1;
 
     private final int[] limits = new int[ExchangeLimits.MAX_INSTRUMENTS + 1];

@@ -103,7 +103,7 @@ public final class KeyFileReconciler
             .filter((key) -> null == file.find(key.digest()) && null == journal.history(key.digest())).count();
     }
 
-    /** Fewer permissions are applied first, which must not hide a conflict over anything else. */
+    /** Ignores the permissions, because a change of those takes precedence and would hide the conflict. */
     private boolean conflictsWithFile(final SealedKey sealed)
     {
         final ApiKey ofFile = file.find(sealed.digest());

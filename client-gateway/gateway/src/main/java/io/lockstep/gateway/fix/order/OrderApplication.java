@@ -107,7 +107,7 @@ final class OrderApplication implements FixApplication
     }
 
     /**
-     * The requests in flight finish first. The model then answers a read only once it has published their reports.
+     * Waits for the requests in flight. An empty read then serves as a barrier: their reports are queued before it.
      * No later message is served, and cancel on disconnect does not wait for any of this.
      */
     @Override
