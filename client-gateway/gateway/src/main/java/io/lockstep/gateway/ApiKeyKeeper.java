@@ -7,6 +7,8 @@ import io.lockstep.gateway.cluster.GenesisStarter;
 import io.lockstep.gateway.cluster.KeyMigrator;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
+import io.lockstep.gateway.security.ImportHistory;
+import io.lockstep.gateway.security.KeySourceMerger;
 import io.lockstep.gateway.security.KeysInDoubtException;
 import io.lockstep.settings.KeyLine;
 import org.slf4j.Logger;
@@ -51,6 +53,10 @@ final class ApiKeyKeeper implements AutoCloseable
         // It names the fault of an invalid file.
         PrincipalKey.read(configuration.keyFile());
         final byte[] principalSecret = Base64.getDecoder().decode(KeyLine.read(configuration.keyFile()).secret());
+        if (configuration.importsApiKeys() && null != configuration.apiKeysSourceFile())
+        {
+            KeySourceMerger.merge(configuration.apiKeysSourceFile(), file);
+        }
         store = new ApiKeyStore(
             configuration.importsApiKeys() ? file : file.withoutKeys(), file.sealer(principalSecret), agent, maxAgeNs);
         migrator = new KeyMigrator(agent, store, configuration.doubtPolicy());
@@ -76,8 +82,12 @@ final class ApiKeyKeeper implements AutoCloseable
     }
 
     /** {@code onStale} gets the reason that clients are told. */
-    void start(final Consumer<String> onStale)
+    void start(final ImportHistory imports, final Consumer<String> onStale)
     {
+        if (null != store.reconciler())
+        {
+            store.reconciler().consult(imports);
+        }
         executor.scheduleWithFixedDelay(this::migrate, 0, TICK_MS, TimeUnit.MILLISECONDS);
         executor.scheduleWithFixedDelay(() -> watch(onStale), 0, TICK_MS, TimeUnit.MILLISECONDS);
     }

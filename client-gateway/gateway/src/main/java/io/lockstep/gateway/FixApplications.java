@@ -21,12 +21,12 @@ final class FixApplications
 
     /** Call it before the agent runs, so that an application can observe the read model. */
     static Map<SessionKind, FixApplication.Factory> create(
-        final ClusterAgent agent, final StreamHub hub, final ApiRequestFilter gate)
+        final ClusterAgent agent, final StreamHub hub, final ApiRequestFilter gate, final FixConfiguration fix)
     {
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
         final ReportPublisher reports = new ReportPublisher();
         agent.observe(reports);
-        final OrderSessions orderSessions = new OrderSessions(agent, gate, reports);
+        final OrderSessions orderSessions = new OrderSessions(agent, gate, reports, fix.rejectsContradictions());
         applications.put(SessionKind.ORDER_ENTRY, orderSessions::create);
         applications.put(SessionKind.DROP_COPY, orderSessions::create);
 

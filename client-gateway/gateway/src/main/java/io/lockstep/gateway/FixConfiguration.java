@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The settings of the FIX listeners.
@@ -21,7 +22,12 @@ import java.util.Map;
  * @param certificateFile null without TLS.
  */
 record FixConfiguration(
-    String hosts, Map<SessionKind, Integer> ports, Path certificateFile, Path keyFile, FixLimits limits)
+    String hosts,
+    Map<SessionKind, Integer> ports,
+    Path certificateFile,
+    Path keyFile,
+    FixLimits limits,
+    boolean rejectsContradictions)
 {
     /** The configuration keys. */
     static final class Keys
@@ -34,6 +40,7 @@ record FixConfiguration(
         private final Setting<Long> maxSessionsPerAccount;
         private final Setting<Long> maxMessages;
         private final Setting<Long> maxPendingBytes;
+        private final Setting<String> contradictions;
 
         Keys(final Settings keys)
         {
@@ -56,6 +63,9 @@ record FixConfiguration(
                 "1000000", "messages from a FIX session, above which it is logged out; 0 for no limit");
             maxPendingBytes = keys.add("fix.max.pending.bytes", Rule.number(262_144, 1_073_741_824, "bytes"),
                 "4194304", "unsent backlog at which a slow FIX reader is disconnected");
+            contradictions = keys.add("fix.contradictions",
+                Rule.matching("ignore or reject", Pattern.compile("ignore|reject")), "ignore",
+                "the answer to an order whose Account(1) or Currency(15) contradicts its key or its symbol");
         }
 
         /** The arguments after the first are those of the HTTP server, which FIX inherits. */
@@ -77,7 +87,8 @@ record FixConfiguration(
                 hasOwnCertificate ? values.get(certificateFile) : httpCertificateFile,
                 hasOwnCertificate ? values.get(keyFile) : httpKeyFile,
                 new FixLimits(values.getInt(maxSessions), values.getInt(maxSessionsPerAccount),
-                    values.get(maxMessages), maxBodyBytes, values.getInt(maxPendingBytes)));
+                    values.get(maxMessages), maxBodyBytes, values.getInt(maxPendingBytes)),
+                "reject".equals(values.get(contradictions)));
             // Refusing the Logon would be too late: the client has sent its password by then.
             if (!served.isEmpty() && null == configuration.certificateFile() &&
                 !Arrays.stream(configuration.hosts().split(",")).allMatch(Keys::isLoopback))

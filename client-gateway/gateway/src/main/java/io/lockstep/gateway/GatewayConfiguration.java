@@ -141,6 +141,9 @@ public final class GatewayConfiguration
         KEYS.addOptional("aeron.dir", Rule.path(), "a new one", "directory of the Aeron media driver");
     private static final Setting<Path> API_KEYS_FILE = KEYS.addRequired("api.keys.file",
         Rule.path(), "file of sealing keys and of the API keys to import, readable by its owner only");
+    private static final Setting<Path> API_KEYS_SOURCE_FILE = KEYS.addOptional("api.keys.source.file",
+        Rule.path(), "in a container its secret, else none",
+        "read-only original of api.keys.file; each start copies the edits of its API keys");
     private static final Setting<String> API_KEYS_IMPORT = KEYS.add(
         "api.keys.import", Rule.matching("true or false", Pattern.compile("true|false")), "true",
         "false ignores the API keys in api.keys.file; for an added gateway, whose copy may hold revoked keys");
@@ -391,6 +394,14 @@ public final class GatewayConfiguration
     Path apiKeysFile()
     {
         return values.get(API_KEYS_FILE);
+    }
+
+    /** Null for none. A container's start script sets the property, so that released configurations need no edit. */
+    Path apiKeysSourceFile()
+    {
+        final String secret = System.getProperty("lockstep.api.keys.secret");
+        return null == values.get(API_KEYS_SOURCE_FILE) && null != secret ?
+            Path.of(secret) : values.get(API_KEYS_SOURCE_FILE);
     }
 
     boolean importsApiKeys()

@@ -107,7 +107,7 @@ public final class GatewayServer implements AutoCloseable
                 new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros,
                 configuration.publicIdLookup());
             fixSessions = new FixAcceptor(
-                gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate),
+                gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, fix),
                 fix.limits(), fixTls, epochMicros);
             opened = new ClusterConnection(configuration.cluster(), agent, configuration::idleStrategy);
             webSockets = new WebSocketAcceptor(
@@ -132,7 +132,9 @@ public final class GatewayServer implements AutoCloseable
             throw ex;
         }
         connection = opened;
-        apiKeys.start(((Consumer<String>)webSockets::endAccountStreams).andThen(fixSessions::endSessions));
+        apiKeys.start(
+            connection.importHistory(),
+            ((Consumer<String>)webSockets::endAccountStreams).andThen(fixSessions::endSessions));
         if (null != storedHistory)
         {
             // Connect now, so that the first history query does not wait for the CQL driver to start.

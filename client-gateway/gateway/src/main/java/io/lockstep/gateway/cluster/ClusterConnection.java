@@ -4,6 +4,7 @@ import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.gateway.security.ImportHistory;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Scrape;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Starts and owns the embedded media driver and the cluster agent's thread, with its session and its event tail. */
@@ -30,6 +32,7 @@ public final class ClusterConnection implements AutoCloseable
     private final MediaDriver driver;
     private final AgentRunner runner;
     private final CountersReader counters;
+    private final Supplier<EventTail.Context> tails;
     private boolean isClosed;
 
     /**
@@ -69,19 +72,20 @@ public final class ClusterConnection implements AutoCloseable
                 new SnapshotFetcher(settings.archives(), settings.egressHost(), driver.aeronDirectoryName(), key);
             final ModelLoader loader =
                 new ModelLoader(settings.modelFile(), snapshots::newest, ModelLoader.MAX_EVENTS_TO_READ);
+            tails = () -> new EventTail.Context()
+                .archives(settings.archives())
+                .eventArchive(settings.eventArchive())
+                .responseHost(settings.egressHost())
+                .aeronDirectoryName(aeronDirectoryName())
+                .key(key)
+                .errorHandler(errorHandler);
             events = new RestoringEventFeed(
                 agent.feed(), loader, new ModelSaver(settings.modelFile()),
-                (checkpoint, handler) -> new EventTailFeed(EventTail.launch(new EventTail.Context()
-                    .archives(settings.archives())
-                    .eventArchive(settings.eventArchive())
-                    .responseHost(settings.egressHost())
-                    .aeronDirectoryName(driver.aeronDirectoryName())
-                    .key(key)
+                (checkpoint, handler) -> new EventTailFeed(EventTail.launch(tails.get()
                     .checkpoint(checkpoint)
                     .handler(handler)
                     .leaderPresent(session::isConnected)
-                    .preferredNode(agent::leaderId)
-                    .errorHandler(errorHandler))));
+                    .preferredNode(agent::leaderId))));
             agent.attach(new ExchangeClientLink(client), events);
             final IdleStrategy waking = wakeups.newAgent((streamId) -> true).timeoutNs(agent::idleTimeoutNs);
             runner = new AgentRunner(
@@ -133,6 +137,11 @@ public final class ClusterConnection implements AutoCloseable
         {
             tail.close();
         }
+    }
+
+    public ImportHistory importHistory()
+    {
+        return new ImportHistoryReader(tails);
     }
 
     public String aeronDirectoryName()

@@ -36,6 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -108,8 +109,19 @@ public final class ApiKeyFile
             throw new IllegalArgumentException(file + ": must be readable by its owner only (chmod 600)");
         }
         keyFile.modifiedTimeNs = Files.getLastModifiedTime(file).to(TimeUnit.NANOSECONDS);
+        return parse(keyFile, TextFile.read(file));
+    }
+
+    /** Returns the keys of a file that the gateway only reads. They have no journal. */
+    static ApiKeyFile parse(final Path file, final byte[] content)
+    {
+        return parse(new ApiKeyFile(file), TextFile.decode(file.toString(), content));
+    }
+
+    private static ApiKeyFile parse(final ApiKeyFile keyFile, final TextFile text)
+    {
         final Map<String, Map<String, PropertiesParser.Entry>> partsByKey = new TreeMap<>();
-        for (final PropertiesParser.Entry entry : PropertiesParser.parse(TextFile.read(file)))
+        for (final PropertiesParser.Entry entry : PropertiesParser.parse(text))
         {
             if (SEALING_KEYS.equalsIgnoreCase(entry.key()))
             {
@@ -125,7 +137,7 @@ public final class ApiKeyFile
             partsByKey.computeIfAbsent(name.group(1), (key) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
         }
-        partsByKey.forEach((key, parts) -> keyFile.put(keyOf(file, key, parts)));
+        partsByKey.forEach((key, parts) -> keyFile.put(keyOf(keyFile.file, key, parts)));
         return keyFile;
     }
 
@@ -235,7 +247,7 @@ public final class ApiKeyFile
      */
     public synchronized String add(final ApiKey key) throws IOException
     {
-        write(file, contentWith(Set.of(key.key()), key), ".new");
+        write(file, contentWith(Set.of(key.key()), List.of(key)), ".new");
         put(key);
         return key.key();
     }
@@ -251,10 +263,22 @@ public final class ApiKeyFile
     }
 
     /** Removes keys that the cluster has revoked. Several gateways may do so in one file at the same time. */
-    public synchronized void drop(final Set<String> revoked) throws IOException
+    public void drop(final Set<String> revoked) throws IOException
     {
-        write(file, contentWith(revoked, null), "." + ProcessHandle.current().pid() + ".new");
-        revoked.forEach(this::remove);
+        replace(revoked, List.of());
+    }
+
+    /** Removes and adds keys in one write, without telling the listeners. */
+    synchronized void replace(final Set<String> removed, final List<ApiKey> added) throws IOException
+    {
+        write(file, contentWith(removed, added), "." + ProcessHandle.current().pid() + ".new");
+        removed.forEach(this::remove);
+        added.forEach(this::put);
+    }
+
+    Path path()
+    {
+        return file;
     }
 
     /**
@@ -270,7 +294,7 @@ public final class ApiKeyFile
             return false;
         }
         final ApiKey changed = change.apply(old);
-        write(file, contentWith(Set.of(name), changed), ".new");
+        write(file, contentWith(Set.of(name), Stream.ofNullable(changed).toList()), ".new");
         if (null == changed)
         {
             remove(name);
@@ -304,18 +328,15 @@ public final class ApiKeyFile
 
     /**
      * Rereads the file, to preserve manual edits, and returns its content without the lines of {@code oldKeys}. The
-     * lines of {@code added} are appended unless it is null.
+     * lines of {@code added} are appended.
      */
-    private byte[] contentWith(final Set<String> oldKeys, final ApiKey added) throws IOException
+    private byte[] contentWith(final Set<String> oldKeys, final List<ApiKey> added) throws IOException
     {
         if (!Files.exists(file))
         {
             final Map<String, ApiKey> all = new TreeMap<>(keys);
             all.keySet().removeAll(oldKeys);
-            if (null != added)
-            {
-                all.put(added.key(), added);
-            }
+            added.forEach((key) -> all.put(key.key(), key));
             final StringBuilder text = new StringBuilder("# API keys of the gateway: for its owner only\n");
             text.append(sealingKeys.isEmpty() ? "" : SEALING_KEYS + '=' + String.join(",", sealingKeys) + '\n');
             all.values().forEach((key) -> text.append(linesOf(key)));
@@ -334,12 +355,13 @@ public final class ApiKeyFile
             throw new IOException(
                 file + ": cannot isolate the lines of key " + String.join(", ", oldKeys) + "; remove them by hand");
         }
-        if (null == added)
+        if (added.isEmpty())
         {
             return rest;
         }
         // The newline ends an unterminated last line. The blank line after it ends a backslash continuation.
-        final byte[] lines = ('\n' + linesOf(added)).getBytes(charset);
+        final byte[] lines =
+            added.stream().map(ApiKeyFile::linesOf).collect(Collectors.joining("", "\n", "")).getBytes(charset);
         final byte[] content = Arrays.copyOf(rest, rest.length + lines.length);
         System.arraycopy(lines, 0, content, rest.length, lines.length);
         return content;

@@ -8,7 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +32,9 @@ public final class KeyFileReconciler
     private final KeyReplica replica;
     /** The file's keys that need no more work. From then on they follow the cluster. */
     private final Map<KeyDigest, ApiKey> settled = new ConcurrentHashMap<>();
+    /** The imported states of keys that seemed edited at a start without a journal. */
+    private final Map<KeyDigest, ApiKey> imported = new ConcurrentHashMap<>();
+    private volatile ImportHistory imports = (digests) -> List.of();
     private volatile boolean hasBegun;
 
     /** What to do with a key. Unless it is {@code NONE}, the gateway rejects the key meanwhile. */
@@ -67,6 +73,12 @@ public final class KeyFileReconciler
         });
     }
 
+    /** Call it before {@link #recordNewKeys}. */
+    public void consult(final ImportHistory history)
+    {
+        imports = history;
+    }
+
     /**
      * Journals the keys that the cluster does not have yet, and those in doubt. Call it only while the cluster's
      * records are up to date, and {@link #flush} before importing a key.
@@ -93,6 +105,7 @@ public final class KeyFileReconciler
     {
         final List<SealedKey> records = replica.sealedKeys().oldestFirst();
         final List<SealedKey> missing = DoubtPolicy.KEEP == policy ? List.of() : mayBeDeleted(records);
+        findImports(records);
         final List<SealedKey> differing = records.stream().filter(this::conflictsWithFile).toList();
         if (DoubtPolicy.REJECT != policy && !(missing.isEmpty() && differing.isEmpty()))
         {
@@ -101,6 +114,18 @@ public final class KeyFileReconciler
         missing.forEach((key) -> journal.recordDoubt(key.digest()));
         return records.stream().filter((key) -> !key.isRevoked() && !key.wasIssuedByApi())
             .filter((key) -> null == file.find(key.digest()) && null == journal.history(key.digest())).count();
+    }
+
+    /** Release 0.6.0 rewrites the file at each revocation, so its time alone does not prove an edit. */
+    private void findImports(final List<SealedKey> records)
+    {
+        final Set<KeyDigest> changed = records.stream().filter((key) -> SealedKey.IMPORTED_VERSION != key.version())
+            .filter(this::conflictsWithFile).map(SealedKey::digest).collect(Collectors.toSet());
+        if (!changed.isEmpty())
+        {
+            imports.importsOf(changed).stream().map(sealer::open).filter(Objects::nonNull)
+                .forEach((key) -> imported.put(key.digest(), key));
+        }
     }
 
     /** Ignores the permissions, because a change of those takes precedence and would hide the conflict. */
@@ -304,6 +329,11 @@ public final class KeyFileReconciler
         final SealedKey sealed,
         final boolean isInDoubt)
     {
+        final ApiKey asImported = imported.get(ofFile.digest());
+        if (null != asImported && !attribute.differs(ofFile, asImported))
+        {
+            return false;
+        }
         // The version of a changed key is the time of the change.
         final boolean mayBeLater = isInDoubt || file.modifiedTimeNs() > sealed.version();
         // A later change of something else, such as the sealing key, must not hide a new restriction.

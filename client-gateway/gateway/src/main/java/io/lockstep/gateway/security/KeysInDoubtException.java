@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 public final class KeysInDoubtException extends IllegalArgumentException
 {
     private static final long serialVersionUID = 1;
-    private static final int MAX_NAMED_KEYS = 20;
+    static final int MAX_NAMED_KEYS = 20;
 
     KeysInDoubtException(final List<SealedKey> missing, final List<SealedKey> differing)
     {

@@ -76,7 +76,12 @@ class KeyFileReconcilerTest
     private void load(final String text) throws IOException
     {
         TestReplica.write(keyFile, text);
-        store = new ApiKeyStore(ApiKeyFile.load(keyFile, modelFile), SEALER, cluster, TestReplica.MAX_AGE_NS);
+        final ApiKeyFile file = ApiKeyFile.load(keyFile, modelFile);
+        if (Files.exists(directory.resolve("secret")))
+        {
+            KeySourceMerger.merge(directory.resolve("secret"), file);
+        }
+        store = new ApiKeyStore(file, SEALER, cluster, TestReplica.MAX_AGE_NS);
     }
 
     /** Starts a gateway, does what its migrator would, and returns the key's actions. */
@@ -130,6 +135,12 @@ class KeyFileReconcilerTest
             case "LATER" -> nowNs = LATER_NS;
             case "NO_JOURNAL" -> Files.delete(journal());
             case "EMPTY_JOURNAL" -> Files.writeString(journal(), "");
+            case "SOURCE" ->
+            {
+                final String text = OTHER + linesOf(step.substring("SOURCE ".length()));
+                Files.writeString(directory.resolve("secret"), text);
+                return start(Files.exists(keyFile) ? Files.readString(keyFile) : text);
+            }
             default ->
             {
                 return start(OTHER + linesOf(step));
@@ -157,6 +168,20 @@ class KeyFileReconcilerTest
         same; clientOrderIdRule=BINANCE                   | CONFIGURE | clientOrderIdRule=BINANCE
         same; clientOrderIdRule=BINANCE; same             | CONFIGURE | same
         same; RESEAL; secret=s2                           | ROTATE    | secret=s2
+        # So is an edit of the source, and its other lines undo nothing.
+        SOURCE same; SOURCE deleted                       | REVOKE    | rejected
+        SOURCE deleted; SOURCE same                       | NONE      | same
+        SOURCE same; SOURCE secret=s2                     | ROTATE    | secret=s2
+        SOURCE same; SOURCE permissions=READ              | CONFIGURE | permissions=READ
+        SOURCE same; SOURCE account=8                     | REVOKE    | rejected
+        SOURCE same; secret=s2; SOURCE same               | NONE      | secret=s2
+        SOURCE same; secret=s2; SOURCE addresses=::1      | CONFIGURE | secret=s2 addresses=::1
+        SOURCE same; deleted; SOURCE secret=s2            | NONE      | rejected
+        secret=s2; SOURCE same                            | NONE      | secret=s2
+        SOURCE same; NO_JOURNAL; SOURCE deleted           | REJECT    | rejected
+        SOURCE same; EMPTY_JOURNAL; SOURCE deleted        | NONE      | same
+        SOURCE same; EMPTY_JOURNAL; deleted; SOURCE deleted   | REVOKE | rejected
+        SOURCE same; EMPTY_JOURNAL; deleted; SOURCE secret=s2 | REJECT | rejected
         # No file brings back what was withdrawn.
         same; permissions=READ,TRADE,ADMIN                | NONE      | same
         same; permissions=READ; same                      | NONE      | permissions=READ

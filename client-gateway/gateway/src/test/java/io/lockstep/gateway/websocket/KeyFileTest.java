@@ -142,6 +142,43 @@ class KeyFileTest
     }
 
     @Test
+    void shouldApplyEachEditOfTheSourceAtEveryGateway() throws IOException
+    {
+        startAtLevel7(FILE, 5);
+        second = launch("second", "");
+        for (final String text : List.of(FILE, EDITED_FILE))
+        {
+            assertEquals(List.of(0, 0, 0, 0), tradeCodes(first, ALICE, BOB, CAROL, DAVE));
+            first.close();
+            first = new KeyGateway(cluster, directory.resolve("first"), null, Map.of(
+                "api.keys.source.file", Files.writeString(directory.resolve("secret"), text).toString())).awaitReady();
+        }
+
+        final List<Integer> edited = List.of(-2015, -1022, -2015, -2015, 0);
+        assertEquals(edited, tradeCodes(first, ALICE, BOB, CAROL, DAVE, NEW_BOB));
+        Await.until("the other has the edits", () ->
+            edited.equals(tradeCodes(second, ALICE, BOB, CAROL, DAVE, NEW_BOB)));
+    }
+
+    @Test
+    void shouldTellAFileThatARevocationRewroteFromAnEditedOneWithoutAJournal() throws IOException
+    {
+        startAtLevel7(FILE + "key.dave.addresses=192.0.2.7\n", 5);
+        ok(first.signed("PUT", KEYS, "apiKey=dave&addresses=127.0.0.1", ADMIN));
+        ok(first.signed("DELETE", KEYS, "apiKey=carol", ADMIN));
+        Await.until("the file drops it", () -> !textOf("first").contains("carol"));
+        final String rewritten = textOf("first");
+        first.close();
+        Files.delete(directory.resolve("first.journal"));
+
+        first = new KeyGateway(cluster, directory.resolve("first"), rewritten.replace("2.7", "2.8"), Map.of());
+        assertTrue(first.awaitStartFailure().contains("disagrees with the cluster"));
+
+        restartFirst(rewritten);
+        assertEquals(List.of(0, -2015, 0), tradeCodes(first, ALICE, CAROL, DAVE));
+    }
+
+    @Test
     void shouldServeTheKeysOfAnImportThatLeftNeitherLinesNorAJournal() throws IOException
     {
         startAtLevel7(FILE, 5);

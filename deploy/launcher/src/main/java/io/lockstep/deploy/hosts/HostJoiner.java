@@ -107,7 +107,7 @@ public final class HostJoiner
     {
         if (HostFiles.API_KEYS.equals(path) && Files.exists(at(path)))
         {
-            // The gateway edits the other lines of this file.
+            // The gateway merges the other lines from api.keys.source.file.
             updateSealingKeys(SealingKeys.in(content.text()));
             return;
         }

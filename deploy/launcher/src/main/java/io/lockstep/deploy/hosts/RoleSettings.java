@@ -126,6 +126,11 @@ final class RoleSettings
             endpoints(Role.NODE, Role.NODE.httpPort) + "," + endpoints(Role.BRIDGE, Role.BRIDGE.httpPort));
         values.put("api.keys.file", HostFiles.API_KEYS);
         values.put("api.keys.import", Boolean.toString(0 == cluster.hosts(Role.GATEWAY).indexOf(host)));
+        if (Boolean.parseBoolean(
+            cluster.overrides(Role.GATEWAY).getOrDefault("api.keys.import", values.get("api.keys.import"))))
+        {
+            values.put("api.keys.source.file", ETC + "api-keys.properties");
+        }
         values.put("cql.contact", cluster.get(ClusterDescription.CQL));
         // The gateway reads what the bridge writes.
         cluster.overrides(Role.BRIDGE).forEach((key, value) ->

@@ -58,7 +58,7 @@ class ClusterDirectoryTest
             found.put(host, secrets.keySet().stream().flatMap((name) -> bundle.files().values().stream()
                 .filter((file) -> file.text().contains(secrets.get(name)))
                 .map((file) -> Bundle.Access.SERVICE == file.access() ? name : name + ":" + file.access()))
-                .collect(Collectors.joining(" ")));
+                .distinct().collect(Collectors.joining(" ")));
         }
 
         final String principals = "admin bridge cashier feed gateway node standby ";

@@ -102,6 +102,20 @@ class HostJoinerTest
     }
 
     @Test
+    void shouldHandEditedApiKeysToTheFirstGatewayAndRestartIt() throws IOException
+    {
+        host.join(bundle(shared()));
+        final Path keys = dir.resolve("exchange/keys/api-keys.properties");
+        Files.writeString(keys, Files.readString(keys).replace("permissions=CASHIER", "permissions=SUPPORT"));
+
+        host.join(bundle(shared()));
+
+        final String source = HostFiles.properties(host.at(Role.GATEWAY.settingsFile())).get("api.keys.source.file");
+        assertEquals(Files.readString(keys), Files.readString(host.at(source)));
+        assertEquals(List.of(GATEWAY), host.actions);
+    }
+
+    @Test
     void shouldStopAFormerRoleAndRemoveItsKeyButKeepTheGatewaysOwnFile() throws IOException
     {
         host.join(bundle(shared()));
@@ -127,9 +141,10 @@ class HostJoinerTest
     void shouldTakeTheBundlesSealingKeysAndLoseNone(
         final String ofHost, final String ofBundle, final String result, final boolean warns) throws IOException
     {
+        bundle(shared());
+        Files.writeString(dir.resolve("exchange/keys/api-keys.properties"), "sealing.keys=" + ofBundle);
         host.join(bundle(shared()));
         host.write(HostFiles.API_KEYS, "sealing.keys = " + ofHost.replace(",", ",\\\n  ") + "\n# own\n");
-        Files.writeString(dir.resolve("exchange/keys/api-keys.properties"), "sealing.keys=" + ofBundle);
 
         final String output = host.join(bundle(shared())).toString();
 

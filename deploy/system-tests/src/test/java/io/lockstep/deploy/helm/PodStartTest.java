@@ -51,6 +51,8 @@ class PodStartTest
         final String output = new String(process.getInputStream().readAllBytes()).trim();
         assertEquals(0, process.waitFor(), output);
         assertTrue(output.contains(" " + mainClass + " "), output);
+        assertEquals(mainClass.endsWith("GatewayServer"),
+            output.contains("-Dlockstep.api.keys.secret=" + files.path("/run/secrets/api-keys") + " "), output);
         return Path.of(output.substring(output.lastIndexOf(' ') + 1));
     }
 

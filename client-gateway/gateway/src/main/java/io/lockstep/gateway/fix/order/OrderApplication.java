@@ -85,7 +85,7 @@ final class OrderApplication implements FixApplication
         {
             return false;
         }
-        if (handler.placesPlainOrder())
+        if (shared.rejectsContradictions && handler.placesPlainOrder())
         {
             ContradictionChecker.check(message, accountId, shared.port.referenceData());
         }

@@ -22,12 +22,18 @@ public final class OrderSessions
     final AsyncClusterClient port;
     final ApiRequestFilter gate;
     final ReportPublisher publisher;
+    final boolean rejectsContradictions;
     final ReportQueue.Budget budget = new ReportQueue.Budget(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);
     final ConcurrentMap<Long, Integer> guardCounts = new ConcurrentHashMap<>();
 
     /** @param publisher must observe the port's read model. */
-    public OrderSessions(final AsyncClusterClient port, final ApiRequestFilter gate, final ReportPublisher publisher)
+    public OrderSessions(
+        final AsyncClusterClient port,
+        final ApiRequestFilter gate,
+        final ReportPublisher publisher,
+        final boolean rejectsContradictions)
     {
+        this.rejectsContradictions = rejectsContradictions;
         this.port = port;
         this.gate = gate;
         this.publisher = publisher;

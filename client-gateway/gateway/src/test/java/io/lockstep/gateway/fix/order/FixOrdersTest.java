@@ -580,16 +580,21 @@ class FixOrdersTest
     }
 
     @Test
-    void shouldRejectAnOrderThatNamesAnotherAccountOrCurrency() throws IOException
+    void shouldRejectAnOrderThatNamesAnotherAccountOrCurrencyOnlyIfSetTo(@TempDir final Path own) throws IOException
     {
         final String order = BUY + "|40=2|38=1|44=90";
         try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(key))
         {
+            client.send("D", "11=a|1=1002|15=JPY", order).next("8", "11=a", "150=0");
+        }
+        try (FixExchange strict = new FixExchange(own, Map.of("fix.contradictions", "reject"));
+            RawFixClient client = strict.connect(ORDER_ENTRY, PLAIN).logOn(FixExchange.ALICE))
+        {
             assertText(client.send("D", "11=a|1=1002", order).next("3", "371=1", "373=5"),
-                "Account (1) must be " + key.accountId());
+                "Account (1) must be 1001");
             client.send("D", "11=a|15=JPY", order)
                 .next("3", "371=15", "58=Currency (15) must be BTC or USDT, not JPY");
-            client.send("D", "11=b|15=USD|1=00" + key.accountId(), order).next("8", "11=b", "150=0");
+            client.send("D", "11=b|15=USD|1=001001", order).next("8", "11=b", "150=0");
             client.send("D", "11=c|15=BTC|1=DESK7", order).next("8", "11=c", "150=0");
             client.send("G", "11=d|41=c|1=1002", order).next("3", "371=1");
             client.send("q", "11=q|530=7|1=1002").next("8", "11=b", "150=4");

@@ -1,0 +1,15 @@
+package io.lockstep.gateway.security;
+
+import io.lockstep.gateway.model.keys.KeyDigest;
+import io.lockstep.gateway.model.keys.SealedKey;
+
+import java.util.List;
+import java.util.Set;
+
+/** Finds the records with which keys entered the cluster, which itself keeps only the latest ones. */
+@FunctionalInterface
+public interface ImportHistory
+{
+    /** It blocks. The result lacks the keys that were not imported, or whose events have been deleted. */
+    List<SealedKey> importsOf(Set<KeyDigest> digests);
+}
