@@ -40,6 +40,9 @@ public final class ExchangeComparison implements Callable<Integer>
     @Option(names = "--rounds", required = true)
     private int rounds;
 
+    @Option(names = "--rate", required = true)
+    private int ordersPerSecond;
+
     @Option(names = "--work", required = true)
     private Path work;
 
@@ -98,13 +101,13 @@ public final class ExchangeComparison implements Callable<Integer>
     {
         try
         {
-            return scenario.measure(exchange, launcher, new Run(runCount++, seconds));
+            return scenario.measure(exchange, launcher, new Run(runCount++, seconds, ordersPerSecond));
         }
         catch (final IOException ex)
         {
             System.err.println(ex.getMessage() + "repeating that once");
             repeatedCount++;
-            return scenario.measure(exchange, launcher, new Run(runCount++, seconds));
+            return scenario.measure(exchange, launcher, new Run(runCount++, seconds, ordersPerSecond));
         }
     }
 
@@ -118,7 +121,7 @@ public final class ExchangeComparison implements Callable<Integer>
             final RoundValues theirs = values(theirRounds, figure);
             System.out.println("| " + figure.name() + " | " + ours.withInterval() + " | " + theirs.withInterval() +
                 " | " + theirs.ratioOf(ours).withInterval() + " |");
-            if (Bound.ABOVE == figure.bound() && ours.median() > figure.tolerated() && ours.isClearlyAbove(theirs) ||
+            if (Bound.ABOVE == figure.bound() && ours.isClearlyAbove(theirs) ||
                 Bound.BELOW == figure.bound() && theirs.isClearlyAbove(ours))
             {
                 worse.add(figure.name());

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,13 +19,13 @@ enum ExchangeScenario
         Map<Figure, Double> measure(final LaunchedExchange exchange, final Path launcher, final Run run)
             throws IOException
         {
-            final String lines =
-                exchange.run("load --transport sbe --rate 1000 --rows --warm-up 2 --duration " + run.seconds);
-            final String name = "up with stores, 1,000 orders/s: ";
+            final String lines = exchange.run(
+                "load --transport sbe --rate " + run.ordersPerSecond + " --rows --warm-up 2 --duration " + run.seconds);
+            final String name = String.format(Locale.ROOT, "up with stores, %,d orders/s: ", run.ordersPerSecond);
             return Map.of(
                 new Figure(name + "report p50, µs", Bound.ABOVE), value(lines, "ack_p50_us"),
                 new Figure(name + "report p99, µs", Bound.ABOVE), value(lines, "ack_p99_us"),
-                new Figure(name + "rows p99, ms", Bound.ABOVE, TOLERATED_ROW_AGE_MS), value(lines, "row_p99_ms"));
+                new Figure(name + "rows p99, ms", Bound.ABOVE), value(lines, "row_p99_ms"));
         }
     },
 
@@ -62,8 +63,6 @@ enum ExchangeScenario
         }
     };
 
-    /** The age of rows may be traded for the latency of reports, up to here. */
-    private static final double TOLERATED_ROW_AGE_MS = 2_000;
     private static final long FIRST_ACCOUNT_ID = 400_001;
     private static final long ACCOUNTS_PER_RUN = 10;
 
@@ -76,17 +75,12 @@ enum ExchangeScenario
         NONE, ABOVE, BELOW
     }
 
-    /** @param tolerated a figure whose median is at most this is never above its bound. */
-    record Figure(String name, Bound bound, double tolerated)
+    record Figure(String name, Bound bound)
     {
-        Figure(final String name, final Bound bound)
-        {
-            this(name, bound, 0);
-        }
     }
 
     /** @param number differs for each run. */
-    record Run(int number, int seconds)
+    record Run(int number, int seconds, int ordersPerSecond)
     {
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
         "counts     instructions and bytes of one order; needs Linux on x86-64, and cc",
         "core       the core's time on each stream",
         "cluster    latency, rate and processor time of three durable nodes",
-        "stores     up with its stores, at 1,000 orders/s",
+        "stores     up with its stores, at --rate",
         "gateway    the rate over HTTP and over FIX",
         "isolation  another user's p99 beside the largest order",
         ""})
@@ -65,6 +65,11 @@ final class RegressionBench implements Callable<Integer>
             "gateway twice, and the cluster eight slices (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
+    @Option(names = "--rate", defaultValue = "1000", paramLabel = "N",
+        description = "Orders a second of the part stores. Lower it if the machine's stores fall behind " +
+            "(default: ${DEFAULT-VALUE}).")
+    private int ordersPerSecond;
+
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean isHelp;
 
@@ -78,6 +83,10 @@ final class RegressionBench implements Callable<Integer>
         {
             throw new ParameterException(
                 spec.commandLine(), "--rounds: must be at least " + MIN_ROUNDS + ", not " + rounds);
+        }
+        if (ordersPerSecond < 1)
+        {
+            throw new ParameterException(spec.commandLine(), "--rate: must be at least 1, not " + ordersPerSecond);
         }
         int worst = 0;
         // A regression does not hide the later benchmarks, but a usage error would only repeat.
@@ -102,7 +111,7 @@ final class RegressionBench implements Callable<Integer>
                 "--rounds=1", "--duration=" + CLUSTER_SECONDS_PER_ROUND * rounds));
             default -> ToolCommandFactory.exchanges(sources, arguments(
                 "--part=" + part, "--rounds=" + (Part.GATEWAY == part ? GATEWAY_ROUNDS_PER_ROUND : 1) * rounds,
-                "--launcher=" + LauncherScript.program(), work));
+                "--rate=" + ordersPerSecond, "--launcher=" + LauncherScript.program(), work));
         };
     }
 
