@@ -50,6 +50,7 @@ class AccessTableTest
         CANCEL_ALL_AFTER        tgG    tgG     tgG       tgG
         AMEND_ORDER_QUANTITY    tgG    tgG     tgG       tgG
         AMEND_AND_RENAME_ORDER  tgG    tgG     tgG       tgG
+        REPORT_QUERY            tgG    tgG     tgG       tgG
         ORDER_QUERY             tgG    tgG     tgG       tgG
         BALANCE_QUERY           tgcGO  tgcGO   tgcGO     tgcGO
         CREATE_ACCOUNT          caGO   caGO    aO        aO

@@ -3,16 +3,20 @@ package io.lockstep.service;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.Quantities;
+import io.lockstep.sbe.client.AccountSeqReportDecoder;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandBatchDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ProofOfferReportDecoder;
 import io.lockstep.sbe.client.ProvenCommandDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
+import io.lockstep.sbe.client.ReplayEndDecoder;
+import io.lockstep.sbe.client.ReplayEntryDecoder;
 import io.lockstep.sbe.client.ReplyBatchDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
@@ -194,6 +198,9 @@ class MalformedMessageTest
         templateIds.removeAll(REPLIES);
         // ProofVerifierTest has these: the envelope is checked before a command is decoded.
         templateIds.removeAll(Set.of(ProvenCommandDecoder.TEMPLATE_ID, ProofOfferReportDecoder.TEMPLATE_ID));
+        // Only nodes and gateways send these.
+        templateIds.removeAll(Set.of(AccountSeqReportDecoder.TEMPLATE_ID, ForwardedReportQueryDecoder.TEMPLATE_ID,
+            ReplayEntryDecoder.TEMPLATE_ID, ReplayEndDecoder.TEMPLATE_ID));
         // BatchIngressTest has these.
         templateIds.removeAll(Set.of(CommandBatchDecoder.TEMPLATE_ID, ReplyBatchDecoder.TEMPLATE_ID));
         assertEquals(templateIds, MESSAGES.keySet());

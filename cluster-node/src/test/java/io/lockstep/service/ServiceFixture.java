@@ -246,7 +246,8 @@ final class ServiceFixture
         final long sessionId = ++lastSessionId;
         sessions.open((ClientSession)Proxy.newProxyInstance(
             ClientSession.class.getClassLoader(), new Class<?>[]{ClientSession.class},
-            (proxy, method, args) -> "id".equals(method.getName()) ? sessionId : principal));
+            (proxy, method, args) -> "id".equals(method.getName()) ? sessionId :
+            "responseChannel".equals(method.getName()) ? "aeron:udp?endpoint=localhost:1" : principal));
         return sessions.get(sessionId);
     }
 

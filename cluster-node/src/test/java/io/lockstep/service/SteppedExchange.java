@@ -9,6 +9,7 @@ import io.lockstep.service.session.Principal;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -55,6 +56,15 @@ public final class SteppedExchange
     {
         nowNs = Math.max(nowNs, command.timestampNs());
         apply(0, wire.buffer, 0, command.sendTo(wire), command.timestampNs());
+    }
+
+    /** Opens a TRADER session for all accounts. The result supplies the messages that the last command sent it. */
+    public Supplier<List<DirectBuffer>> watchReports()
+    {
+        final ServiceFixture.KeptEgress egress = replica.service().egress;
+        final ConnectedSession trader = replica.service().trader("watcher", "1-" + Long.MAX_VALUE);
+        return () -> IntStream.range(0, egress.replies.size()).filter((i) -> trader == egress.receivers.get(i))
+            .mapToObj(egress.replies::get).toList();
     }
 
     public ExchangeStateMachine core()

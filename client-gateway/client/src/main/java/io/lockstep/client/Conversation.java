@@ -15,6 +15,7 @@ import io.lockstep.sbe.client.NewTrailingStopDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.ReplaceQuotesDecoder;
+import io.lockstep.sbe.client.ReportQueryEncoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -57,6 +58,7 @@ final class Conversation implements ClusterTransport.Receiver
     private final long[] answeredRing = new long[REMEMBERED_ANSWERS];
     private int answeredCount;
     private ClusterTransport transport;
+    private ReplyRouter router;
     private long nextCorrelationId = 1;
     private long lastOrderTimeNs;
     private long resendCount;
@@ -69,9 +71,10 @@ final class Conversation implements ClusterTransport.Receiver
         this.pending = new PendingCommands(context.maxInFlight(), context.orderWindow());
     }
 
-    void transport(final ClusterTransport clusterTransport)
+    void attach(final ClusterTransport clusterTransport, final ReplyRouter replyRouter)
     {
         this.transport = clusterTransport;
+        this.router = replyRouter;
     }
 
     /** The buffer into which the next command is encoded. */
@@ -222,7 +225,7 @@ final class Conversation implements ClusterTransport.Receiver
     int poll()
     {
         final long nowNs = context.nanoClock().nanoTime();
-        int workCount = transport.poll(nowNs);
+        int workCount = transport.poll(nowNs) + router.poll(nowNs);
         if (PendingCommands.NULL_SLOT != pending.head())
         {
             workCount += resendAfterConnect(nowNs);
@@ -254,6 +257,7 @@ final class Conversation implements ClusterTransport.Receiver
     public void onConnected(final int leaderMemberId)
     {
         pending.resendAll();
+        router.onConnected();
         try
         {
             listener.onConnected(leaderMemberId);
@@ -266,6 +270,7 @@ final class Conversation implements ClusterTransport.Receiver
 
     public void onDisconnected()
     {
+        router.onDisconnected();
         try
         {
             listener.onDisconnected();
@@ -287,55 +292,32 @@ final class Conversation implements ClusterTransport.Receiver
         {
             return;
         }
-        final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        final int templateId = header.templateId();
         try
         {
-            // An unknown template comes from a newer exchange and is not a response to this client, so it is ignored.
-            switch (header.templateId())
+            // An unknown template comes from a newer exchange, and the router ignores it.
+            final boolean isDelivered = switch (templateId)
             {
-                case ExecutionReportDecoder.TEMPLATE_ID:
-                    onExecutionReport(buffer, body);
-                    break;
-
-                case CommandResultDecoder.TEMPLATE_ID:
-                    commandResult.wrap(buffer, body, header.blockLength(), header.version());
-                    onCommandResult();
-                    break;
-
-                case CopyReportDecoder.TEMPLATE_ID:
-                    copyReport.wrap(buffer, body, header.blockLength(), header.version());
-                    if (onAnswer(copyReport.correlationId(), false))
-                    {
-                        listener.onCopyReport(copyReport);
-                    }
-                    break;
-
-                case QuoteReportDecoder.TEMPLATE_ID:
-                    quoteReport.wrap(buffer, body, header.blockLength(), header.version());
-                    if (onAnswer(quoteReport.correlationId(), true))
-                    {
-                        listener.onQuoteReport(quoteReport);
-                    }
-                    break;
-
-                case BalanceReportDecoder.TEMPLATE_ID:
-                    balanceReport.wrap(buffer, body, header.blockLength(), header.version());
-                    if (onAnswer(balanceReport.correlationId(), Bool.TRUE == balanceReport.lastOfCommand()))
-                    {
-                        listener.onBalanceReport(balanceReport);
-                    }
-                    break;
-
-                case StateHashReportDecoder.TEMPLATE_ID:
-                    stateHashReport.wrap(buffer, body, header.blockLength(), header.version());
-                    if (onAnswer(stateHashReport.correlationId(), true))
-                    {
-                        listener.onStateHashReport(stateHashReport);
-                    }
-                    break;
-
-                default:
-                    break;
+                case ExecutionReportDecoder.TEMPLATE_ID -> onExecutionReport(buffer, offset);
+                case CommandResultDecoder.TEMPLATE_ID -> onCommandResult(buffer, offset, length);
+                case CopyReportDecoder.TEMPLATE_ID ->
+                    onAnswer(copyReport.wrapAndApplyHeader(buffer, offset, header).correlationId(), false);
+                case QuoteReportDecoder.TEMPLATE_ID ->
+                    onAnswer(quoteReport.wrapAndApplyHeader(buffer, offset, header).correlationId(), true);
+                case BalanceReportDecoder.TEMPLATE_ID -> onAnswer(
+                    balanceReport.wrapAndApplyHeader(buffer, offset, header).correlationId(),
+                    Bool.TRUE == balanceReport.lastOfCommand());
+                case StateHashReportDecoder.TEMPLATE_ID ->
+                    onAnswer(stateHashReport.wrapAndApplyHeader(buffer, offset, header).correlationId(), true);
+                default ->
+                {
+                    router.onOther(templateId, buffer, offset, length);
+                    yield false;
+                }
+            };
+            if (isDelivered)
+            {
+                router.onReply(buffer, offset, length);
             }
         }
         catch (final Exception ex)
@@ -344,26 +326,28 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
-    private void onExecutionReport(final DirectBuffer buffer, final int body)
+    private boolean onExecutionReport(final DirectBuffer buffer, final int offset)
     {
-        executionReport.wrap(buffer, body, header.blockLength(), header.version());
-        final long correlationId = executionReport.correlationId();
-        if (ExecutionReportDecoder.correlationIdNullValue() == correlationId ||
-            onAnswer(correlationId, Bool.TRUE == executionReport.lastOfCommand()))
-        {
-            listener.onExecutionReport(executionReport);
-        }
+        final long correlationId = executionReport.wrapAndApplyHeader(buffer, offset, header).correlationId();
+        return ExecutionReportDecoder.correlationIdNullValue() == correlationId ||
+            onAnswer(correlationId, Bool.TRUE == executionReport.lastOfCommand());
     }
 
-    private void onCommandResult()
+    private boolean onCommandResult(final DirectBuffer buffer, final int offset, final int length)
     {
-        final long correlationId = commandResult.correlationId();
+        final long correlationId = commandResult.wrapAndApplyHeader(buffer, offset, header).correlationId();
+        if (ReportQueryEncoder.TEMPLATE_ID == commandResult.refTemplateId())
+        {
+            router.onOther(CommandResultDecoder.TEMPLATE_ID, buffer, offset, length);
+            return false;
+        }
         final int slot = pending.find(correlationId);
         if (isUnknownEnvelope())
         {
             onUnknownEnvelope(slot);
+            return false;
         }
-        else if (isEvictedVerdict() ||
+        if (isEvictedVerdict() ||
             (isStaleOrder() && (PendingCommands.NULL_SLOT == slot || pending.sendCount(slot) > 1)))
         {
             if (PendingCommands.NULL_SLOT != slot)
@@ -371,11 +355,9 @@ final class Conversation implements ClusterTransport.Receiver
                 remember(correlationId);
                 onOutcomeUnknown(slot);
             }
+            return false;
         }
-        else if (onAnswer(correlationId, true))
-        {
-            listener.onCommandResult(commandResult);
-        }
+        return onAnswer(correlationId, true);
     }
 
     /**

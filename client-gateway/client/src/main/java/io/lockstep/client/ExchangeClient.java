@@ -2,11 +2,15 @@ package io.lockstep.client;
 
 import io.aeron.exceptions.TimeoutException;
 import io.aeron.security.AuthenticationException;
+import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -42,11 +46,15 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     /** The value for an absent order id. */
     public static final long NULL_ID = Long.MIN_VALUE;
 
+    /** For {@link Context#followAccount}: begin with the account's open orders and balances. */
+    public static final long FROM_SNAPSHOT = -1;
+
     private static final long CONNECT_POLL_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final Context context;
     private final Conversation tracker;
     private final BatchingTransport transport;
+    private final ReplyRouter router;
     private boolean isClosed;
 
     ExchangeClient(
@@ -64,7 +72,10 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         this.context = context;
         this.tracker = tracker;
         this.transport = new BatchingTransport(context, tracker, transports);
-        this.tracker.transport(transport);
+        final ReportQuerySender queries = new ReportQuerySender(transport);
+        this.router = null != context.reportServer ? new ReportServerRouter(context, queries) :
+            0 == context.recoveryTimeoutNs ? new ReplyRouter(context) : new ReportSequencer(context, queries);
+        this.tracker.attach(transport, router);
     }
 
     /**
@@ -141,10 +152,20 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         return transport.batchCount();
     }
 
-    /** Returns the number of commands that await a response. */
+    /**
+     * Fetches an account's open orders and balances as of one accountSeq, and follows the account from then on. The
+     * listener gets {@link ExchangeListener#onSnapshotBegin} or {@link ExchangeListener#onRecoveryFailed}.
+     */
+    public void requestSnapshot(final long accountId)
+    {
+        Arguments.range("accountId", accountId, 1, Long.MAX_VALUE);
+        router.requestSnapshot(accountId);
+    }
+
+    /** Returns the number of commands that await a response; at least 1 while replies wait for missed reports. */
     public int inFlight()
     {
-        return tracker.inFlight();
+        return Math.max(tracker.inFlight(), router.isHolding() ? 1 : 0);
     }
 
     /** Closes the session. The outcome of each pending command is reported as unknown. */
@@ -155,6 +176,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         {
             isClosed = true;
             transport.close();
+            router.close();
             tracker.abandon();
         }
     }
@@ -189,6 +211,9 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     /** The configuration of a client. A context is mutable, and serves one client. */
     public static final class Context extends ConnectionContext<Context>
     {
+        private final Map<Long, Long> followedAccounts = new LinkedHashMap<>();
+        private Consumer<ForwardedReportQueryDecoder> reportServer;
+        private long recoveryTimeoutNs = TimeUnit.SECONDS.toNanos(60);
         private String ingressEndpoints;
         private String ingressChannel = "aeron:udp?term-length=1m";
         private String egressChannel = "aeron:udp?endpoint=127.0.0.1:0|term-length=1m";
@@ -417,6 +442,52 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return packing;
         }
 
+        /**
+         * Delivers an account's reports from a known point on, also those from before this client connected. It needs
+         * the role TRADER, feature level 8, and a gateway that can reach the egress channel.
+         *
+         * @param lastAccountSeq of the last report that the caller has processed, or {@link #FROM_SNAPSHOT}.
+         */
+        public Context followAccount(final long accountId, final long lastAccountSeq)
+        {
+            Arguments.range("accountId", accountId, 1, Long.MAX_VALUE);
+            Arguments.range("lastAccountSeq", lastAccountSeq, FROM_SNAPSHOT, Long.MAX_VALUE);
+            followedAccounts.put(accountId, lastAccountSeq);
+            return this;
+        }
+
+        Map<Long, Long> followedAccounts()
+        {
+            return followedAccounts;
+        }
+
+        /**
+         * Sets how long replies wait for missed reports while no gateway supplies any. An account that is not followed
+         * waits for at most 5 s. 0 turns recovery off. Default: 60 s.
+         */
+        public Context recoveryTimeoutNs(final long recoveryTimeoutNs)
+        {
+            this.recoveryTimeoutNs = recoveryTimeoutNs;
+            return this;
+        }
+
+        long recoveryTimeoutNs()
+        {
+            return recoveryTimeoutNs;
+        }
+
+        /** For a gateway: takes the traders' queries for replays, from within {@link ExchangeClient#poll()}. */
+        public Context reportServer(final Consumer<ForwardedReportQueryDecoder> reportServer)
+        {
+            this.reportServer = reportServer;
+            return this;
+        }
+
+        Consumer<ForwardedReportQueryDecoder> reportServer()
+        {
+            return reportServer;
+        }
+
         /** Sets the epoch clock for request times, which the exchange compares with cluster time. */
         public Context epochNanoClock(final EpochNanoClock epochNanoClock)
         {
@@ -446,6 +517,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             Arguments.range("maxInFlight", maxInFlight, 1, 65_536);
             Arguments.range("batchThreshold", batchThreshold, 0, Integer.MAX_VALUE);
             Arguments.range("orderWindow", orderWindow, 1, 255);
+            Arguments.range(
+                "recoveryTimeoutNs", recoveryTimeoutNs, followedAccounts.isEmpty() ? 0 : 1, Long.MAX_VALUE);
             Arguments.range("replyTimeoutNs", replyTimeoutNs, 1, Long.MAX_VALUE / 4);
             Arguments.range("resendIntervalNs", resendIntervalNs, 1, Long.MAX_VALUE / 32);
             Arguments.range("connectTimeoutNs", connectTimeoutNs, 0, Long.MAX_VALUE / 4);

@@ -5,6 +5,7 @@ import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
+import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 
 /**
@@ -73,6 +74,39 @@ public interface ExchangeListener
 
     /** Reports that the session was lost. The client reconnects by itself, and retains its pending commands. */
     default void onDisconnected()
+    {
+    }
+
+    /**
+     * Begins an account's state as of one report. It comes right after that report, and replaces all that is known
+     * about the account. Its orders and balances follow within the same poll.
+     */
+    default void onSnapshotBegin(final long accountId, final long accountSeq)
+    {
+    }
+
+    /** An open order of the snapshot, as a STATUS report. */
+    default void onSnapshotOrder(final ExecutionReportDecoder order)
+    {
+    }
+
+    /** Balances of the snapshot, in one or more parts. Deposits and withdrawals count up to {@code asOfEventSeq}. */
+    default void onSnapshotBalances(final BalanceReportDecoder balances)
+    {
+    }
+
+    /** Ends the snapshot. The account's next report has {@code accountSeq + 1}. */
+    default void onSnapshotEnd(final long accountId, final long accountSeq)
+    {
+    }
+
+    /**
+     * Reports that missed reports, or a snapshot, could not be fetched. Delivery goes on after the gap. For EXPIRED and
+     * UNKNOWN_SEQUENCE a followed account then gets a snapshot.
+     *
+     * @param lastAccountSeq of the last report before the gap.
+     */
+    default void onRecoveryFailed(final long accountId, final long lastAccountSeq, final ReplayStatus reason)
     {
     }
 }

@@ -49,6 +49,7 @@ class ExchangeClientTest
                 .errorHandler(errors::add)
                 .maxInFlight(MAX_IN_FLIGHT)
                 .orderWindow(ORDER_WINDOW)
+                .recoveryTimeoutNs(0)
                 .replyTimeoutNs(SECONDS.toNanos(5))
                 .resendIntervalNs(SECONDS.toNanos(1))
                 .nanoClock(() -> nowNs)

@@ -115,6 +115,12 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         report.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).duplicate(Bool.FALSE);
     }
 
+    /** Creates the router for queries about the reports of this publisher's sessions. */
+    public ReportQueryRouter newQueryRouter()
+    {
+        return new ReportQueryRouter(command, sessions, egress);
+    }
+
     public void beginCommand(final long clusterTimeNs)
     {
         this.clusterTimeNs = clusterTimeNs;

@@ -4,6 +4,7 @@ import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.ubs.Account;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.MoveOrderDecoder;
@@ -11,6 +12,8 @@ import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.ReplaceQuotesDecoder;
+import io.lockstep.sbe.client.ReportQueryDecoder;
+import io.lockstep.service.egress.ReportQueryRouter;
 import io.lockstep.service.egress.ResultPublisher;
 import io.lockstep.service.events.EventPublisher;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -31,6 +34,7 @@ final class CommandHandlers
     final QuoteIngress quotes;
     final AccountIngress accounts;
     final ApiKeyIngress apiKeys;
+    private final ReportQueryRouter reportQueries;
     /** By the ordinal of their kind. A decoder has state, so two services in one process must not share it. */
     private final MessageDecoderFlyweight[] messages =
         Arrays.stream(CommandKind.values()).map((kind) -> kind.row.decoder.get())
@@ -44,7 +48,8 @@ final class CommandHandlers
         final AttributionHandler attribution,
         final Deduplicator deduplicator,
         final OrderIngress orders,
-        final QuoteIngress quotes)
+        final QuoteIngress quotes,
+        final ReportQueryRouter reportQueries)
     {
         this.decoder = decoder;
         this.core = core;
@@ -54,6 +59,7 @@ final class CommandHandlers
         this.deduplicator = deduplicator;
         this.orders = orders;
         this.quotes = quotes;
+        this.reportQueries = reportQueries;
         this.accounts = new AccountIngress(core, events, replies, deduplicator);
         this.apiKeys = new ApiKeyIngress(core);
     }
@@ -103,6 +109,18 @@ final class CommandHandlers
             final long stateHash = core.takeStateHash();
             events.endCommand();
             replies.stateHash(stateHash);
+        }
+    }
+
+    void queryReports(final ReportQueryDecoder query)
+    {
+        events.endCommand();
+        final Account account = core.balances().account(query.accountId());
+        final RejectCode code =
+            reportQueries.route(query, null == account ? 0 : account.accountSeq(), events.eventSeq());
+        if (RejectCode.NONE != code)
+        {
+            replies.reject(code, query.accountId(), core.nowNs());
         }
     }
 }

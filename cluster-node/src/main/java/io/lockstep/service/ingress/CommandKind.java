@@ -45,6 +45,8 @@ import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RejectRequestDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.ReplaceQuotesDecoder;
+import io.lockstep.sbe.client.ReportQueryDecoder;
+import io.lockstep.sbe.client.ReportQueryEncoder;
 import io.lockstep.sbe.client.ResumeTradingDecoder;
 import io.lockstep.sbe.client.RevokeApiKeyDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleDecoder;
@@ -223,6 +225,10 @@ public enum CommandKind
     BALANCE_QUERY(command(BalanceQueryDecoder::new, TRADER, GATEWAY, CASHIER)
         .account(BalanceQueryDecoder.accountIdEncodingOffset()).deduplicated(NONE)
         .handler((in) -> in.accounts.queryBalances(in.decoder.accountId()))),
+    REPORT_QUERY(command(ReportQueryDecoder::new, TRADER, GATEWAY).level(8)
+        .account(ReportQueryDecoder.accountIdEncodingOffset()).deduplicated(NONE)
+        .decoded(CommandHandlers::queryReports)
+        .sample((script) -> script.begin(new ReportQueryEncoder()).accountId(MAKER))),
     GENESIS(administration(GenesisDecoder::new)
         .deduplicated(NONE)
         .answered((core, message) -> core.genesis(message.chainId()))),

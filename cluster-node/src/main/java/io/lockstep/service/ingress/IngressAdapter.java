@@ -60,7 +60,7 @@ public final class IngressAdapter
         this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.attribution = new AttributionHandler(command, events);
         this.handlers = new CommandHandlers(decoder, core, events, replies, attribution, deduplicator,
-            new OrderIngress(decoder, messages, core, events, replies), quotes);
+            new OrderIngress(decoder, messages, core, events, replies), quotes, reports.newQueryRouter());
     }
 
     /**

@@ -12,6 +12,7 @@ public final class ConnectedSessions
 {
     private final Long2ObjectHashMap<ConnectedSession> byId = new Long2ObjectHashMap<>();
     private final List<ConnectedSession> traders = new ArrayList<>();
+    private final List<ConnectedSession> reportServers = new ArrayList<>();
     private int withoutProofCount;
 
     public void open(final ClientSession clientSession)
@@ -31,6 +32,7 @@ public final class ConnectedSessions
     {
         final ConnectedSession session = byId.remove(clusterSessionId);
         traders.remove(session);
+        reportServers.remove(session);
         withoutProofCount -= null == session || session.hasProof() ? 0 : 1;
         final Principal principal = null == session ? Principal.NOBODY : session.principal();
         return principal.has(Role.CANCEL_ON_DISCONNECT) && !isConnected(principal) ? principal : null;
@@ -72,5 +74,19 @@ public final class ConnectedSessions
     public List<ConnectedSession> traders()
     {
         return traders;
+    }
+
+    public void addReportServer(final ConnectedSession session)
+    {
+        if (!reportServers.contains(session))
+        {
+            reportServers.add(session);
+        }
+    }
+
+    /** The gateways that serve replays. A snapshot forgets them, so replicated state must not depend on them. */
+    public List<ConnectedSession> reportServers()
+    {
+        return reportServers;
     }
 }

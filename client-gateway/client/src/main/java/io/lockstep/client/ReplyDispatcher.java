@@ -1,0 +1,94 @@
+package io.lockstep.client;
+
+import io.lockstep.sbe.client.BalanceReportDecoder;
+import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.CopyReportDecoder;
+import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.QuoteReportDecoder;
+import io.lockstep.sbe.client.ReplayStatus;
+import io.lockstep.sbe.client.StateHashReportDecoder;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
+
+import java.util.List;
+
+/** Decodes a reply and calls the listener, whose exceptions go to the error handler. Not thread-safe. */
+final class ReplyDispatcher
+{
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ExecutionReportDecoder execution = new ExecutionReportDecoder();
+    private final CommandResultDecoder result = new CommandResultDecoder();
+    private final CopyReportDecoder copy = new CopyReportDecoder();
+    private final QuoteReportDecoder quotes = new QuoteReportDecoder();
+    private final BalanceReportDecoder balances = new BalanceReportDecoder();
+    private final StateHashReportDecoder stateHash = new StateHashReportDecoder();
+    private final ExchangeListener listener;
+    private final ErrorHandler errorHandler;
+
+    ReplyDispatcher(final ExchangeClient.Context context)
+    {
+        listener = context.listener();
+        errorHandler = context.errorHandler();
+    }
+
+    void dispatch(final DirectBuffer buffer, final int offset)
+    {
+        try
+        {
+            switch (header.wrap(buffer, offset).templateId())
+            {
+                case ExecutionReportDecoder.TEMPLATE_ID ->
+                    listener.onExecutionReport(execution.wrapAndApplyHeader(buffer, offset, header));
+                case CommandResultDecoder.TEMPLATE_ID ->
+                    listener.onCommandResult(result.wrapAndApplyHeader(buffer, offset, header));
+                case CopyReportDecoder.TEMPLATE_ID ->
+                    listener.onCopyReport(copy.wrapAndApplyHeader(buffer, offset, header));
+                case QuoteReportDecoder.TEMPLATE_ID ->
+                    listener.onQuoteReport(quotes.wrapAndApplyHeader(buffer, offset, header));
+                case BalanceReportDecoder.TEMPLATE_ID ->
+                    listener.onBalanceReport(balances.wrapAndApplyHeader(buffer, offset, header));
+                default -> listener.onStateHashReport(stateHash.wrapAndApplyHeader(buffer, offset, header));
+            }
+        }
+        catch (final Exception ex)
+        {
+            errorHandler.onError(ex);
+        }
+    }
+
+    void dispatchSnapshot(final long accountId, final long accountSeq, final List<DirectBuffer> entries)
+    {
+        call(() -> listener.onSnapshotBegin(accountId, accountSeq));
+        for (final DirectBuffer entry : entries)
+        {
+            final int templateId = header.wrap(entry, 0).templateId();
+            if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
+            {
+                call(() -> listener.onSnapshotOrder(execution.wrapAndApplyHeader(entry, 0, header)));
+            }
+            else if (BalanceReportDecoder.TEMPLATE_ID == templateId)
+            {
+                call(() -> listener.onSnapshotBalances(balances.wrapAndApplyHeader(entry, 0, header)));
+            }
+        }
+        call(() -> listener.onSnapshotEnd(accountId, accountSeq));
+    }
+
+    void dispatchFailure(final long accountId, final long accountSeq, final ReplayStatus reason)
+    {
+        call(() -> listener.onRecoveryFailed(accountId, accountSeq, reason));
+    }
+
+    private void call(final Runnable callback)
+    {
+        try
+        {
+            callback.run();
+        }
+        catch (final Exception ex)
+        {
+            errorHandler.onError(ex);
+        }
+    }
+}

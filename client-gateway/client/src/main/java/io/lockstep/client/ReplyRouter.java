@@ -1,0 +1,51 @@
+package io.lockstep.client;
+
+import org.agrona.DirectBuffer;
+
+/** Stands between the replies that {@link Conversation} has accepted and the listener. This base only passes them. */
+class ReplyRouter
+{
+    final ReplyDispatcher dispatcher;
+
+    ReplyRouter(final ExchangeClient.Context context)
+    {
+        dispatcher = new ReplyDispatcher(context);
+    }
+
+    void onReply(final DirectBuffer buffer, final int offset, final int length)
+    {
+        dispatcher.dispatch(buffer, offset);
+    }
+
+    /** Takes the answers to ReportQueries, their rejects included, and all unknown templates. */
+    void onOther(final int templateId, final DirectBuffer buffer, final int offset, final int length)
+    {
+    }
+
+    void onConnected()
+    {
+    }
+
+    void onDisconnected()
+    {
+    }
+
+    int poll(final long nowNs)
+    {
+        return 0;
+    }
+
+    boolean isHolding()
+    {
+        return false;
+    }
+
+    void requestSnapshot(final long accountId)
+    {
+        throw new IllegalStateException("this client does not recover reports; see recoveryTimeoutNs");
+    }
+
+    void close()
+    {
+    }
+}

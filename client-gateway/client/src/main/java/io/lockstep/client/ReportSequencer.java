@@ -1,0 +1,419 @@
+package io.lockstep.client;
+
+import io.lockstep.sbe.client.AccountSeqReportDecoder;
+import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.ReplayEndDecoder;
+import io.lockstep.sbe.client.ReplayEntryDecoder;
+import io.lockstep.sbe.client.ReplayStatus;
+import io.lockstep.sbe.client.ReportQueryKind;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ExecType;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.RejectCode;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Delivers each account's execution reports once, and in the order of their accountSeq. At a gap it holds all replies,
+ * fetches exactly the missing reports, and then goes on. So a replayed report never overtakes a response.
+ * <p>
+ * A leader's replies to a session are reliable, so reports are lost only with a leader or a session. After either, it
+ * asks for each account's last accountSeq. The answer queues like any reply, and shows a lost last report.
+ * <p>
+ * Not thread-safe. It allocates for a new account, and while it holds replies.
+ */
+final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receiver
+{
+    static final long MAX_HELD_BYTES = 32 << 20;
+
+    /** A program that names no account may not expect to wait for long. */
+    private static final long UNFOLLOWED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_PING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(8);
+    private static final int PROBES_PER_POLL = 64;
+    private static final DirectBuffer SESSION_END = new UnsafeBuffer(new byte[0]);
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ExecutionReportDecoder report = new ExecutionReportDecoder();
+    private final AccountSeqReportDecoder position = new AccountSeqReportDecoder();
+    private final CommandResultDecoder reject = new CommandResultDecoder();
+    private final ReplayEndDecoder end = new ReplayEndDecoder();
+    private final Long2ObjectHashMap<AccountCursor> byId = new Long2ObjectHashMap<>();
+    private final List<AccountCursor> accounts = new ArrayList<>();
+    private final Deque<DirectBuffer> held = new ArrayDeque<>();
+    private final ExchangeClient.Context context;
+    private final ReportQuerySender sender;
+    private final ReportFetcher fetcher;
+    private long heldBytes;
+    private int unprobedCount;
+    private int probeIndex;
+    private long probeAtNs;
+    private long pingAtNs;
+    private long pingIntervalNs = RETRY_NS;
+    private boolean isTrader;
+    private boolean isOff;
+    private boolean hasReachedServer;
+    /** Why the held replies are being passed on without further fetches; null while recovery works. */
+    private ReplayStatus failure;
+
+    ReportSequencer(final ExchangeClient.Context context, final ReportQuerySender sender)
+    {
+        super(context);
+        this.context = context;
+        this.sender = sender;
+        fetcher = new ReportFetcher(sender, this);
+        pingAtNs = context.nanoClock().nanoTime();
+        context.followedAccounts().forEach((accountId, accountSeq) ->
+        {
+            final AccountCursor account = cursorOf(accountId, accountSeq);
+            account.isFollowed = true;
+            account.isNewSession = true;
+            account.needsSnapshot = ExchangeClient.FROM_SNAPSHOT == accountSeq;
+        });
+    }
+
+    private AccountCursor cursorOf(final long accountId, final long accountSeq)
+    {
+        AccountCursor account = byId.get(accountId);
+        if (null == account)
+        {
+            account = new AccountCursor(accountId, accountSeq);
+            byId.put(accountId, account);
+            accounts.add(account);
+        }
+        return account;
+    }
+
+    @Override
+    void requestSnapshot(final long accountId)
+    {
+        final AccountCursor account = cursorOf(accountId, ExchangeClient.FROM_SNAPSHOT);
+        account.isFollowed = true;
+        account.needsSnapshot = true;
+        probe(account);
+    }
+
+    @Override
+    void onConnected()
+    {
+        fetcher.retryAfter(0);
+        for (int i = 0; i < accounts.size(); i++)
+        {
+            if (isTrader || accounts.get(i).isFollowed)
+            {
+                probe(accounts.get(i));
+            }
+        }
+    }
+
+    private void probe(final AccountCursor account)
+    {
+        unprobedCount += account.needsProbe ? 0 : 1;
+        account.needsProbe = true;
+        probeIndex = 0;
+        probeAtNs = context.nanoClock().nanoTime();
+    }
+
+    private void onProbed(final AccountCursor account)
+    {
+        unprobedCount -= account.needsProbe ? 1 : 0;
+        account.needsProbe = false;
+    }
+
+    @Override
+    void onDisconnected()
+    {
+        held.add(SESSION_END);
+        drain();
+    }
+
+    @Override
+    int poll(final long nowNs)
+    {
+        int workCount = unprobedCount > 0 && nowNs - probeAtNs >= 0 ? sendProbes(nowNs) : 0;
+        if (fetcher.isActive())
+        {
+            workCount += fetcher.poll(nowNs);
+        }
+        else if (!isOff && !hasReachedServer && !accounts.isEmpty() && nowNs - pingAtNs >= 0)
+        {
+            sender.changeServer();
+            sender.send(ReportQueryKind.REPLAY, ReportQuerySender.PING_ID, accounts.get(0).accountId, 0, 0);
+            pingAtNs = nowNs + pingIntervalNs;
+            pingIntervalNs = Math.min(2 * pingIntervalNs, MAX_PING_INTERVAL_NS);
+        }
+        return workCount;
+    }
+
+    private int sendProbes(final long nowNs)
+    {
+        int count = 0;
+        for (; probeIndex < accounts.size(); probeIndex++)
+        {
+            final AccountCursor account = accounts.get(probeIndex);
+            if (account.needsProbe)
+            {
+                if (PROBES_PER_POLL == count ||
+                    !sender.send(ReportQueryKind.SEQUENCE, ReportQuerySender.PROBE_ID, account.accountId, 0, 0))
+                {
+                    return count;
+                }
+                count++;
+            }
+        }
+        probeIndex = 0;
+        probeAtNs = nowNs + RETRY_NS;
+        return count;
+    }
+
+    @Override
+    void onOther(final int templateId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (ReplayEntryDecoder.TEMPLATE_ID == templateId)
+        {
+            fetcher.onEntry(buffer, offset, length);
+        }
+        else if (ReplayEndDecoder.TEMPLATE_ID == templateId)
+        {
+            hasReachedServer = true;
+            fetcher.onEnd(end.wrapAndApplyHeader(buffer, offset, header));
+        }
+        else if (CommandResultDecoder.TEMPLATE_ID == templateId)
+        {
+            reject.wrapAndApplyHeader(buffer, offset, header);
+            // The feature level can rise, and a trader may have named one wrong account.
+            isOff |= RejectCode.UNKNOWN_MESSAGE != reject.code() && !accounts.get(0).isFollowed &&
+                ReportQuerySender.PING_ID == reject.correlationId();
+            onUnsupported(reject.correlationId(), reject.accountId());
+        }
+        else if (AccountSeqReportDecoder.TEMPLATE_ID == templateId)
+        {
+            onPosition(buffer, offset, length);
+        }
+    }
+
+    private void onPosition(final DirectBuffer buffer, final int offset, final int length)
+    {
+        fetcher.onServerCount(position.wrapAndApplyHeader(buffer, offset, header).serverCount());
+        isTrader = Bool.TRUE == position.isTrader();
+        isOff = !isTrader;
+        if (isOff)
+        {
+            onUnsupported(position.correlationId(), position.accountId());
+        }
+        else if (position.correlationId() > ReportQuerySender.FIRST_FETCH_ID)
+        {
+            onProbed(cursorOf(position.accountId(), position.accountSeq()));
+            onReply(buffer, offset, length);
+        }
+    }
+
+    /** A node of an earlier release names no account in its reject. */
+    private void onUnsupported(final long correlationId, final long accountId)
+    {
+        if (correlationId <= ReportQuerySender.FIRST_FETCH_ID)
+        {
+            fetcher.finish(ReplayStatus.NOT_SUPPORTED);
+        }
+        for (int i = 0; i < accounts.size() && unprobedCount > 0; i++)
+        {
+            final AccountCursor account = accounts.get(i);
+            if (account.needsProbe && (account.accountId == accountId || ExchangeClient.NULL_ID == accountId))
+            {
+                onProbed(account);
+                giveUp(account, account.accountSeq, ReplayStatus.NOT_SUPPORTED);
+            }
+        }
+    }
+
+    @Override
+    void onReply(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (isOff && held.isEmpty())
+        {
+            dispatcher.dispatch(buffer, offset);
+        }
+        else if (!held.isEmpty() || !tryDeliver(buffer, offset, length))
+        {
+            held.add(ReportFetcher.copyOf(buffer, offset, length));
+            heldBytes += length;
+            if (heldBytes > MAX_HELD_BYTES)
+            {
+                fetcher.finish(ReplayStatus.UNAVAILABLE);
+            }
+        }
+    }
+
+    private void drain()
+    {
+        while (!fetcher.isActive() && !held.isEmpty())
+        {
+            final DirectBuffer next = held.element();
+            if (SESSION_END == next)
+            {
+                accounts.forEach((account) -> account.isNewSession = true);
+            }
+            else if (!tryDeliver(next, 0, next.capacity()))
+            {
+                return;
+            }
+            heldBytes -= held.remove().capacity();
+        }
+        failure = null;
+    }
+
+    /** Returns false if it has started a fetch, which must end before this reply. */
+    private boolean tryDeliver(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final int templateId = header.wrap(buffer, offset).templateId();
+        if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
+        {
+            return tryDeliverReport(buffer, offset, length);
+        }
+        if (AccountSeqReportDecoder.TEMPLATE_ID == templateId)
+        {
+            position.wrapAndApplyHeader(buffer, offset, header);
+            return tryAdvance(byId.get(position.accountId()), position.accountSeq());
+        }
+        dispatcher.dispatch(buffer, offset);
+        return true;
+    }
+
+    private boolean tryDeliverReport(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final boolean isStatus = ExecType.STATUS == report.wrapAndApplyHeader(buffer, offset, header).execType();
+        final long previousSeq = report.accountSeq() - (isStatus ? 0 : 1);
+        final AccountCursor account = cursorOf(report.accountId(), previousSeq);
+        if (!tryAdvance(account, previousSeq))
+        {
+            return false;
+        }
+        if (!isStatus && previousSeq == account.accountSeq)
+        {
+            onReplayed(account, buffer, offset);
+        }
+        else if (isStatus || !isTrader || report.accountSeq() <= account.skippedSeq)
+        {
+            dispatcher.dispatch(buffer, offset);
+        }
+        else if (ExecutionReportDecoder.correlationIdNullValue() != report.correlationId())
+        {
+            // A former leader's late response. Its report has been replayed, but its command still needs an answer.
+            final UnsafeBuffer copy = ReportFetcher.copyOf(buffer, offset, length);
+            new ExecutionReportEncoder().wrap(copy, MessageHeaderDecoder.ENCODED_LENGTH)
+                .execType(ExecType.STATUS).duplicate(Bool.TRUE);
+            dispatcher.dispatch(copy, 0);
+        }
+        return true;
+    }
+
+    /** Brings the cursor to a number that the leader has named, or starts a fetch and returns false. */
+    private boolean tryAdvance(final AccountCursor account, final long accountSeq)
+    {
+        if (ExchangeClient.FROM_SNAPSHOT == account.accountSeq)
+        {
+            account.accountSeq = accountSeq;
+        }
+        if (account.isNewSession && accountSeq < account.accountSeq)
+        {
+            giveUp(account, accountSeq, ReplayStatus.UNKNOWN_SEQUENCE);
+        }
+        account.isNewSession = false;
+        if (accountSeq <= account.accountSeq && !account.needsSnapshot)
+        {
+            return true;
+        }
+        final long lastSeq = Math.max(accountSeq, account.accountSeq);
+        if (null != failure || !account.isFollowed && !hasReachedServer)
+        {
+            giveUp(account, lastSeq, null == failure ? ReplayStatus.UNAVAILABLE : failure);
+            return true;
+        }
+        fetcher.start(account, lastSeq,
+            Math.min(context.recoveryTimeoutNs(), account.isFollowed ? Long.MAX_VALUE : UNFOLLOWED_TIMEOUT_NS),
+            context.nanoClock().nanoTime());
+        return false;
+    }
+
+    @Override
+    public void onReplayed(final AccountCursor account, final DirectBuffer buffer, final int offset)
+    {
+        account.accountSeq++;
+        dispatcher.dispatch(buffer, offset);
+        deliverDueSnapshot(account);
+    }
+
+    private void deliverDueSnapshot(final AccountCursor account)
+    {
+        final List<DirectBuffer> snapshot = account.snapshot;
+        if (null != snapshot)
+        {
+            account.needsSnapshot = false;
+            if (account.snapshotSeq == account.accountSeq)
+            {
+                account.snapshot = null;
+                dispatcher.dispatchSnapshot(account.accountId, account.accountSeq, snapshot);
+            }
+        }
+    }
+
+    @Override
+    public void onFetched(final AccountCursor account, final long lastAccountSeq, final ReplayStatus status)
+    {
+        if (ReplayStatus.COMPLETE == status)
+        {
+            deliverDueSnapshot(account);
+        }
+        else
+        {
+            failure = hasSnapshot(status) ? null : status;
+            hasReachedServer = hasSnapshot(status);
+            giveUp(account, lastAccountSeq, status);
+        }
+        drain();
+    }
+
+    private static boolean hasSnapshot(final ReplayStatus failure)
+    {
+        return ReplayStatus.EXPIRED == failure || ReplayStatus.UNKNOWN_SEQUENCE == failure;
+    }
+
+    private void giveUp(final AccountCursor account, final long newSeq, final ReplayStatus reason)
+    {
+        final long deliveredSeq = account.accountSeq;
+        account.accountSeq = newSeq;
+        account.skippedSeq = newSeq;
+        account.snapshot = null;
+        account.needsSnapshot = account.isFollowed && hasSnapshot(reason);
+        if (isTrader || account.isFollowed)
+        {
+            dispatcher.dispatchFailure(account.accountId, deliveredSeq, reason);
+        }
+    }
+
+    @Override
+    boolean isHolding()
+    {
+        return !held.isEmpty();
+    }
+
+    @Override
+    void close()
+    {
+        // A program that persists its last accountSeq must not get a report from beyond a gap.
+        if (context.followedAccounts().isEmpty())
+        {
+            fetcher.finish(ReplayStatus.UNAVAILABLE);
+        }
+        held.clear();
+    }
+}
