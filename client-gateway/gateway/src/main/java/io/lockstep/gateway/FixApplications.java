@@ -7,6 +7,7 @@ import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.gateway.fix.market.MarketDataApplication;
 import io.lockstep.gateway.fix.order.OrderSessions;
 import io.lockstep.gateway.fix.order.ReportPublisher;
+import io.lockstep.gateway.report.ReportStore;
 import io.lockstep.gateway.stream.StreamHub;
 
 import java.util.EnumMap;
@@ -21,12 +22,16 @@ final class FixApplications
 
     /** Call it before the agent runs, so that an application can observe the read model. */
     static Map<SessionKind, FixApplication.Factory> create(
-        final ClusterAgent agent, final StreamHub hub, final ApiRequestFilter gate, final FixConfiguration fix)
+        final ClusterAgent agent,
+        final StreamHub hub,
+        final ApiRequestFilter gate,
+        final FixConfiguration fix,
+        final ReportStore store)
     {
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
         final ReportPublisher reports = new ReportPublisher();
         agent.observe(reports);
-        final OrderSessions orderSessions = new OrderSessions(agent, gate, reports, fix.rejectsContradictions());
+        final OrderSessions orderSessions = new OrderSessions(agent, gate, reports, store, fix.rejectsContradictions());
         applications.put(SessionKind.ORDER_ENTRY, orderSessions::create);
         applications.put(SessionKind.DROP_COPY, orderSessions::create);
 

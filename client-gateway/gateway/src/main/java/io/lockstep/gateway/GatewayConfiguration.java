@@ -7,6 +7,7 @@ import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.limits.RateLimits;
+import io.lockstep.gateway.report.ReportStore;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.DoubtPolicy;
@@ -163,6 +164,16 @@ public final class GatewayConfiguration
     private static final Setting<Path> MODEL_FILE = KEYS.addOptional("model.file", Rule.path(),
         "api.keys.file with .model at its end",
         "file that persists the read model, so that a restart need not replay all events");
+    private static final Setting<Path> REPORTS_DIR = KEYS.addOptional("reports.dir", Rule.path(),
+        "model.file with .reports at its end", "folder of the execution reports for replays, and of FIX sessions");
+    private static final Setting<Long> REPORTS_RETENTION_HOURS = KEYS.add(
+        "reports.retention.hours", Rule.number(24, 8_760, "hours"), "24", "how long reports can be replayed");
+    private static final Setting<Long> REPORTS_MAX_BYTES = KEYS.add(
+        "reports.max.bytes", Rule.number(65_536, Long.MAX_VALUE, "bytes"), "107374182400",
+        "size at which the oldest reports are deleted early; they also take at most half of their disk's room");
+    private static final Setting<Long> REPORTS_PER_SECOND = KEYS.add(
+        "reports.replayed.per.second", Rule.number(1_000, 10_000_000, "reports"), "25000",
+        "rate of all replays together, which they share evenly");
     private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
         "folder of the event archive, from which the gateway reads the events that nodes have deleted");
 
@@ -434,5 +445,13 @@ public final class GatewayConfiguration
         final Path keys = apiKeysFile();
         return null == values.get(MODEL_FILE) ?
             keys.resolveSibling(keys.getFileName() + ".model") : values.get(MODEL_FILE);
+    }
+
+    ReportStore.Settings reports()
+    {
+        return new ReportStore.Settings(
+            null == values.get(REPORTS_DIR) ? Path.of(modelFile() + ".reports") : values.get(REPORTS_DIR),
+            TimeUnit.HOURS.toMillis(values.get(REPORTS_RETENTION_HOURS)), values.get(REPORTS_MAX_BYTES),
+            values.get(REPORTS_PER_SECOND));
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.fix.FixMetrics;
 import io.lockstep.gateway.model.HeapEstimator;
+import io.lockstep.gateway.report.ReportStore;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
@@ -50,6 +51,10 @@ final class GatewayMetrics
         "Estimated heap that the gateway needs for its current read model.");
     private static final Metric UNREADABLE_KEYS = LIST.gauge("lockstep_gateway_unreadable_api_keys",
         "Valid API keys whose sealing key this gateway lacks.");
+    private static final Metric REPORT_BYTES = LIST.gauge("lockstep_gateway_report_journal_bytes",
+        "Size of the execution reports that are kept for replays.");
+    private static final Metric REPORT_LOSSES = LIST.counter("lockstep_gateway_report_journal_losses_total",
+        "Times that reports within the window for replays were deleted or not stored. The log names the cause.");
     private static final Metric WEBSOCKETS = LIST.gauge("lockstep_gateway_websockets", "Open WebSocket connections.");
     private static final Metric WEBSOCKET_LIMIT = LIST.gauge(
         "lockstep_gateway_websockets_limit", "Limit on open WebSocket connections: websocket.max.connections.");
@@ -84,7 +89,7 @@ final class GatewayMetrics
         this.process = new ProcessMetrics(Map.of("aeron.dir", Path.of(connection.aeronDirectoryName())));
     }
 
-    String text(final int webSockets, final long unreadableKeys)
+    String text(final int webSockets, final long unreadableKeys, final ReportStore reports)
     {
         final Scrape scrape = new Scrape(LIST);
         final ClusterStatus status = agent.status();
@@ -98,6 +103,8 @@ final class GatewayMetrics
             .add(VERSION_GAPS, status.versionGaps())
             .add(HEAP_NEEDED, HeapEstimator.neededBytes(agent.modelBytes()))
             .add(UNREADABLE_KEYS, unreadableKeys)
+            .add(REPORT_BYTES, reports.sizeBytes())
+            .add(REPORT_LOSSES, reports.lossCount())
             .add(WEBSOCKETS, webSockets)
             .add(WEBSOCKET_LIMIT, configuration.webSocketLimits().maxConnections());
         addCertificate(scrape);

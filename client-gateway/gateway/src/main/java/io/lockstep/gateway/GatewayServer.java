@@ -9,6 +9,9 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.fix.FixAcceptor;
 import io.lockstep.gateway.http.HttpServer;
+import io.lockstep.gateway.report.ReplayServer;
+import io.lockstep.gateway.report.ReportRecorder;
+import io.lockstep.gateway.report.ReportStore;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeysInDoubtException;
@@ -63,8 +66,14 @@ public final class GatewayServer implements AutoCloseable
 
         """;
 
-    private final ThreadPoolExecutor fileExecutor;
-    private final ThreadPoolExecutor historyExecutor;
+    private final ThreadPoolExecutor fileExecutor = new ThreadPoolExecutor(
+        1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(FILE_QUEUE_LENGTH),
+        (task) -> new Thread(task, "api-keys-file"));
+    private final ThreadPoolExecutor historyExecutor = new ThreadPoolExecutor(
+        HISTORY_THREADS, HISTORY_THREADS, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(HISTORY_QUEUE_LENGTH),
+        (task) -> new Thread(task, "older-history"));
+    private final ReportStore reports;
+    private final ReplayServer replays;
     private final CqlHistoryStore storedHistory;
     private final ApiKeyKeeper apiKeys;
     private final ClusterConnection connection;
@@ -90,12 +99,9 @@ public final class GatewayServer implements AutoCloseable
         final StreamHub hub = new StreamHub();
         final LongSupplier epochMicros = new SystemEpochMicroClock()::microTime;
         agent.observe(new StreamPublisher(hub, epochMicros));
-        fileExecutor = new ThreadPoolExecutor(
-            1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(FILE_QUEUE_LENGTH),
-            (task) -> new Thread(task, "api-keys-file"));
-        historyExecutor = new ThreadPoolExecutor(
-            HISTORY_THREADS, HISTORY_THREADS, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(HISTORY_QUEUE_LENGTH),
-            (task) -> new Thread(task, "older-history"));
+        reports = new ReportStore(configuration.reports(), SystemEpochClock.INSTANCE);
+        replays = new ReplayServer(agent, reports, configuration.reports().reportsPerSecond());
+        agent.observe(replays);
         historyExecutor.allowCoreThreadTimeOut(true);
         storedHistory = configuration.newHistoryStore();
         ClusterConnection opened = null;
@@ -107,15 +113,18 @@ public final class GatewayServer implements AutoCloseable
                 new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros,
                 configuration.publicIdLookup());
             fixSessions = new FixAcceptor(
-                gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, fix),
-                fix.limits(), fixTls, epochMicros);
-            opened = new ClusterConnection(configuration.cluster(), agent, configuration::idleStrategy);
+                gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, fix, reports),
+                fix.limits(), fixTls, epochMicros, reports.isOpen() ? configuration.reports().dir() : null);
+            opened = new ClusterConnection(configuration.cluster(), agent, ReportRecorder.of(reports),
+                replays::onQuery, configuration::idleStrategy);
+            replays.start(opened.aeronDirectoryName());
             webSockets = new WebSocketAcceptor(
                 hub, new StreamNameResolver(agent, hub, listenKeys), gate, configuration.webSocketLimits(),
                 epochMicros);
             final GatewayMetrics metrics =
                 new GatewayMetrics(configuration, agent, opened, gate.counts(), fixSessions.metrics());
-            final Supplier<String> metricsText = () -> metrics.text(webSockets.size(), apiKeys.unreadableCount());
+            final Supplier<String> metricsText =
+                () -> metrics.text(webSockets.size(), apiKeys.unreadableCount(), reports);
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);
             gate.addRoutes(new OperationsResource(
                 configuration.watchedProcesses(), metricsText, fileExecutor, epochMicros)::addTo);
@@ -127,7 +136,7 @@ public final class GatewayServer implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            CloseHelper.quietClose(opened);
+            CloseHelper.quietCloseAll(replays, opened);
             closeExecutors();
             throw ex;
         }
@@ -232,6 +241,7 @@ public final class GatewayServer implements AutoCloseable
         // While the cluster can still be reached, because a session may cancel its orders as it ends.
         fixSessions.close();
         apiKeys.close();
+        replays.close();
         connection.close();
         webSockets.close();
         server.close();
@@ -242,7 +252,7 @@ public final class GatewayServer implements AutoCloseable
     {
         fileExecutor.shutdown();
         historyExecutor.shutdownNow();
-        CloseHelper.quietClose(storedHistory);
+        CloseHelper.quietCloseAll(storedHistory, reports);
     }
 
     private static int run(final String[] args)

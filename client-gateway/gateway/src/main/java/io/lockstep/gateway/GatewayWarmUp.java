@@ -110,8 +110,8 @@ public final class GatewayWarmUp implements AsyncClusterClient
         if (hasFix)
         {
             new FixAcceptor(
-                gate, Map.of(SessionKind.ORDER_ENTRY, new OrderSessions(this, gate, reports, false)::create),
-                new FixLimits(1, 1, 0, MAX_BODY_BYTES, MAX_PENDING_BYTES), null, () -> 0)
+                gate, Map.of(SessionKind.ORDER_ENTRY, new OrderSessions(this, gate, reports, null, false)::create),
+                new FixLimits(1, 1, 0, MAX_BODY_BYTES, MAX_PENDING_BYTES), null, () -> 0, null)
                 .accept(fix, SessionKind.ORDER_ENTRY, initializer.connections());
             sendFix("A", "98=0|108=60|553=" + key.key() + "|554=" + SECRET);
         }

@@ -134,12 +134,18 @@ public final class OrderView implements OrderInfo
             return order;
         }
         final OrderView copy = new OrderView(view.terms(), view.progress(), view.extras());
-        copy.cancelClientOrderId(view.cancelClientOrderId());
-        if (!view.oldClientOrderId().isEmpty())
+        return copy.withRequestIds(view.cancelClientOrderId(), view.oldClientOrderId());
+    }
+
+    /** Gives a copy the ids that an order has only during the event that cancels or renames it. Either may be empty. */
+    public OrderView withRequestIds(final String cancelId, final String oldId)
+    {
+        cancelClientOrderId(cancelId);
+        if (!oldId.isEmpty())
         {
-            copy.writableRare().oldClientOrderId = view.oldClientOrderId();
+            writableRare().oldClientOrderId = oldId;
         }
-        return copy;
+        return this;
     }
 
     public OrderTerms terms()

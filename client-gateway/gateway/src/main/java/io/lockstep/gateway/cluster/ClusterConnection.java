@@ -10,6 +10,7 @@ import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.MediaDrivers;
 import io.lockstep.net.UdpSettings;
+import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentRunner;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -41,7 +43,11 @@ public final class ClusterConnection implements AutoCloseable
      * @param idleStrategy chooses the agent's idle strategy, given the one that blocks until there is work.
      */
     public ClusterConnection(
-        final Settings settings, final ClusterAgent agent, final UnaryOperator<IdleStrategy> idleStrategy)
+        final Settings settings,
+        final ClusterAgent agent,
+        final EventRecorder recorder,
+        final Consumer<ForwardedReportQueryDecoder> reportServer,
+        final UnaryOperator<IdleStrategy> idleStrategy)
     {
         final ErrorHandler errorHandler = (throwable) -> LOGGER.warn("cluster connection: {}", throwable.toString());
         final PrincipalKey key = PrincipalKey.read(settings.keyFile());
@@ -60,6 +66,7 @@ public final class ClusterConnection implements AutoCloseable
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .key(key)
                 .listener(agent.listener())
+                .reportServer(reportServer)
                 .errorHandler(errorHandler)
                 .replyTimeoutNs(TimeUnit.MILLISECONDS.toNanos(settings.replyTimeoutMs()))
                 .connectTimeoutNs(0)
@@ -80,7 +87,7 @@ public final class ClusterConnection implements AutoCloseable
                 .key(key)
                 .errorHandler(errorHandler);
             events = new RestoringEventFeed(
-                agent.feed(), loader, new ModelSaver(settings.modelFile()),
+                agent.feed(), loader, new ModelSaver(settings.modelFile(), recorder), recorder,
                 (checkpoint, handler) -> new EventTailFeed(EventTail.launch(tails.get()
                     .checkpoint(checkpoint)
                     .handler(handler)

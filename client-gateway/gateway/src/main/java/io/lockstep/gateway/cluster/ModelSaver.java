@@ -30,6 +30,7 @@ final class ModelSaver implements AutoCloseable
     private static final long MAX_LAST_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Path file;
+    private final EventRecorder recorder;
     private final ExecutorService executor =
         Executors.newSingleThreadExecutor((task) -> new Thread(task, "model-file"));
     private final ModelSerializer image = ModelSerializer.empty();
@@ -45,8 +46,10 @@ final class ModelSaver implements AutoCloseable
     private volatile long savedEventSeq = NOTHING;
     private volatile long neededEventSeq;
 
-    ModelSaver(final Path file)
+    /** @param recorder is synced first, because a restart replays only the events after the saved model. */
+    ModelSaver(final Path file, final EventRecorder recorder)
     {
+        this.recorder = recorder;
         this.file = file;
     }
 
@@ -126,6 +129,7 @@ final class ModelSaver implements AutoCloseable
             output.write(image);
             if (!isMore)
             {
+                recorder.sync();
                 output.finish(lastHash);
                 neededEventSeq = begin.eventSeq() + 1;
                 savedEventSeq = neededEventSeq;
@@ -167,6 +171,7 @@ final class ModelSaver implements AutoCloseable
                 isMore = all.write(image);
                 whole.write(image);
             }
+            recorder.sync();
             whole.finish(feed.chainHash());
             LOGGER.info("saved the read model to {} at event {}", file, feed.model().eventSeq());
         }

@@ -23,6 +23,7 @@ final class ModelUpdater implements EventHandler
 
     private final ReadModel model = new ReadModel();
     private ModelObserver observer = ModelObserver.NONE;
+    private EventRecorder recorder = EventRecorder.NONE;
     private volatile boolean isObserved;
     private EventFeed feed;
     /** The stream position and the chain hash before the last event. */
@@ -51,6 +52,19 @@ final class ModelUpdater implements EventHandler
         observer = ModelObserver.NONE == observer ? modelObserver : new ModelObserverPair(observer, modelObserver);
     }
 
+    /** Replaces the recorder, which gets the events that have not been read yet. */
+    void record(final EventRecorder eventRecorder)
+    {
+        recorder = eventRecorder;
+        recorder.follow(model, readEventSeq, afterHash);
+        listen();
+    }
+
+    private void listen()
+    {
+        model.listen(isObserved ? new ModelObserverPair(recorder, observer) : recorder);
+    }
+
     @Override
     public void onEvent(
         final DirectBuffer buffer,
@@ -64,6 +78,7 @@ final class ModelUpdater implements EventHandler
         {
             model.apply(buffer, offset);
         }
+        recorder.onEvent(buffer, offset, seq, chainHash);
         before = after;
         beforeHash = afterHash;
         after = endPosition;
@@ -173,6 +188,7 @@ final class ModelUpdater implements EventHandler
         }
         if (hasCaughtUp && null == fault && model.isAtCommandBoundary())
         {
+            recorder.onCaughtUp(afterHash);
             notifyObserver(nowNs);
             feed.onCycle(nowNs);
         }
@@ -211,8 +227,8 @@ final class ModelUpdater implements EventHandler
         if (!isObserved)
         {
             observer.onReady(model, nowNs);
-            model.listen(observer);
             isObserved = true;
+            listen();
         }
         observer.onCycle(nowNs);
     }

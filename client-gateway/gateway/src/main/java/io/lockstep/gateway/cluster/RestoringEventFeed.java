@@ -22,12 +22,14 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     private final ModelUpdater feed;
     private final ModelLoader loader;
     private final ModelSaver saver;
+    private final EventRecorder recorder;
     private final BiFunction<Checkpoint, EventHandler, EventFeed> tails;
     private ModelStartPoint start;
     private EventFeed tail;
     private HistoryBackfiller history;
     /** The second model, which receives the events from before the snapshot. */
     private ModelUpdater older;
+    private boolean isRecordingOlder;
 
     /**
      * @param loader must already be looking for a start point.
@@ -37,11 +39,13 @@ final class RestoringEventFeed implements EventFeed, EventHandler
         final ModelUpdater feed,
         final ModelLoader loader,
         final ModelSaver saver,
+        final EventRecorder recorder,
         final BiFunction<Checkpoint, EventHandler, EventFeed> tails)
     {
         this.feed = feed;
         this.loader = loader;
         this.saver = saver;
+        this.recorder = recorder;
         this.tails = tails;
     }
 
@@ -80,10 +84,15 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     private void readHistory()
     {
         final ModelStartPoint past = start.past();
+        // The snapshot has skipped events that the recorder lacks, and the second model is about to read them.
+        isRecordingOlder = null != past && recorder.eventSeq() > past.checkpoint().eventSeq() &&
+            recorder.eventSeq() < start.checkpoint().eventSeq();
+        feed.record(isRecordingOlder ? EventRecorder.NONE : recorder);
         if (null != past)
         {
             older = new ModelUpdater();
             older.begin(past.model(), past.checkpoint());
+            older.record(isRecordingOlder ? recorder : EventRecorder.NONE);
             final ModelUpdater reader = older;
             final EventFeed olderEvents = tails.apply(
                 past.checkpoint(), (buffer, offset, length, eventSeq, endPosition, chainHash) ->
@@ -135,6 +144,11 @@ final class RestoringEventFeed implements EventFeed, EventHandler
         CloseHelper.quietClose(history);
         history = null;
         older = null;
+        if (isRecordingOlder)
+        {
+            isRecordingOlder = false;
+            feed.record(recorder);
+        }
     }
 
     private void beginAgain(final String reason, final RuntimeException cause)

@@ -7,7 +7,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import org.agrona.CloseHelper;
 
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,13 +24,17 @@ public final class FixAcceptor implements AutoCloseable
     private final SessionServices services;
     private final SslContext tls;
 
-    /** {@code tls} is null for connections in the clear. */
+    /**
+     * @param tls null for connections in the clear.
+     * @param dir the folder that gets one for the stored sessions; null to store none.
+     */
     public FixAcceptor(
         final ApiRequestFilter gate,
         final Map<SessionKind, FixApplication.Factory> applications,
         final FixLimits limits,
         final SslContext tls,
-        final LongSupplier epochMicros)
+        final LongSupplier epochMicros,
+        final Path dir)
     {
         this.tls = tls;
         services = new SessionServices(
@@ -36,7 +42,8 @@ public final class FixAcceptor implements AutoCloseable
             Map.of(
                 FixProfile.BINANCE, new FixDictionary(FixProfile.BINANCE),
                 FixProfile.PLAIN, new FixDictionary(FixProfile.PLAIN)),
-            new SessionRegistry(limits), limits, new FixMetrics(limits.maxSessions()), epochMicros);
+            new SessionRegistry(limits), null == dir ? null : new SessionDirectory(dir.resolve("fix"), limits),
+            limits, new FixMetrics(limits.maxSessions()), epochMicros);
         gate.whenVoid(this::onVoid);
     }
 
@@ -91,6 +98,7 @@ public final class FixAcceptor implements AutoCloseable
     @Override
     public void close()
     {
+        CloseHelper.close(services.directory());
         CompletableFuture.allOf(
             services.registry().close().stream().map(LoggedOnSession::shutDown).toArray(CompletableFuture<?>[]::new))
             .completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();

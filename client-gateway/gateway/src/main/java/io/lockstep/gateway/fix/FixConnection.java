@@ -94,6 +94,7 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
                 serve();
                 if (null != session && session.isOpen())
                 {
+                    session.resender().drain();
                     session.application().onWritable();
                 }
             });
@@ -189,7 +190,8 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
 
     private boolean hasRoom()
     {
-        return session.application().hasRoom() && (isInputEnded || context.channel().isWritable());
+        return session.application().hasRoom() &&
+            (isInputEnded || context.channel().isWritable() && !session.resender().isActive());
     }
 
     private void logOn(final Frame frame)

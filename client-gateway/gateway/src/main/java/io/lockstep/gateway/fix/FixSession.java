@@ -1,6 +1,7 @@
 package io.lockstep.gateway.fix;
 
 import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.report.ReportId;
 import io.lockstep.gateway.security.ApiKey;
 import io.netty.channel.Channel;
 
@@ -38,6 +39,12 @@ public interface FixSession
 
     /** Sends a copy of the message, unless the session has ended. Callable from any thread. */
     void send(FixWriter message);
+
+    /** The last report that the stored session has numbered; null if this Logon starts a session. */
+    ReportId lastReport();
+
+    /** Names the report that is sent next, so that the two are stored together. On the event loop. */
+    void onReport(long eventSeq, long orderId);
 
     /** Sends a Reject in Binance's profile, and a BusinessMessageReject in the plain one. Callable from any thread. */
     void reject(FixMessage message, ApiException error);

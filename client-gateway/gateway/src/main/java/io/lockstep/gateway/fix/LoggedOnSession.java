@@ -3,9 +3,11 @@ package io.lockstep.gateway.fix;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.ConnectionLimiter;
 import io.lockstep.gateway.limits.FixedWindowCounter;
+import io.lockstep.gateway.report.ReportId;
 import io.lockstep.gateway.security.ApiKey;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
+import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +40,9 @@ final class LoggedOnSession implements FixSession
     private final Runnable resumeInput;
     private final SessionRules rules;
     private final long intervalNs;
+    private final MessageResender resender;
+    private SessionJournal journal;
+    private boolean isContinued;
     private FixApplication application;
     private Future<?> timer;
     private long lastReceivedNs;
@@ -66,6 +71,7 @@ final class LoggedOnSession implements FixSession
         this.resumeInput = resumeInput;
         this.intervalNs = TimeUnit.SECONDS.toNanos(logon.requiredLong(Tags.HEART_BT_INT));
         this.rules = new SessionRules(this, sender, services);
+        this.resender = new MessageResender(this, sender, services.directory());
     }
 
     /** Takes a place among the sessions and creates the application, or throws and leaves no trace. */
@@ -76,10 +82,16 @@ final class LoggedOnSession implements FixSession
         {
             // A revocation that came before the registration has missed this session.
             services.gate().current(key);
+            if (FixProfile.PLAIN == profile && null != services.directory())
+            {
+                journal = services.directory().open(key.accountId(), kind, senderCompId());
+            }
+            isContinued = SequenceNegotiator.continues(logon, profile, journal);
             application = services.applications().get(kind).create(this);
         }
         catch (final RuntimeException ex)
         {
+            CloseHelper.close(journal);
             services.registry().remove(this);
             throw ex;
         }
@@ -93,6 +105,15 @@ final class LoggedOnSession implements FixSession
         lastReceivedNs = nowNs();
         final long tickNs = intervalNs / TICKS_PER_INTERVAL;
         timer = channel.eventLoop().scheduleWithFixedDelay(this::onTick, tickNs, tickNs, TimeUnit.NANOSECONDS);
+        if (null != journal)
+        {
+            if (!isContinued)
+            {
+                journal.reset();
+            }
+            sender.storeIn(journal, SessionKind.MARKET_DATA != kind);
+        }
+        final long expectedSeqNum = rules.onLogon(logon.seqNum(), isContinued ? journal.expectedSeqNum() : 1);
         final FixWriter answer = message(MsgTypes.LOGON)
             .add(Tags.ENCRYPT_METHOD, 0).add(Tags.HEART_BT_INT, logon.requiredLong(Tags.HEART_BT_INT));
         if (FixProfile.BINANCE == profile)
@@ -105,11 +126,60 @@ final class LoggedOnSession implements FixSession
         }
         if (logon.has(Tags.NEXT_EXPECTED_MSG_SEQ_NUM))
         {
-            answer.add(Tags.NEXT_EXPECTED_MSG_SEQ_NUM, logon.seqNum() + 1);
+            answer.add(Tags.NEXT_EXPECTED_MSG_SEQ_NUM, expectedSeqNum);
         }
+        final long answerSeqNum = sender.nextSeqNum();
         sender.send(answer);
         LOGGER.debug("{} logged on", this);
         application.onLogon();
+        if (null != journal)
+        {
+            // The application has said where its reports begin.
+            journal.save();
+        }
+        if (logon.optionalLong(Tags.NEXT_EXPECTED_MSG_SEQ_NUM, answerSeqNum) < answerSeqNum)
+        {
+            resender.resend(logon.requiredLong(Tags.NEXT_EXPECTED_MSG_SEQ_NUM), answerSeqNum);
+        }
+        else if (expectedSeqNum <= logon.seqNum() && !logon.has(Tags.NEXT_EXPECTED_MSG_SEQ_NUM))
+        {
+            rules.requestResend();
+        }
+    }
+
+    void onExpected(final long seqNum)
+    {
+        if (null != journal)
+        {
+            journal.expect(seqNum);
+        }
+    }
+
+    MessageResender resender()
+    {
+        return resender;
+    }
+
+    /** The client has shown that it is alive. */
+    void onClientProgress()
+    {
+        lastReceivedNs = nowNs();
+        isTestRequested = false;
+    }
+
+    @Override
+    public ReportId lastReport()
+    {
+        return isContinued ? journal.lastReport() : null;
+    }
+
+    @Override
+    public void onReport(final long eventSeq, final long orderId)
+    {
+        if (null != journal)
+        {
+            journal.lastReport(new ReportId(eventSeq, orderId));
+        }
     }
 
     void onFrame(final Frame frame)
@@ -129,8 +199,7 @@ final class LoggedOnSession implements FixSession
         }
         else if (rules.onMessage(frame))
         {
-            lastReceivedNs = nowNs();
-            isTestRequested = false;
+            onClientProgress();
         }
     }
 
@@ -142,11 +211,10 @@ final class LoggedOnSession implements FixSession
     private void onTick()
     {
         final long nowNs = nowNs();
-        if (channel.isActive() && !application.hasRoom())
+        if (channel.isActive() && (!application.hasRoom() || resender.isReading()))
         {
             // The gateway is not reading, so the silence is not the client's fault.
-            lastReceivedNs = nowNs;
-            isTestRequested = false;
+            onClientProgress();
         }
         if (isTestRequested && nowNs - testRequestNs >= intervalNs)
         {
@@ -176,6 +244,7 @@ final class LoggedOnSession implements FixSession
             isOpen = false;
             timer.cancel(false);
             // Before the Logout, on which the client may log on again at once.
+            sender.closeJournal(null != text);
             services.registry().remove(this);
             services.metrics().onEnd(kind, reason);
             if (EndReason.LOGOUT != reason && EndReason.DISCONNECT != reason && EndReason.SHUTDOWN != reason)

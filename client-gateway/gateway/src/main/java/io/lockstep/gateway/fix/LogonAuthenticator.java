@@ -22,7 +22,6 @@ final class LogonAuthenticator
     private static final int MIN_BINANCE_HEARTBEAT_SECONDS = 5;
     private static final int MAX_HEARTBEAT_SECONDS = 60;
     private static final int BAD_SIGNATURE = -1022;
-    private static final int RESET_REQUIRED = -1175;
     private static final int DROP_COPY_NOT_ALLOWED = -1184;
     private static final int DROP_COPY_REQUIRED = -1185;
 
@@ -74,16 +73,6 @@ final class LogonAuthenticator
         {
             throw FixRejectException.invalid(Tags.SENDER_COMP_ID,
                 "SenderCompID(49): must match " + compId + ", not " + logon.required(Tags.SENDER_COMP_ID));
-        }
-        if (1 != logon.seqNum() || FixProfile.BINANCE == profile && !logon.isSet(Tags.RESET_SEQ_NUM_FLAG))
-        {
-            throw ApiErrors.badRequest(RESET_REQUIRED, "Each connection starts at sequence number 1.",
-                "Send ResetSeqNumFlag(141)=Y and MsgSeqNum(34)=1; this Logon has MsgSeqNum " + logon.seqNum());
-        }
-        if (1 != logon.optionalLong(Tags.NEXT_EXPECTED_MSG_SEQ_NUM, 1))
-        {
-            throw FixRejectException.invalid(Tags.NEXT_EXPECTED_MSG_SEQ_NUM,
-                "NextExpectedMsgSeqNum(789): must be 1, not " + logon.required(Tags.NEXT_EXPECTED_MSG_SEQ_NUM));
         }
         final int minSeconds = FixProfile.BINANCE == profile ? MIN_BINANCE_HEARTBEAT_SECONDS : 1;
         final long seconds = logon.requiredLong(Tags.HEART_BT_INT);

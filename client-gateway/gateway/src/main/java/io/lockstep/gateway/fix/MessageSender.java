@@ -5,7 +5,10 @@ import io.lockstep.gateway.http.LingeringCloseHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.util.concurrent.Future;
+import org.agrona.CloseHelper;
 
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +31,8 @@ final class MessageSender
     private final String clientCompId;
     private final SessionServices services;
     private final Runnable flushTask = this::flush;
+    private SessionJournal journal;
+    private boolean storesBodies;
     private long nextSeqNum = 1;
     private long lastSentNs;
     private boolean isFlushDue;
@@ -47,6 +52,44 @@ final class MessageSender
         return null == error.detail() ? error.getMessage() : error.getMessage() + ' ' + error.detail();
     }
 
+    /**
+     * Continues a journal's numbers, and stores each later message before it reaches the socket.
+     *
+     * @param withBodies false for market data, which is stale by the time of a resend.
+     */
+    void storeIn(final SessionJournal sessionJournal, final boolean withBodies)
+    {
+        journal = sessionJournal;
+        storesBodies = withBodies;
+        nextSeqNum = journal.lastSentSeqNum() + 1;
+        channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter()
+        {
+            @Override
+            public void flush(final ChannelHandlerContext context)
+            {
+                sessionJournal.flush();
+                context.flush();
+            }
+        });
+    }
+
+    /** Null unless messages can be resent. */
+    SessionJournal journal()
+    {
+        return storesBodies ? journal : null;
+    }
+
+    /** Reserves the number of the Logout that may follow, and releases the journal for the next connection. */
+    void closeJournal(final boolean hasLogout)
+    {
+        if (null != journal && hasLogout)
+        {
+            journal.onSent(nextSeqNum, services.epochMicros().getAsLong(), MsgTypes.LOGOUT, null);
+        }
+        CloseHelper.close(journal);
+        journal = null;
+    }
+
     long nextSeqNum()
     {
         return nextSeqNum;
@@ -64,18 +107,25 @@ final class MessageSender
 
     ChannelFuture send(final String type, final byte[] body)
     {
-        return write(header(type, nextSeqNum++, services.epochMicros().getAsLong()), body);
+        final long nowUs = services.epochMicros().getAsLong();
+        if (null != journal)
+        {
+            journal.onSent(nextSeqNum, nowUs, storesBodies ? type : MsgTypes.HEARTBEAT, body);
+        }
+        return write(header(type, nextSeqNum++, nowUs), body);
     }
 
-    /** No message is stored, so a gap fill stands for all that a client asks for again. */
     void sendGapFill(final long seqNum, final long newSeqNum)
     {
+        resend(seqNum, Long.MAX_VALUE, MsgTypes.SEQUENCE_RESET, new FixWriter(profile, MsgTypes.SEQUENCE_RESET)
+            .add(Tags.GAP_FILL_FLAG, true).add(Tags.NEW_SEQ_NO, newSeqNum).bytes());
+    }
+
+    void resend(final long seqNum, final long sentUs, final String type, final byte[] body)
+    {
         final long nowUs = services.epochMicros().getAsLong();
-        write(
-            header(MsgTypes.SEQUENCE_RESET, seqNum, nowUs)
-                .add(Tags.POSS_DUP_FLAG, true).addTime(Tags.ORIG_SENDING_TIME, nowUs),
-            new FixWriter(profile, MsgTypes.SEQUENCE_RESET)
-                .add(Tags.GAP_FILL_FLAG, true).add(Tags.NEW_SEQ_NO, newSeqNum).bytes());
+        write(header(type, seqNum, nowUs)
+            .add(Tags.POSS_DUP_FLAG, true).addTime(Tags.ORIG_SENDING_TIME, Math.min(sentUs, nowUs)), body);
     }
 
     FixWriter rejectOf(final long seqNum, final String type, final FixRejectException error)

@@ -24,7 +24,7 @@ final class SessionRules
     private final SessionServices services;
     private final FixDictionary dictionary;
     private final boolean isPlain;
-    private long expectedSeqNum = 2;
+    private long expectedSeqNum;
     /** The BeginSeqNo of the last ResendRequest, so that one gap is asked for once. */
     private long requestedSeqNum;
 
@@ -35,6 +35,19 @@ final class SessionRules
         this.services = services;
         this.dictionary = services.dictionaries().get(session.profile());
         this.isPlain = FixProfile.PLAIN == session.profile();
+    }
+
+    /** Takes the Logon's number. Returns the next one that is expected, which is lower if messages are missing. */
+    long onLogon(final long seqNum, final long storedSeqNum)
+    {
+        expect(seqNum == storedSeqNum ? seqNum + 1 : storedSeqNum);
+        return expectedSeqNum;
+    }
+
+    private void expect(final long seqNum)
+    {
+        expectedSeqNum = seqNum;
+        session.onExpected(seqNum);
     }
 
     static void checkAccuracy(final FixMessage message, final long nowUs)
@@ -70,7 +83,7 @@ final class SessionRules
             if (isInSequence)
             {
                 // A rejected message uses up its number too.
-                expectedSeqNum += isReset ? 0 : 1;
+                expect(expectedSeqNum + (isReset ? 0 : 1));
                 serve(frame);
             }
             else
@@ -167,7 +180,15 @@ final class SessionRules
         {
             serve(frame);
         }
-        if (!isLogout && requestedSeqNum != expectedSeqNum)
+        if (!isLogout)
+        {
+            requestResend();
+        }
+    }
+
+    void requestResend()
+    {
+        if (requestedSeqNum != expectedSeqNum)
         {
             requestedSeqNum = expectedSeqNum;
             session.send(session.message(MsgTypes.RESEND_REQUEST)
@@ -224,7 +245,7 @@ final class SessionRules
         {
             case MsgTypes.TEST_REQUEST -> session.send(
                 session.message(MsgTypes.HEARTBEAT).add(Tags.TEST_REQ_ID, message.required(Tags.TEST_REQ_ID)));
-            case MsgTypes.RESEND_REQUEST -> fillGap(message);
+            case MsgTypes.RESEND_REQUEST -> resend(message);
             case MsgTypes.SEQUENCE_RESET -> resetSequence(message.requiredLong(Tags.NEW_SEQ_NO));
             case MsgTypes.LOGOUT ->
                 session.application().onLogout(() -> session.end(EndReason.LOGOUT, "Logout acknowledgment."));
@@ -263,7 +284,7 @@ final class SessionRules
             "MsgType(35): a session for " + session.kind().words() + " does not serve " + type, null, null);
     }
 
-    private void fillGap(final FixMessage request)
+    private void resend(final FixMessage request)
     {
         final long begin = request.requiredLong(Tags.BEGIN_SEQ_NO);
         final long end = request.requiredLong(Tags.END_SEQ_NO);
@@ -278,7 +299,7 @@ final class SessionRules
             throw FixRejectException.invalid(
                 Tags.END_SEQ_NO, "EndSeqNo(16): must be 0 or at least " + begin + ", not " + end);
         }
-        sender.sendGapFill(begin, (0 == end ? last : Math.min(end, last)) + 1);
+        session.resender().resend(begin, 0 == end ? last : Math.min(end, last));
     }
 
     private void resetSequence(final long newSeqNum)
@@ -288,6 +309,6 @@ final class SessionRules
             throw FixRejectException.invalid(
                 Tags.NEW_SEQ_NO, "NewSeqNo(36): must be at least " + expectedSeqNum + ", not " + newSeqNum);
         }
-        expectedSeqNum = newSeqNum;
+        expect(newSeqNum);
     }
 }

@@ -9,8 +9,12 @@ import io.lockstep.gateway.model.ModelWriter;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.report.ReportId;
+import io.lockstep.gateway.report.ReportRecorder;
+import io.lockstep.gateway.report.ReportStore;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.service.RandomExchange;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -25,7 +29,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -47,6 +53,8 @@ class RestoringEventFeedTest
     private Path directory;
     private final List<Long> beginnings = new ArrayList<>();
     private RandomExchange exchange = EXCHANGE;
+    /** The answers of the last run to a replay of each account from the first event. */
+    private Set<ReplayStatus> replays;
     private boolean hasSnapshot;
     private long maxHeapBytes = Long.MAX_VALUE;
     private long firstRecorded = 1;
@@ -114,9 +122,12 @@ class RestoringEventFeedTest
         beginnings.clear();
         final Path file = directory.resolve("model");
         final ModelUpdater feed = new ModelUpdater();
+        final ReportStore store = new ReportStore(
+            new ReportStore.Settings(directory.resolve("reports"), 1, Long.MAX_VALUE, 10_000_000), () -> 1);
+        final EventRecorder recorder = ReportRecorder.of(store);
         final RestoringEventFeed events = new RestoringEventFeed(
             feed, new ModelLoader(file, (minEventSeq, stop) -> snapshot(minEventSeq), maxEventsToRead, maxHeapBytes),
-            new ModelSaver(file),
+            new ModelSaver(file, recorder), recorder,
             (checkpoint, handler) ->
             {
                 beginnings.add(checkpoint.eventSeq());
@@ -133,6 +144,11 @@ class RestoringEventFeedTest
             assertEquals(null, feed.fault());
         }
         feed.close();
+        replays = feed.model().accounts().stream()
+            .map((account) -> store.after(account.accountId(), new ReportId(0, 0), lastRecorded).join().status())
+            .collect(Collectors.toSet());
+        assertFalse(replays.contains(ReplayStatus.UNAVAILABLE), "the journal has reached the last event");
+        store.close();
         return feed.model();
     }
 
@@ -194,6 +210,7 @@ class RestoringEventFeedTest
         lastRecorded = exchange.eventCount();
         assertWhole(run(10));
         assertEquals(List.of(snapshot(0).eventSeq(), saved - 1), beginnings);
+        assertEquals(Set.of(ReplayStatus.COMPLETE), replays, "the backfill continues the journal");
     }
 
     @Test
@@ -244,6 +261,7 @@ class RestoringEventFeedTest
         final ReadModel model = run(10);
         assertWhole(model);
         assertFalse(model.isHistoryMissing());
+        assertTrue(replays.contains(ReplayStatus.EXPIRED), "the other exchange's reports are gone");
     }
 
     /** A file that was written while events came in; returns the first and the last that it has. */
@@ -286,10 +304,12 @@ class RestoringEventFeedTest
     @Test
     void shouldGoOnWithAFileThatWasWrittenWhileEventsCameIn() throws IOException
     {
+        run(10);
         final long[] events = writeFile(true);
         assertTrue(events[0] + 10 < events[1]);
         assertWhole(run(10));
         assertEquals(List.of(events[0]), beginnings);
+        assertEquals(Set.of(ReplayStatus.COMPLETE), replays, "the journal was ahead of the file");
     }
 
     @Test

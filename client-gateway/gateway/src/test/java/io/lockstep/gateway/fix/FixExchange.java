@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,7 @@ public final class FixExchange implements AutoCloseable
 
     public final TestCluster cluster = TestCluster.launch(1);
     private final Map<SessionKind, Integer> ports = new EnumMap<>(SessionKind.class);
+    private final Supplier<KeyGateway> gateways;
     private KeyGateway gateway;
 
     public FixExchange(final Path directory)
@@ -63,7 +65,8 @@ public final class FixExchange implements AutoCloseable
         final String keys = Stream.concat(
             Stream.of(ALICE, BOB, ALICE_ED25519, BOB_ED25519, ADMIN, CASHIER), Stream.of(moreKeys))
             .map(FixKey::lines).collect(Collectors.joining());
-        gateway = new KeyGateway(cluster, directory.resolve("api.keys"), keys, all).awaitReady();
+        gateways = () -> new KeyGateway(cluster, directory.resolve("api.keys"), keys, all).awaitReady();
+        gateway = gateways.get();
         try (TestClient client = cluster.connect(TestPrincipals.ADMIN))
         {
             final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -139,6 +142,11 @@ public final class FixExchange implements AutoCloseable
     public String get(final String pathAndQuery)
     {
         return gateway.send("GET", pathAndQuery, null).body();
+    }
+
+    public void startGateway()
+    {
+        gateway = gateways.get();
     }
 
     public void stopGateway()

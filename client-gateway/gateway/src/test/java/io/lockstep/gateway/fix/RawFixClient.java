@@ -112,6 +112,14 @@ public final class RawFixClient implements AutoCloseable
             Stream.of(more).map((field) -> field + '|').collect(Collectors.joining())));
     }
 
+    /** Sends a Logon that continues a session, and expects the gateway's next message to have this number. */
+    public RawFixClient resume(final FixKey key, final long gatewaySeqNum, final String... more)
+    {
+        receivedSeqNum = gatewaySeqNum - 1;
+        return write(frame(logonFields(key, Instant.now()).replace("141=Y|", "") +
+            Stream.of(more).map((field) -> field + '|').collect(Collectors.joining())));
+    }
+
     public RawFixClient logOn(final FixKey key, final String... more)
     {
         sendLogon(key, more).next("A");

@@ -105,7 +105,7 @@ public final class SessionFixture implements AutoCloseable
             () -> false, epochMicros);
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
         Stream.of(SessionKind.values()).forEach((kind) -> applications.put(kind, Recorder::new));
-        acceptor = new FixAcceptor(gate, applications, limits, tls, epochMicros);
+        acceptor = new FixAcceptor(gate, applications, limits, tls, epochMicros, null);
         server = new HttpServer("127.0.0.1", 0, 1, connections, gate, null, ConnectionUpgrade.NONE);
         for (final SessionKind kind : SessionKind.values())
         {

@@ -6,6 +6,7 @@ import io.lockstep.gateway.fix.FixMessage;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.SessionKind;
+import io.lockstep.gateway.report.ReportId;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -33,6 +34,8 @@ final class OrderApplication implements FixApplication
     private final ReportQueue queue;
     private final RequestScheduler scheduler;
     private final OrderMessageHandler.Context context;
+    /** Null if no missed report is wanted. */
+    private final ReportId replayFrom;
     private DisconnectGuard guard;
     private boolean isLoggingOut;
     /** When the client first sent the latest message that was handled. */
@@ -46,8 +49,9 @@ final class OrderApplication implements FixApplication
         isOrderEntry = SessionKind.ORDER_ENTRY == session.kind();
         isSequential = UNORDERED != session.logon().optionalLong(MESSAGE_HANDLING, 0) ||
             FixProfile.PLAIN == session.profile();
-        queue = new ReportQueue(
-            session, shared.budget, isOrderEntry && ONLY_ACKS == session.logon().optionalLong(RESPONSE_MODE, 0));
+        final boolean hasOnlyAcks = isOrderEntry && ONLY_ACKS == session.logon().optionalLong(RESPONSE_MODE, 0);
+        queue = new ReportQueue(session, shared.budget, hasOnlyAcks);
+        replayFrom = hasOnlyAcks ? null : ReportReplayer.startOf(session);
         scheduler = new RequestScheduler(session::resume);
         context = new OrderMessageHandler.Context(shared, session, queue, scheduler, new RejectWriter(session));
         lastSendingTimeUs = session.logon().sendingTimeUs();
@@ -56,7 +60,17 @@ final class OrderApplication implements FixApplication
     @Override
     public void onLogon()
     {
-        shared.publisher.subscribe(accountId, queue);
+        if (null == replayFrom)
+        {
+            session.onReport(shared.port.status().eventSeq(), 0);
+            shared.publisher.subscribe(accountId, queue);
+        }
+        else
+        {
+            session.onReport(replayFrom.eventSeq(), replayFrom.orderId());
+            shared.publisher.subscribe(accountId, queue);
+            new ReportReplayer(shared, session, queue, replayFrom).start();
+        }
         if (session.logon().isSet(CANCEL_ON_DISCONNECT))
         {
             // No order is taken before it is protected.

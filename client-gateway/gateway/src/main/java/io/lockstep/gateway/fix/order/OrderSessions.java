@@ -6,6 +6,7 @@ import io.lockstep.gateway.fix.FixApplication;
 import io.lockstep.gateway.fix.FixRejectException;
 import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.SessionKind;
+import io.lockstep.gateway.report.ReportStore;
 import io.lockstep.gateway.security.Permission;
 
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,7 @@ public final class OrderSessions
     final AsyncClusterClient port;
     final ApiRequestFilter gate;
     final ReportPublisher publisher;
+    final ReportStore store;
     final boolean rejectsContradictions;
     final ReportQueue.Budget budget = new ReportQueue.Budget(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);
     final ConcurrentMap<Long, Integer> guardCounts = new ConcurrentHashMap<>();
@@ -31,8 +33,10 @@ public final class OrderSessions
         final AsyncClusterClient port,
         final ApiRequestFilter gate,
         final ReportPublisher publisher,
+        final ReportStore store,
         final boolean rejectsContradictions)
     {
+        this.store = store;
         this.rejectsContradictions = rejectsContradictions;
         this.port = port;
         this.gate = gate;

@@ -30,6 +30,11 @@ final class ReportQueue
     private final Deque<Supplier<FixWriter>> backlog = new ArrayDeque<>();
     /** The acknowledgements to come, with their counts; null if the session gets every report. */
     private final Map<String, Integer> awaited;
+    /** Missed reports, which precede the backlog. */
+    private final Deque<Supplier<FixWriter>> replayed = new ArrayDeque<>();
+    private Runnable onReplayed;
+    private long replayedEventSeq;
+    private boolean isHeld;
     private Runnable onDrained;
     private boolean isClosed;
     private boolean isDraining;
@@ -92,10 +97,57 @@ final class ReportQueue
             {
                 if (writer.isSent(report) && (null == awaited || isWanted(report.ackKey())))
                 {
-                    offer(() -> writer.write(report));
+                    offer(() -> isReplayed(report) ? null : encode(report));
                 }
             }
         });
+    }
+
+    private boolean isReplayed(final Report report)
+    {
+        return report instanceof Report.OfOrder change && change.eventSeq() <= replayedEventSeq;
+    }
+
+    /** The result must be the next message that is sent. */
+    FixWriter encode(final Report report)
+    {
+        final FixWriter message = writer.write(report);
+        if (report instanceof Report.OfOrder change)
+        {
+            session.onReport(change.eventSeq(), change.order().orderId());
+        }
+        return message;
+    }
+
+    /** Holds all but {@link #replay} until {@link #release}. On the event loop, as are those two. */
+    void hold()
+    {
+        isHeld = true;
+    }
+
+    /** Sends messages ahead of the backlog, and then runs a task. */
+    void replay(final List<Supplier<FixWriter>> messages, final Runnable task)
+    {
+        replayed.addAll(messages);
+        onReplayed = task;
+        drain();
+    }
+
+    /** Goes on with the backlog, without its reports up to this event. */
+    void release(final long eventSeq)
+    {
+        replayedEventSeq = eventSeq;
+        isHeld = false;
+        drain();
+    }
+
+    private void send(final Supplier<FixWriter> supplier)
+    {
+        final FixWriter message = supplier.get();
+        if (null != message)
+        {
+            session.send(message);
+        }
     }
 
     void add(final FixWriter message)
@@ -166,9 +218,9 @@ final class ReportQueue
         {
             return;
         }
-        if (backlog.isEmpty() && session.isWritable())
+        if (!isHeld && backlog.isEmpty() && session.isWritable())
         {
-            session.send(message.get());
+            send(message);
             return;
         }
         backlog.addLast(message);
@@ -186,12 +238,21 @@ final class ReportQueue
             isDraining = true;
             guard(() ->
             {
-                while (!backlog.isEmpty() && session.isWritable())
+                while (!replayed.isEmpty() && session.isWritable())
+                {
+                    send(replayed.removeFirst());
+                }
+                if (replayed.isEmpty() && !isClosed && null != onReplayed)
+                {
+                    execute(onReplayed);
+                    onReplayed = null;
+                }
+                while (!isHeld && !backlog.isEmpty() && session.isWritable())
                 {
                     budget.usedMessages().decrementAndGet();
-                    session.send(backlog.removeFirst().get());
+                    send(backlog.removeFirst());
                 }
-                if (backlog.isEmpty() && !isClosed && null != onDrained)
+                if (!isHeld && backlog.isEmpty() && !isClosed && null != onDrained)
                 {
                     onDrained.run();
                 }

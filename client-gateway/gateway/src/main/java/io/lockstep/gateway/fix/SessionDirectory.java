@@ -1,0 +1,123 @@
+package io.lockstep.gateway.fix;
+
+import io.lockstep.util.Threads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The folder of the plain sessions' journals. It deletes those that have been idle for a week, and the least recently
+ * used ones of an account that has too many, or of a disk that runs out of room. Thread-safe.
+ */
+final class SessionDirectory implements AutoCloseable
+{
+    static final long MAX_IDLE_MS = TimeUnit.DAYS.toMillis(7);
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(SessionDirectory.class);
+    /** Beyond the unsent backlog, the sockets of both sides can hold this much. */
+    private static final long SOCKET_BYTES = 8 << 20;
+    private static final int SWEEP_INTERVAL_S = 60;
+    /** For each session that an account may have of a kind: two kinds, two generations, and as many spare names. */
+    private static final int FILES_PER_SESSION = 8;
+
+    private final ScheduledExecutorService executor =
+        Executors.newSingleThreadScheduledExecutor((task) -> Threads.daemon("fix-sessions", task));
+    private final Set<String> openNames = new HashSet<>();
+    private final Path dir;
+    private final FixLimits limits;
+
+    private record StoredFile(File file, long modifiedMs, long bytes)
+    {
+    }
+
+    SessionDirectory(final Path dir, final FixLimits limits)
+    {
+        this.dir = dir;
+        this.limits = limits;
+        executor.scheduleWithFixedDelay(
+            () -> sweep(System.currentTimeMillis()), SWEEP_INTERVAL_S, SWEEP_INTERVAL_S, TimeUnit.SECONDS);
+    }
+
+    /** Returns null if the disk fails. The caller must hold the session's name in the registry. */
+    synchronized SessionJournal open(final long accountId, final SessionKind kind, final String compId)
+    {
+        final String name = accountId + "-" + kind + "-" + compId;
+        try
+        {
+            final SessionJournal journal = new SessionJournal(Files.createDirectories(dir).resolve(name),
+                limits.maxPendingBytes() + SOCKET_BYTES, () -> release(name));
+            openNames.add(name);
+            return journal;
+        }
+        catch (final IOException ex)
+        {
+            LOGGER.warn("cannot store the FIX session {}: {}", name, ex.toString());
+            return null;
+        }
+    }
+
+    private synchronized void release(final String name)
+    {
+        openNames.remove(name);
+    }
+
+    /** For reads that would stall an event loop. */
+    Executor executor()
+    {
+        return executor;
+    }
+
+    void sweep(final long nowMs)
+    {
+        final List<StoredFile> newestFirst = Stream.ofNullable(dir.toFile().listFiles()).flatMap(Stream::of)
+            .map((file) -> new StoredFile(file, file.lastModified(), file.length()))
+            .sorted(Comparator.comparingLong(StoredFile::modifiedMs).reversed()).toList();
+        final Map<String, Integer> countsByAccount = new HashMap<>();
+        long roomBytes = (newestFirst.stream().mapToLong(StoredFile::bytes).sum() + dir.toFile().getUsableSpace()) / 4;
+        for (final StoredFile stored : newestFirst)
+        {
+            final String name = stored.file().getName();
+            final int count = countsByAccount.merge(name.split("-")[0], 1, Integer::sum);
+            if (nowMs - stored.modifiedMs() > MAX_IDLE_MS || stored.bytes() > roomBytes ||
+                count > FILES_PER_SESSION * limits.maxSessionsPerAccount())
+            {
+                // A previous generation must never outlive its successor, because it has stale numbers.
+                deleteUnlessOpen(name + SessionJournal.PREVIOUS);
+                deleteUnlessOpen(name);
+            }
+            else
+            {
+                roomBytes -= stored.bytes();
+            }
+        }
+    }
+
+    private synchronized void deleteUnlessOpen(final String name)
+    {
+        if (!openNames.contains(name.replace(SessionJournal.PREVIOUS, "")) && dir.resolve(name).toFile().delete())
+        {
+            LOGGER.info("deleted the stored FIX session {}", name);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        executor.shutdownNow();
+    }
+}

@@ -1,0 +1,165 @@
+package io.lockstep.gateway.report;
+
+import io.aeron.Aeron;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.Caller;
+import io.lockstep.gateway.cluster.ModelObserver;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.idle.WakeupGroup;
+import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
+import io.lockstep.util.Threads;
+import org.agrona.CloseHelper;
+import org.agrona.collections.Long2LongCounterMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Serves the SBE clients' queries for replays and snapshots, which the leader has authorised and forwarded. The agent's
+ * thread takes the queries and copies the snapshots. A thread of its own sends, and sleeps while there is no session.
+ */
+public final class ReplayServer implements ModelObserver, AutoCloseable
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(ReplayServer.class);
+    /** More than a cluster has. Each takes 768 KiB of the media driver's memory. */
+    private static final int MAX_SESSIONS = 128;
+    private static final long CLOSE_TIMEOUT_S = 2;
+
+    private final ScheduledExecutorService executor =
+        Executors.newSingleThreadScheduledExecutor((task) -> Threads.daemon("report-server", task));
+    /** The latest query of each cluster session, until the sending thread takes it. */
+    private final Map<Long, ReplayQuery> queries = new ConcurrentHashMap<>();
+    private final Map<Long, ReplaySession> sessions = new HashMap<>();
+    private final Long2LongCounterMap accountSeqs = new Long2LongCounterMap(0);
+    private final AsyncClusterClient port;
+    private final ReportStore store;
+    private final long reportCostNs;
+    private volatile String aeronDirectoryName;
+    private long readyEventSeq = Long.MAX_VALUE;
+    private WakeupGroup wakeups;
+    private Aeron aeron;
+    private Future<?> nextPoll = CompletableFuture.completedFuture(null);
+
+    /** It must observe the port's read model. */
+    public ReplayServer(final AsyncClusterClient port, final ReportStore store, final long reportsPerSecond)
+    {
+        this.port = port;
+        this.store = store;
+        reportCostNs = TimeUnit.SECONDS.toNanos(1) / reportsPerSecond;
+    }
+
+    public void start(final String driverDirectory)
+    {
+        aeronDirectoryName = driverDirectory;
+    }
+
+    @Override
+    public void onReady(final ReadModel model, final long nowNs)
+    {
+        readyEventSeq = model.eventSeq();
+    }
+
+    @Override
+    public void onAccountSeq(final long accountId, final long accountSeq)
+    {
+        accountSeqs.put(accountId, accountSeq);
+    }
+
+    /** The leader has named the account's number as of one event, and this gateway has seen all later ones. */
+    private CompletableFuture<AccountSnapshot> snapshot(final ReplayQuery query)
+    {
+        final long accountId = query.accountId();
+        return port.read(new Caller(Caller.Lane.QUERY, accountId), (model) ->
+            query.eventSeq() < readyEventSeq || query.eventSeq() > model.eventSeq() ? null :
+            AccountSnapshot.of(model, accountId, Math.max(query.accountSeq(), accountSeqs.get(accountId))),
+            () -> null, Runnable::run);
+    }
+
+    public void onQuery(final ForwardedReportQueryDecoder query)
+    {
+        final long sessionId = query.clusterSessionId();
+        if (null != aeronDirectoryName && null == queries.put(sessionId, ReplayQuery.of(query)))
+        {
+            executor.execute(() -> begin(queries.remove(sessionId)));
+        }
+    }
+
+    private void begin(final ReplayQuery query)
+    {
+        try
+        {
+            if (null == aeron || aeron.isClosed())
+            {
+                sessions.clear();
+                wakeups = WakeupGroup.of(aeronDirectoryName);
+                aeron = wakeups.connect(new Aeron.Context().aeronDirectoryName(aeronDirectoryName)
+                    .errorHandler((error) -> LOGGER.warn("report server: {}", error.toString())));
+            }
+            if (sessions.size() < MAX_SESSIONS || sessions.containsKey(query.clusterSessionId()))
+            {
+                sessions.computeIfAbsent(query.clusterSessionId(), (id) -> open(query))
+                    .start(new ReplayJob(query, store, this::snapshot), System.nanoTime());
+            }
+        }
+        catch (final RuntimeException ex)
+        {
+            LOGGER.warn("cannot replay to the client of account {}: {}", query.accountId(), ex.toString());
+        }
+        poll();
+    }
+
+    private ReplaySession open(final ReplayQuery query)
+    {
+        wakeups.startPolling();
+        return new ReplaySession(aeron, query.responseChannel(), reportCostNs, System.nanoTime());
+    }
+
+    private void poll()
+    {
+        nextPoll.cancel(false);
+        sessions.values().removeIf(this::isOver);
+        if (!sessions.isEmpty())
+        {
+            wakeups.wakeDriver();
+            nextPoll = executor.schedule(this::poll,
+                sessions.values().stream().mapToLong(ReplaySession::pollIntervalUs).min().orElseThrow(),
+                TimeUnit.MICROSECONDS);
+        }
+    }
+
+    private boolean isOver(final ReplaySession session)
+    {
+        try
+        {
+            session.poll(executor, System.nanoTime());
+            if (!session.isExpired(System.nanoTime()))
+            {
+                return false;
+            }
+        }
+        catch (final RuntimeException ex)
+        {
+            LOGGER.warn("a replay has failed: {}", ex.toString());
+        }
+        CloseHelper.quietClose(session);
+        return true;
+    }
+
+    /** Call it before the media driver closes. */
+    @Override
+    public void close()
+    {
+        aeronDirectoryName = null;
+        executor.shutdownNow();
+        Threads.awaitTermination(executor, CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
+        CloseHelper.quietClose(aeron);
+    }
+}

@@ -1,0 +1,33 @@
+package io.lockstep.gateway.report;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A place in an account's reports, as an ExecID names it. The order id 0 stands for the end of the event. */
+public record ReportId(long eventSeq, long orderId)
+{
+    private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-(\\d{1,18})");
+
+    /** Returns null if the text is no ExecID of an order's change. */
+    public static ReportId parse(final String text)
+    {
+        final Matcher parts = TEXT.matcher(text);
+        return parts.matches() ? new ReportId(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2))) : null;
+    }
+
+    boolean hasOrder()
+    {
+        return 0 != orderId;
+    }
+
+    boolean names(final StoredReport report)
+    {
+        return eventSeq == report.eventSeq() && orderId == report.order().orderId();
+    }
+
+    @Override
+    public String toString()
+    {
+        return eventSeq + "-" + orderId;
+    }
+}

@@ -1,0 +1,349 @@
+package io.lockstep.gateway.report;
+
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.sbe.client.ReplayStatus;
+import io.lockstep.util.Threads;
+import io.lockstep.util.UncheckedIo;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.EpochClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Runs the {@link ReportJournal} on a thread of its own: it appends what the {@link ReportRecorder} hands over, deletes
+ * old segments, and serves reads at a limited rate. A failing disk ends replays, but never trading. Thread-safe.
+ */
+public final class ReportStore implements AutoCloseable
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(ReportStore.class);
+    private static final long WRITE_INTERVAL_MS = 200;
+    private static final int WRITE_BYTES = 1 << 20;
+    private static final int MAX_PENDING_BYTES = 16 << 20;
+    private static final long MAX_WAIT_MS = 1_000;
+    private static final long SEGMENT_BYTES = 16 << 20;
+    private static final long SEGMENT_AGE_MS = TimeUnit.HOURS.toMillis(1);
+    private static final long RETRY_MS = TimeUnit.SECONDS.toMillis(10);
+    private static final int SYNC_TIMEOUT_S = 5;
+    /** With very many accounts, segments grow so that their heads take at most a fifth. */
+    private static final int REPORT_BYTES_PER_HEAD_BYTE = 4;
+
+    private final ScheduledExecutorService executor =
+        Executors.newSingleThreadScheduledExecutor((task) -> Threads.daemon("report-store", task));
+    private final ModelSerializer pending = ModelSerializer.empty();
+    private final AtomicLong nextReadNs = new AtomicLong(System.nanoTime());
+    private final AtomicLong lossCount = new AtomicLong();
+    private final Settings settings;
+    private final EpochClock clock;
+    private FileChannel lock;
+    private SegmentLog log;
+    private ReportJournal journal;
+    /** Guarded by this, as is {@link #pending}: the event before the pending reports if the journal must restart. */
+    private Mark restart;
+    private long pendingEventSeq;
+    private long pendingChainHash;
+    private boolean isDropping;
+    private long rolledMs;
+    private long failedMs;
+    private volatile boolean isVerified;
+    private volatile long sizeBytes;
+
+    /**
+     * @param retentionMs the window.
+     * @param reportsPerSecond for all replays together.
+     */
+    public record Settings(Path dir, long retentionMs, long maxBytes, long reportsPerSecond)
+    {
+    }
+
+    record Mark(long eventSeq, long chainHash)
+    {
+    }
+
+    private record Batch(Mark restart, byte[] reports, Mark end)
+    {
+    }
+
+    public ReportStore(final Settings settings, final EpochClock clock)
+    {
+        this.settings = settings;
+        this.clock = clock;
+        rolledMs = clock.time();
+        try
+        {
+            open();
+            executor.scheduleWithFixedDelay(this::write, WRITE_INTERVAL_MS, WRITE_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            LOGGER.error("this gateway replays no reports, and stores no FIX sessions; set reports.dir to a writable " +
+                "folder of its own, not {}: {}", settings.dir(), ex.toString());
+            journal = null;
+            lossCount.incrementAndGet();
+        }
+    }
+
+    private void open() throws IOException
+    {
+        Files.createDirectories(
+            settings.dir(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        lock = FileChannel.open(settings.dir().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (null == lock.tryLock())
+        {
+            throw new IOException("another gateway uses it");
+        }
+        log = new SegmentLog(settings.dir());
+        journal = new ReportJournal(log);
+        if (log.isEmpty())
+        {
+            journal.reset(0, 0);
+        }
+        pendingEventSeq = journal.eventSeq();
+        pendingChainHash = journal.chainHash();
+    }
+
+    /** Whether this gateway owns the folder. */
+    public boolean isOpen()
+    {
+        return null != journal;
+    }
+
+    public long sizeBytes()
+    {
+        return sizeBytes;
+    }
+
+    /** How often reports were deleted, or not stored, within the window. */
+    public long lossCount()
+    {
+        return lossCount.get();
+    }
+
+    synchronized Mark lastMark()
+    {
+        return new Mark(pendingEventSeq, pendingChainHash);
+    }
+
+    /** The journal is known to belong to the cluster's history, so it may be read. */
+    void onVerified()
+    {
+        isVerified = true;
+    }
+
+    /** Discards all reports up to an event. */
+    synchronized void restartAfter(final long eventSeq, final long chainHash)
+    {
+        pending.clear();
+        restart = new Mark(eventSeq, chainHash);
+        pendingEventSeq = eventSeq;
+        pendingChainHash = chainHash;
+    }
+
+    /** @param reports for each its accountId, accountSeq, eventSeq and bytes. */
+    synchronized void append(final ModelSerializer reports, final long eventSeq, final long chainHash)
+    {
+        if (pending.length() > MAX_PENDING_BYTES && !awaitWrite())
+        {
+            isDropping = true;
+            restartAfter(eventSeq, chainHash);
+            return;
+        }
+        if (pending.length() < WRITE_BYTES && pending.length() + reports.length() >= WRITE_BYTES)
+        {
+            executor.execute(this::write);
+        }
+        pending.append(reports);
+        pendingEventSeq = eventSeq;
+        pendingChainHash = chainHash;
+    }
+
+    /** A model that catches up can outrun the disk. A disk that hangs delays the model only once. */
+    private boolean awaitWrite()
+    {
+        try
+        {
+            if (!isDropping)
+            {
+                wait(MAX_WAIT_MS);
+            }
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        return pending.length() <= MAX_PENDING_BYTES;
+    }
+
+    private synchronized Batch take()
+    {
+        final Batch batch = new Batch(restart, Arrays.copyOf(pending.array(), pending.length()), lastMark());
+        pending.clear();
+        restart = null;
+        isDropping = false;
+        notifyAll();
+        return batch;
+    }
+
+    private void write()
+    {
+        final Batch batch = take();
+        try
+        {
+            if (0 == failedMs)
+            {
+                write(batch);
+                trim();
+            }
+            else if (clock.time() - failedMs >= RETRY_MS)
+            {
+                journal.reset(batch.end().eventSeq(), batch.end().chainHash());
+                failedMs = 0;
+            }
+            sizeBytes = log.sizeBytes();
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            failedMs = clock.time();
+            onLoss("cannot write " + settings.dir() + ": " + ex);
+        }
+    }
+
+    private void write(final Batch batch) throws IOException
+    {
+        if (null != batch.restart())
+        {
+            if (journal.eventSeq() > 0)
+            {
+                onLoss("the journal at event " + journal.eventSeq() + " cannot be continued at event " +
+                    batch.restart().eventSeq());
+            }
+            journal.reset(batch.restart().eventSeq(), batch.restart().chainHash());
+        }
+        for (final ModelSerializer reports = ModelSerializer.of(batch.reports()); reports.hasMore(); )
+        {
+            journal.append(reports.value(0L), reports.value(0L), reports.value(0L), reports.bytes(batch.reports()));
+        }
+        if (batch.end().eventSeq() != journal.eventSeq())
+        {
+            journal.mark(batch.end().eventSeq(), batch.end().chainHash());
+        }
+    }
+
+    private void onLoss(final String reason)
+    {
+        lossCount.incrementAndGet();
+        LOGGER.warn("the window for replays has shrunk: {}", reason);
+    }
+
+    private void trim() throws IOException
+    {
+        final long segmentBytes = Math.max(
+            Math.min(SEGMENT_BYTES, settings.maxBytes() / 4), REPORT_BYTES_PER_HEAD_BYTE * journal.headsBytes());
+        if (journal.segmentBytes() < segmentBytes && clock.time() - rolledMs < SEGMENT_AGE_MS)
+        {
+            return;
+        }
+        journal.roll();
+        rolledMs = clock.time();
+        // The other half of the room is for the model file, and for whatever shares the disk.
+        final long maxBytes =
+            Math.min(settings.maxBytes(), (log.sizeBytes() + settings.dir().toFile().getUsableSpace()) / 2);
+        boolean hasDeleted = true;
+        while (hasDeleted)
+        {
+            hasDeleted = log.deleteFirstBefore(rolledMs - settings.retentionMs());
+        }
+        while (log.sizeBytes() > maxBytes && log.deleteFirstBefore(Long.MAX_VALUE))
+        {
+            onLoss("the reports need more than reports.max.bytes, or half of the room on their disk");
+        }
+    }
+
+    /** The page after a report. It is UNAVAILABLE until the journal has reached {@code minEventSeq}. */
+    public CompletableFuture<ReportPage> after(final long accountId, final long accountSeq, final long minEventSeq)
+    {
+        return read(() -> journal.after(accountId, accountSeq), minEventSeq);
+    }
+
+    /** As the other, for a FIX client. */
+    public CompletableFuture<ReportPage> after(final long accountId, final ReportId id, final long minEventSeq)
+    {
+        return read(() -> journal.after(accountId, id), minEventSeq);
+    }
+
+    private CompletableFuture<ReportPage> read(final Callable<ReportPage> query, final long minEventSeq)
+    {
+        return !isOpen() ? CompletableFuture.completedFuture(ReportPage.of(ReplayStatus.EXPIRED)) :
+            admit(ReportJournal.PAGE_LENGTH).thenApplyAsync((ignore) -> run(query, minEventSeq), executor);
+    }
+
+    private ReportPage run(final Callable<ReportPage> query, final long minEventSeq)
+    {
+        // In this order, because a journal of another history is restarted before it counts as verified.
+        final boolean isReadable = isVerified;
+        write();
+        try
+        {
+            return 0 != failedMs ? ReportPage.of(ReplayStatus.EXPIRED) :
+                isReadable && journal.eventSeq() >= minEventSeq ? query.call() :
+                ReportPage.of(ReplayStatus.UNAVAILABLE);
+        }
+        catch (final Exception ex)
+        {
+            onLoss(ex.toString());
+            return ReportPage.of(ReplayStatus.EXPIRED);
+        }
+    }
+
+    /** Completes once so many reports fit the rate. Each reader waits for one turn at a time, so they share it. */
+    CompletableFuture<Void> admit(final int reportCount)
+    {
+        final long nowNs = System.nanoTime();
+        final long costNs = TimeUnit.SECONDS.toNanos(reportCount) / settings.reportsPerSecond();
+        final long turnNs = nextReadNs.getAndUpdate((nextNs) -> nowNs + Math.max(0, nextNs - nowNs) + costNs);
+        final CompletableFuture<Void> turn = new CompletableFuture<>();
+        executor.schedule(() -> turn.complete(null), turnNs - nowNs, TimeUnit.NANOSECONDS);
+        return turn;
+    }
+
+    /** Blocks until all reports so far are durable, or logs why they are not. */
+    void sync()
+    {
+        try
+        {
+            CompletableFuture.runAsync(this::write, executor).thenRunAsync(() -> UncheckedIo.run(log::sync), executor)
+                .orTimeout(SYNC_TIMEOUT_S, TimeUnit.SECONDS).join();
+        }
+        catch (final CompletionException | RejectedExecutionException ex)
+        {
+            LOGGER.warn("cannot fsync {}: {}", settings.dir(), ex.toString());
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        if (isOpen() && !executor.isShutdown())
+        {
+            sync();
+        }
+        executor.shutdownNow();
+        Threads.awaitTermination(executor, SYNC_TIMEOUT_S, TimeUnit.SECONDS);
+        CloseHelper.quietCloseAll(log, lock);
+    }
+}

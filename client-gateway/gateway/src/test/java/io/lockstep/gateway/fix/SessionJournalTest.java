@@ -1,0 +1,86 @@
+package io.lockstep.gateway.fix;
+
+import io.lockstep.gateway.report.ReportId;
+import io.lockstep.util.UncheckedIo;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+class SessionJournalTest
+{
+    @TempDir
+    private Path directory;
+
+    private SessionJournal open() throws IOException
+    {
+        return new SessionJournal(directory.resolve("session"), 1_000, () -> {});
+    }
+
+    private static void send(final SessionJournal journal, final int count)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            final long seqNum = journal.lastSentSeqNum() + 1;
+            journal.lastReport(new ReportId(seqNum, 1));
+            journal.onSent(seqNum, 1, "8", new byte[46]);
+            journal.flush();
+        }
+    }
+
+    @Test
+    void shouldKeepTwoGenerationsAndAdmitWhatItHasLost() throws IOException
+    {
+        try (SessionJournal journal = open())
+        {
+            send(journal, 25);
+            assertEquals(15, journal.read(11, 25).size());
+            assertNull(journal.read(10, 25));
+        }
+    }
+
+    @Test
+    void shouldRecoverTheNumberAndTheReportOfOneRecordWhereverTheFileWasTorn() throws IOException
+    {
+        try (SessionJournal journal = open())
+        {
+            send(journal, 12);
+        }
+        final byte[] whole = Files.readAllBytes(directory.resolve("session"));
+        for (int length = 0; length <= whole.length; length++)
+        {
+            Files.write(directory.resolve("session"), Arrays.copyOf(whole, length));
+            try (SessionJournal journal = open())
+            {
+                final long last = 10 + length / 100;
+                assertEquals(List.of(last, last), List.of(journal.lastSentSeqNum(), journal.lastReport().eventSeq()));
+                send(journal, 1);
+                assertEquals(last + 1, journal.read(1, last + 1).size());
+            }
+        }
+    }
+
+    @Test
+    void shouldDeleteSurplusAndIdleSessionsButNoOpenOne()
+    {
+        try (SessionDirectory sessions = new SessionDirectory(directory, new FixLimits(9, 1, 0, 1_024, 262_144));
+            SessionJournal open = sessions.open(8, SessionKind.DROP_COPY, "open"))
+        {
+            send(open, 1);
+            IntStream.range(0, 12).forEach((i) -> sessions.open(7, SessionKind.DROP_COPY, "name" + i).close());
+
+            sessions.sweep(System.currentTimeMillis());
+            assertEquals(9, UncheckedIo.list(directory).size());
+            sessions.sweep(System.currentTimeMillis() + 2 * SessionDirectory.MAX_IDLE_MS);
+            assertEquals(List.of(directory.resolve("8-DROP_COPY-open")), UncheckedIo.list(directory));
+        }
+    }
+}

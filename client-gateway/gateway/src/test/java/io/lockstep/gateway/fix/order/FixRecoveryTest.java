@@ -1,0 +1,180 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.fix.FixClient;
+import io.lockstep.gateway.fix.FixExchange;
+import io.lockstep.gateway.fix.RawFixClient;
+import io.lockstep.gateway.websocket.KeyGateway;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quickfix.Message;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static io.lockstep.gateway.fix.FixExchange.ALICE;
+import static io.lockstep.gateway.fix.FixExchange.BOB;
+import static io.lockstep.gateway.fix.FixProfile.PLAIN;
+import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
+import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Plain sessions across connections, restarts and gateways. */
+@Tag("system")
+class FixRecoveryTest
+{
+    private static final String BID = "55=BTCUSDT|54=1|40=2|38=100|44=10|60=20260101-00:00:00";
+
+    @TempDir
+    private static Path directory;
+    private static FixExchange exchange;
+
+    @BeforeAll
+    static void start()
+    {
+        exchange = new FixExchange(directory);
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        exchange.close();
+    }
+
+    @AfterEach
+    void emptyBook()
+    {
+        exchange.signed(ALICE, "DELETE", "/api/v3/openOrders", "symbol=BTCUSDT");
+    }
+
+    private static void hit()
+    {
+        exchange.ok(BOB, "POST", "/api/v3/order", "symbol=BTCUSDT&side=SELL&type=MARKET&quantity=1");
+    }
+
+    private static RawFixClient connect(final String name, final long seqNum) throws IOException
+    {
+        return exchange.connect(ORDER_ENTRY, PLAIN).named(name).at(seqNum);
+    }
+
+    /** Each side sends a Logon, one message about an order, and a Logout. */
+    private static void bidAndLeave(final String name) throws IOException
+    {
+        try (RawFixClient client = connect(name, 1).logOn(ALICE))
+        {
+            client.send("D", "11=" + name, BID).next("8", "150=0");
+            client.send("5").awaitLogout();
+        }
+    }
+
+    @Test
+    void shouldContinueAfterARestartWithTheMissedFillsAndResendOnRequest() throws IOException
+    {
+        bidAndLeave("A");
+        hit();
+        exchange.stopGateway();
+        exchange.startGateway();
+        hit();
+        try (RawFixClient client = connect("A", 4).resume(ALICE, 4))
+        {
+            client.next("A");
+            client.next("8", "150=F", "14=1.000000");
+            client.next("8", "150=F", "14=2.000000");
+            client.send("2", "7=1|16=5").next("4", "34=1", "36=2", "123=Y");
+            client.next("8", "34=2", "43=Y", "150=0");
+            client.next("4", "34=3", "36=5");
+            client.next("8", "34=5", "43=Y", "14=1.000000");
+            hit();
+            client.next("8", "14=3.000000");
+            client.assertQuiet();
+        }
+    }
+
+    @Test
+    void shouldJudgeTheNumbersOfALogon() throws IOException
+    {
+        bidAndLeave("B");
+        try (RawFixClient low = connect("B", 3); RawFixClient unknown = connect("nobody", 3);
+            RawFixClient ahead = connect("B", 4); RawFixClient high = connect("B", 6))
+        {
+            assertEquals("MsgSeqNum too low, expecting 4 but received 3", low.resume(ALICE, 1).awaitLogout());
+            assertTrue(unknown.resume(ALICE, 1).awaitLogout().contains("LastExecID(8014)"));
+            assertTrue(ahead.resume(ALICE, 1, "789=5").awaitLogout().contains("from 1 to 4, not 5"));
+            high.resume(ALICE, 4).next("A");
+            high.next("2", "7=4", "16=0");
+            high.at(4).send("D", "43=Y|122=20260101-00:00:00|11=stale", BID).next("j");
+            high.send("4", "43=Y|123=Y|36=7").at(7).send("5").awaitLogout();
+        }
+        try (RawFixClient behind = connect("B", 8).resume(ALICE, 8, "789=6"))
+        {
+            behind.next("A", "789=9");
+            behind.next("j", "34=6", "43=Y");
+            behind.next("4", "34=7", "36=9");
+            behind.send("5").awaitLogout();
+        }
+        hit();
+        try (RawFixClient released = connect("B", 1).resume(ALICE, 1))
+        {
+            released.next("A");
+            released.assertQuiet();
+        }
+    }
+
+    @Test
+    void shouldReplayTheSameReportsAtAnotherGatewayFromAnExecId() throws IOException
+    {
+        final List<Message> live = new ArrayList<>();
+        try (RawFixClient client = connect("C", 1).logOn(ALICE))
+        {
+            live.add(client.send("D", "11=c1", BID).next("8"));
+            hit();
+            live.add(client.next("8", "150=F"));
+            live.add(client.send("G", "11=c2|41=c1", BID.replace("38=100", "38=90")).next("8", "150=5"));
+            live.add(client.send("G", "11=c3|41=c2", BID.replace("44=10", "44=11")).next("8", "150=5"));
+            client.send("D", "11=c4|55=BTCUSDT|54=2|40=1|152=25|25001=1|60=20260101-00:00:00");
+            Stream.of("150=0", "11=c3", "39=2").forEach((field) -> live.add(client.next("8", field)));
+            live.add(client.send("F", "11=c5|41=c3|55=BTCUSDT|54=1|60=20260101-00:00:00").next("8", "150=4"));
+        }
+        final int port = exchange.cluster.freePort();
+        final KeyGateway other = exchange.addGateway(directory.resolve("other"), port);
+        try (other)
+        {
+            for (int last = 0; last < live.size(); last++)
+            {
+                try (RawFixClient copy = new RawFixClient(port, PLAIN))
+                {
+                    copy.logOn(ALICE, "8014=" + FixClient.get(live.get(last), 17)).send("5");
+                    live.stream().skip(last + 1).forEach((sent) -> assertEquals(bodyOf(sent), bodyOf(copy.next("8"))));
+                    copy.awaitLogout();
+                }
+            }
+        }
+    }
+
+    private static String bodyOf(final Message message)
+    {
+        return FixClient.text(message).replaceAll("\\|(9|10|34|52|56)=[^|]*", "");
+    }
+
+    @Test
+    void shouldAnswerAnUnknownExecIdWithARejectAndTheOpenOrders() throws IOException
+    {
+        bidAndLeave("D");
+        try (RawFixClient copy = exchange.connect(DROP_COPY, PLAIN); RawFixClient wrong = connect("D", 1))
+        {
+            final String text = FixClient.get(copy.logOn(ALICE, "8014=1-1").next("j", "372=A"), 58);
+            assertTrue(text.contains("after ExecID 1-1 are unknown") && text.endsWith("follow: 1"), text);
+            copy.next("8", "150=I", "11=D");
+            hit();
+            copy.next("8", "150=F");
+            assertTrue(wrong.sendLogon(ALICE, "8014=x").awaitLogout().startsWith("LastExecID(8014): must be"));
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.lockstep.gateway.report;
+
+import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.sbe.client.ReplayStatus;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class ReportStoreTest
+{
+    private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
+
+    @TempDir
+    private Path directory;
+    private final AtomicLong nowMs = new AtomicLong(System.currentTimeMillis());
+    private long seq;
+
+    private ReportStore open(final long maxBytes)
+    {
+        return new ReportStore(new ReportStore.Settings(directory, DAY_MS, maxBytes, 10_000_000), nowMs::get);
+    }
+
+    /** Returns the answer to a replay from the start. */
+    private ReplayStatus append(final ReportStore store, final int count)
+    {
+        final ModelSerializer reports = ModelSerializer.empty();
+        for (int i = 0; i < count; i++)
+        {
+            reports.value(7L);
+            reports.value(++seq);
+            reports.value(seq);
+            reports.bytes(ReportJournalTest.payload(seq));
+        }
+        store.append(reports, seq, 0);
+        return store.after(7, 0, seq).join().status();
+    }
+
+    @Test
+    void shouldKeepReportsForTheWindowAndServeThemOnlyOnceVerified()
+    {
+        try (ReportStore store = open(Long.MAX_VALUE))
+        {
+            assertEquals(ReplayStatus.UNAVAILABLE, append(store, 1));
+            store.onVerified();
+            nowMs.addAndGet(DAY_MS - 60_000);
+            assertEquals(ReplayStatus.COMPLETE, append(store, 1));
+            assertEquals(ReplayStatus.UNAVAILABLE, store.after(7, 0, seq + 1).join().status());
+            nowMs.addAndGet(TimeUnit.HOURS.toMillis(1));
+            assertEquals(ReplayStatus.EXPIRED, append(store, 1));
+            assertEquals(0, store.lossCount());
+        }
+    }
+
+    @Test
+    void shouldCountReportsThatItDeletesForRoom()
+    {
+        try (ReportStore store = open(65_536))
+        {
+            store.onVerified();
+            assertEquals(ReplayStatus.COMPLETE, append(store, 500));
+            assertEquals(ReplayStatus.EXPIRED, append(store, 700));
+            assertTrue(store.lossCount() > 0 && store.sizeBytes() <= 65_536, "" + store.sizeBytes());
+        }
+    }
+
+    @Test
+    void shouldLeaveTheFolderOfAnotherGatewayAlone()
+    {
+        try (ReportStore first = open(Long.MAX_VALUE); ReportStore second = open(Long.MAX_VALUE))
+        {
+            assertEquals(List.of(true, false), List.of(first.isOpen(), second.isOpen()));
+            assertEquals(ReplayStatus.EXPIRED, second.after(7, 0, 0).join().status());
+        }
+    }
+}
