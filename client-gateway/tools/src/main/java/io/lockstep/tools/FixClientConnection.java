@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One FIX session in the gateway's plain profile. It answers test requests, and ends at a Logout. */
 public final class FixClientConnection extends AsyncConnection
@@ -37,10 +38,10 @@ public final class FixClientConnection extends AsyncConnection
      */
     public void logOn(
         final InetSocketAddress address, final SSLContext tls, final ApiKey key, final long timeoutMs,
-        final Consumer<List<FixReply>> replies) throws IOException
+        final Consumer<List<FixReply>> replies, final String... logonFields) throws IOException
     {
         open(address, timeoutMs, null == tls ? new ChannelInboundHandlerAdapter() : tlsHandler(tls, address),
-            new Reader(key, replies));
+            new Reader(key, List.of(logonFields), replies));
     }
 
     private ChannelHandler tlsHandler(final SSLContext tls, final InetSocketAddress address)
@@ -72,20 +73,23 @@ public final class FixClientConnection extends AsyncConnection
         private static final int HEARTBEAT_INTERVAL_S = 60;
 
         private final ApiKey key;
+        private final List<String> logonFields;
         private final Consumer<List<FixReply>> listener;
         private boolean isLoggedOn;
 
-        private Reader(final ApiKey key, final Consumer<List<FixReply>> listener)
+        private Reader(final ApiKey key, final List<String> logonFields, final Consumer<List<FixReply>> listener)
         {
             this.key = key;
+            this.logonFields = logonFields;
             this.listener = listener;
         }
 
         @Override
         public void channelActive(final ChannelHandlerContext context)
         {
-            send("A",
-                List.of("98=0", "108=" + HEARTBEAT_INTERVAL_S, "141=Y", "553=" + key.name(), "554=" + key.secret()));
+            send("A", Stream.concat(
+                Stream.of("98=0", "108=" + HEARTBEAT_INTERVAL_S, "141=Y", "553=" + key.name(), "554=" + key.secret()),
+                logonFields.stream()).toList());
         }
 
         @Override

@@ -123,6 +123,16 @@ public final class Credentials
         return !principals(instance).contains("principal." + principal.id() + ".");
     }
 
+    /** Adds a trader to the principals file, unless it is there. The nodes learn of it at their next start. */
+    public void addTrader(final Instance instance, final String id, final String accounts)
+    {
+        final Principal trader = new Principal(id, "TRADER", accounts);
+        if (lacks(instance, trader))
+        {
+            add(instance, trader);
+        }
+    }
+
     /** Adds the feeds' principal to the principals file. The nodes learn of it at their next start. */
     public void addFeed(final Instance instance)
     {

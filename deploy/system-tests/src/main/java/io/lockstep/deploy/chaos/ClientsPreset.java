@@ -3,10 +3,12 @@ package io.lockstep.deploy.chaos;
 import io.lockstep.deploy.chaos.fault.ChaosFault;
 import io.lockstep.deploy.chaos.fault.FaultPlan;
 import io.lockstep.deploy.chaos.fault.Workload;
+import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.chaos.topology.LocalTopology;
 import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.checker.ClientWorkload;
 import io.lockstep.deploy.command.measure.ChaosOptions;
+import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SinkControlClient;
@@ -49,7 +51,7 @@ final class ClientsPreset extends Preset
         final ReplicaChecker replicas = new ReplicaChecker(topology, progress);
         final int requests = options.isShort() ? SHORT_REQUESTS : REQUESTS;
         final Workload clients = new ClientWorkload(topology, progress, replicas::requireEqual,
-            new ClientWorkload.Pace(requests, REQUESTS_BETWEEN_FAULTS, THINK_TIME_MS));
+            new ClientWorkload.Pace(requests, REQUESTS_BETWEEN_FAULTS, THINK_TIME_MS), true);
         return serial(topology, clients, plan,
             IntStream.range(0, ((ChaosOptions.Clients)options.preset()).seeds())
                 .mapToObj((round) -> plan.shuffled(topology, new Random(options.seed() + round))).toList(),
@@ -67,6 +69,8 @@ final class ClientsPreset extends Preset
         exchange.writeSettings(Instance.GATEWAY,
             "idle=park\ncluster.max.wait.ms=2000\nhttp.rehearsal.orders=0\ncql.contact=");
         exchange.startGatewayWith(QUICK_COMPILER);
+        new Credentials().createMissing(instance);
+        Endpoints.addFollower(instance);
         instance.setFix(true);
         exchange.setGatewayCount(2);
         exchange.setFeed(true);

@@ -98,7 +98,8 @@ final class InstalledPreset extends Preset
         final InstalledTopology topology =
             new InstalledTopology(instance, exchange, progress, deb(), installed.release());
         final Workload clients = installed.isLight() ? new OrderWorkload(topology, progress, true) :
-            new ClientWorkload(topology, progress, new ReplicaChecker(topology, progress)::requireEqual, PACE);
+            new ClientWorkload(topology, progress, new ReplicaChecker(topology, progress)::requireEqual, PACE,
+            null == installed.release());
         return serial(topology, clients, plan, rounds(plan, topology), (round) ->
         {
             final boolean isSlow = !installed.isLight() && 1 == round % ROUNDS_TO_A_SLOW_ONE;

@@ -52,7 +52,7 @@ final class ClientPool implements AutoCloseable
     /** @param thinkTimeMs the mean pause of each client between two of its scenarios. */
     ClientPool(
         final Endpoints endpoints, final Markets markets, final ClientHistory history, final Random random,
-        final int thinkTimeMs)
+        final int thinkTimeMs, final boolean hasReplays)
     {
         this.thinkTimeMs = thinkTimeMs;
         this.history = history;
@@ -86,7 +86,7 @@ final class ClientPool implements AutoCloseable
             // These are the last idle client, and clients of both gateways and both client order id rules.
             if (1 == i % 5)
             {
-                fixClients.put(i, new FixTransport(endpoints, accountId, keys.get(accountId), history));
+                fixClients.put(i, new FixTransport(endpoints, accountId, keys.get(accountId), history, hasReplays));
                 transports.put(Protocol.FIX, fixClients.get(i));
             }
             scenarios.add(new ShuffledScenarios(new AccountClient(

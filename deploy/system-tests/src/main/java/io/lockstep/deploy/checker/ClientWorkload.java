@@ -32,6 +32,8 @@ public final class ClientWorkload implements Workload
     private final Progress progress;
     private final LongSupplier agreedEventSeq;
     private final Pace pace;
+    private final boolean hasReplays;
+    private final List<ReportFollower> followers = new ArrayList<>();
     private final RunCounters total = new RunCounters();
     private final List<LossyFeedReader> readers = new ArrayList<>();
     private EventReader events;
@@ -52,10 +54,15 @@ public final class ClientWorkload implements Workload
     {
     }
 
-    /** @param agreedEventSeq requires that all nodes are equal, and returns their last eventSeq. */
+    /**
+     * @param agreedEventSeq requires that all nodes are equal, and returns their last eventSeq.
+     * @param hasReplays false if the run begins with an earlier release.
+     */
     public ClientWorkload(
-        final Topology topology, final Progress progress, final LongSupplier agreedEventSeq, final Pace pace)
+        final Topology topology, final Progress progress, final LongSupplier agreedEventSeq, final Pace pace,
+        final boolean hasReplays)
     {
+        this.hasReplays = hasReplays;
         this.topology = topology;
         this.progress = progress;
         this.agreedEventSeq = agreedEventSeq;
@@ -81,7 +88,13 @@ public final class ClientWorkload implements Workload
         readers.add(new LossyFeedReader(endpoints, true, history, seed));
         readers.add(new LossyFeedReader(endpoints, false, history, seed));
         readers.forEach(LossyFeedReader::start);
-        clients = new ClientPool(endpoints, markets, history, random, pace.thinkTimeMs());
+        if (hasReplays)
+        {
+            followers.add(new ReportFollower(endpoints, markets, history, false));
+            followers.add(new ReportFollower(endpoints, markets, history, true));
+            followers.forEach(ReportFollower::start);
+        }
+        clients = new ClientPool(endpoints, markets, history, random, pace.thinkTimeMs(), hasReplays);
         revoker = new KeyRevoker(endpoints, markets.accountId(0), history, pace.thinkTimeMs() / 2);
         clients.start();
         revoker.start();
@@ -144,8 +157,9 @@ public final class ClientWorkload implements Workload
         stopClients();
         history.streams().forEach((stream) -> tally.add(RunCounters.Note.STREAM_MESSAGES,
             stream.reports.size() + stream.positions.size() + stream.updates.size() + stream.lists.size()));
-        findings.addAll(
-            HistoryChecker.findings(history.attempts(), history.streams(), events.read(agreedEventSeq.getAsLong())));
+        final EventLedger ledger = events.read(agreedEventSeq.getAsLong());
+        findings.addAll(HistoryChecker.findings(history.attempts(), history.streams(), ledger));
+        followers.forEach((follower) -> findings.addAll(follower.findings(ledger)));
         readers.forEach((reader) -> findings.addAll(reader.findings(events.feedChecker())));
         findings.forEach(this::report);
 
@@ -194,6 +208,8 @@ public final class ClientWorkload implements Workload
         stopClients();
         CloseHelper.closeAll(readers);
         readers.clear();
+        CloseHelper.closeAll(followers);
+        followers.clear();
         CloseHelper.close(history);
         history = null;
     }

@@ -21,11 +21,15 @@ final class FixTransport implements Transport
     private final long accountId;
     private final ApiKey key;
     private final ClientHistory history;
+    private final boolean hasReplays;
     private volatile RecordedFixSession orderEntry;
     private volatile RecordedFixSession dropCopy;
 
-    FixTransport(final Endpoints endpoints, final long accountId, final ApiKey key, final ClientHistory history)
+    FixTransport(
+        final Endpoints endpoints, final long accountId, final ApiKey key, final ClientHistory history,
+        final boolean hasReplays)
     {
+        this.hasReplays = hasReplays;
         final int home = AccountClient.homeGateway(accountId);
         this.orderEntryAddress = endpoints.gateway(home).fixOrderEntry();
         this.dropCopyAddress = endpoints.gateway(3 - home).fixDropCopy();
@@ -40,12 +44,12 @@ final class FixTransport implements Transport
     {
         if (null == orderEntry || !orderEntry.isOpen())
         {
-            orderEntry = new RecordedFixSession(accountId, false, history);
+            orderEntry = new RecordedFixSession(accountId, false, history, null);
             orderEntry.logOn(orderEntryAddress, tls, key);
         }
         if (null == dropCopy || !dropCopy.isOpen())
         {
-            dropCopy = new RecordedFixSession(accountId, true, history);
+            dropCopy = new RecordedFixSession(accountId, true, history, hasReplays ? dropCopy : null);
             dropCopy.logOn(dropCopyAddress, tls, key);
         }
         return orderEntry.isOpen() && dropCopy.isOpen();

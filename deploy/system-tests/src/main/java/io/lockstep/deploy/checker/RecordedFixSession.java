@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** One FIX session, from its logon to its end. It records all reports. Thread-safe. */
 final class RecordedFixSession
@@ -32,11 +33,16 @@ final class RecordedFixSession
     private final ClientHistory history;
     private final String name;
     private volatile boolean isBroken;
+    private volatile boolean isLoggedOn;
     private volatile String lastClosedId;
+    private volatile String lastExecId;
 
-    RecordedFixSession(final long accountId, final boolean isDropCopy, final ClientHistory history)
+    /** @param previous an ended session whose recording goes on from its last ExecID, without a gap; or null. */
+    RecordedFixSession(
+        final long accountId, final boolean isDropCopy, final ClientHistory history, final RecordedFixSession previous)
     {
-        this.stream = new StreamRecording(accountId, true);
+        this.lastExecId = null == previous ? null : previous.lastExecId;
+        this.stream = null == lastExecId ? new StreamRecording(accountId, true) : previous.stream;
         this.isDropCopy = isDropCopy;
         this.history = history;
         this.name = "account " + accountId + (isDropCopy ? " in drop copy" : " in order entry");
@@ -49,7 +55,8 @@ final class RecordedFixSession
         try
         {
             connection.logOn(address, tls, key, Transport.TIMEOUT_MS,
-                (replies) -> history.guarded(() -> replies.forEach(this::onReply)).run());
+                (replies) -> history.guarded(() -> replies.forEach(this::onReply)).run(),
+                Stream.ofNullable(lastExecId).map((id) -> "8014=" + id).toArray(String[]::new));
         }
         catch (final IOException ex)
         {
@@ -59,7 +66,7 @@ final class RecordedFixSession
 
     boolean isOpen()
     {
-        return !isBroken && Long.MAX_VALUE != stream.subscribedNs;
+        return !isBroken && isLoggedOn;
     }
 
     synchronized void send(final Request request, final Transport.AnswerHandler handler)
@@ -113,8 +120,13 @@ final class RecordedFixSession
         {
             case "A" ->
             {
-                stream.subscribedNs = System.nanoTime();
-                history.add(stream);
+                if (null == lastExecId)
+                {
+                    stream.subscribedNs = System.nanoTime();
+                    history.add(stream);
+                }
+                history.tally().add(RunCounters.Note.RESUMED_DROP_COPIES, null == lastExecId ? 0 : 1);
+                isLoggedOn = true;
             }
             case "5" -> end();
             case "8" -> onReport(reply);
@@ -132,6 +144,7 @@ final class RecordedFixSession
         {
             final StreamRecording.Report report = FixMapper.report(reply);
             stream.reports.add(report);
+            lastExecId = reply.get(17);
             history.tally().add(RunCounters.Note.DROP_COPY_REPORTS, isDropCopy ? 1 : 0);
             lastClosedId = report.facts().isFinal() ? reply.get(11) : lastClosedId;
         }

@@ -3,6 +3,7 @@ package io.lockstep.deploy.chaos.topology;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
+import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.net.UdpSettings;
@@ -27,6 +28,19 @@ public record Endpoints(
     Instance instance, PortLayout nodes, Instance keyOwner, long chainId, List<Gateway> gateways, Path fixCertificate,
     String feeds, String kafka)
 {
+    private static final String FOLLOWER = "follower";
+
+    /** Adds the trader who follows the reports of all clients. Call it before the nodes start. */
+    public static void addFollower(final Instance keyOwner)
+    {
+        new Credentials().addTrader(keyOwner, FOLLOWER, "1000-999999999");
+    }
+
+    public Path followerKeyFile()
+    {
+        return keyOwner.clusterKeyFile(FOLLOWER);
+    }
+
     /** The listeners of one gateway. */
     public record Gateway(InetSocketAddress http, InetSocketAddress fixOrderEntry, InetSocketAddress fixDropCopy)
     {

@@ -97,6 +97,8 @@ public final class InstalledTopology extends Topology
         if (null == release)
         {
             describeCluster();
+            Endpoints.addFollower(exchangeDir);
+            describeCluster();
             onEachHost(this::join);
             progress.say("installed with one command, and one bundle on each host");
         }
