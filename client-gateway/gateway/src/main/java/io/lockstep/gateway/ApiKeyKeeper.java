@@ -8,7 +8,6 @@ import io.lockstep.gateway.cluster.KeyMigrator;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ImportHistory;
-import io.lockstep.gateway.security.KeySourceMerger;
 import io.lockstep.gateway.security.KeysInDoubtException;
 import io.lockstep.settings.KeyLine;
 import org.slf4j.Logger;
@@ -53,12 +52,12 @@ final class ApiKeyKeeper implements AutoCloseable
         // It names the fault of an invalid file.
         PrincipalKey.read(configuration.keyFile());
         final byte[] principalSecret = Base64.getDecoder().decode(KeyLine.read(configuration.keyFile()).secret());
-        if (configuration.importsApiKeys() && null != configuration.apiKeysSourceFile())
-        {
-            KeySourceMerger.merge(configuration.apiKeysSourceFile(), file);
-        }
         store = new ApiKeyStore(
             configuration.importsApiKeys() ? file : file.withoutKeys(), file.sealer(principalSecret), agent, maxAgeNs);
+        if (configuration.importsApiKeys() && null != configuration.apiKeysSourceFile())
+        {
+            store.reconciler().follow(configuration.apiKeysSourceFile());
+        }
         migrator = new KeyMigrator(agent, store, configuration.doubtPolicy());
         genesis = null == configuration.genesisChainId() ? null : new GenesisStarter(
             agent, configuration.genesisChainId(), Path.of(configuration.apiKeysFile() + ".genesis"),

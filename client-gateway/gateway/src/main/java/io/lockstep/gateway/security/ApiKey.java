@@ -88,6 +88,12 @@ public final class ApiKey
         return text.toString();
     }
 
+    /** Whether a key or a secret has the form of those that the admin API makes. */
+    static boolean mayBeGenerated(final String text)
+    {
+        return RANDOM_LENGTH == text.length() && FORMAT.matcher(text).matches();
+    }
+
     /** The digest of an API key, or of the key that has this {@link #name()}. */
     public static KeyDigest digestOf(final String keyOrName)
     {

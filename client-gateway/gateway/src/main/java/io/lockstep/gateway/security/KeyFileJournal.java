@@ -33,8 +33,9 @@ final class KeyFileJournal
     private final Map<KeyDigest, List<List<Long>>> histories = new ConcurrentHashMap<>();
     private final StringBuilder unwritten = new StringBuilder();
     private final boolean isNew;
+    private final boolean wasEmptied;
     private volatile Path path;
-    private boolean mayCreate;
+    private boolean hasFlushed;
 
     /** @param sparePath takes over for good once the usual path cannot be written. */
     KeyFileJournal(final Path usualPath, final Path sparePath) throws IOException
@@ -42,7 +43,7 @@ final class KeyFileJournal
         this.sparePath = sparePath;
         path = Files.exists(sparePath) ? sparePath : usualPath;
         isNew = !Files.exists(path);
-        mayCreate = isNew;
+        wasEmptied = !isNew && 0 == Files.size(path);
         if (!isNew)
         {
             // A crash may have torn a line. Nothing was done on the strength of such a line.
@@ -61,6 +62,12 @@ final class KeyFileJournal
     boolean isNew()
     {
         return isNew;
+    }
+
+    /** Whether an operator has emptied it since the last start, to keep keys without their lines. */
+    boolean wasEmptied()
+    {
+        return wasEmptied;
     }
 
     Set<KeyDigest> digests()
@@ -110,9 +117,14 @@ final class KeyFileJournal
     synchronized void flush() throws IOException
     {
         final boolean exists = Files.exists(path);
+        if (unwritten.isEmpty() && (isNew || wasEmptied) && !hasFlushed)
+        {
+            // So that only an operator leaves a journal without a byte.
+            unwritten.append('\n');
+        }
         try
         {
-            if (!exists && mayCreate)
+            if (!exists && isNew && !hasFlushed)
             {
                 create(path, "");
             }
@@ -127,7 +139,7 @@ final class KeyFileJournal
             moveToSparePath(exists, ex);
         }
         // Later lines alone would make a journal that lacks keys.
-        mayCreate = false;
+        hasFlushed = true;
         unwritten.setLength(0);
     }
 

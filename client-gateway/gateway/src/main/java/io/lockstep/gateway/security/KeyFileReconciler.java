@@ -4,6 +4,7 @@ import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +37,7 @@ public final class KeyFileReconciler
     /** The imported states of keys that seemed edited at a start without a journal. */
     private final Map<KeyDigest, ApiKey> imported = new ConcurrentHashMap<>();
     private volatile ImportHistory imports = (digests) -> List.of();
+    private volatile KeySourceMerger source;
     private volatile boolean hasBegun;
 
     /** What to do with a key. Unless it is {@code NONE}, the gateway rejects the key meanwhile. */
@@ -73,6 +76,12 @@ public final class KeyFileReconciler
         });
     }
 
+    /** Reads the key file's source, whose edits {@link #recordNewKeys} then copies. */
+    public void follow(final Path sourcePath) throws IOException
+    {
+        source = new KeySourceMerger(sourcePath, file);
+    }
+
     /** Call it before {@link #recordNewKeys}. */
     public void consult(final ImportHistory history)
     {
@@ -86,7 +95,7 @@ public final class KeyFileReconciler
      * @return at the first call without a journal, the number of imported keys that stay valid without a line; else 0.
      * @throws KeysInDoubtException if the policy does not decide on a key. Nothing is journaled then.
      */
-    public long recordNewKeys(final DoubtPolicy policy)
+    public long recordNewKeys(final DoubtPolicy policy) throws IOException
     {
         long withoutLine = 0;
         if (!hasBegun)
@@ -94,6 +103,11 @@ public final class KeyFileReconciler
             withoutLine = journal.isNew() ? beginJournal(policy) : 0;
             doubtIfFileWasLost();
             hasBegun = true;
+        }
+        if (null != source)
+        {
+            source.merge(replica.sealedKeys(), policy);
+            source = null;
         }
         file.unordered().stream()
             .filter((key) -> null == journal.history(key.digest()) && null == replica.sealedKeys().find(key.digest()))
@@ -174,13 +188,17 @@ public final class KeyFileReconciler
             .filter((digest) -> null == file.find(digest) && !journal.history(digest).isEmpty())
             .filter((digest) -> !isRevoked(replica.sealedKeys().find(digest))).toList();
         final List<KeyDigest> kept = journal.digests().stream().filter((digest) -> null != file.find(digest)).toList();
-        // Release 0.6.0's manual advised deleting all imported lines, and an operator may still do so.
-        final boolean hasLostAllTraders =
-            deleted.stream().filter(this::isTrader).count() > 1 && kept.stream().noneMatch(this::isTrader);
-        if (deleted.size() > MAX_DELETED_KEYS || kept.isEmpty() || hasLostAllTraders)
+        if (looksLost(deleted, kept, this::isTrader))
         {
             deleted.forEach(journal::recordDoubt);
         }
+    }
+
+    /** Whether a deletion is more likely a wrong file, or the tidying that 0.6.0's manual advised. */
+    static <K> boolean looksLost(final List<K> deleted, final List<K> kept, final Predicate<K> isTrader)
+    {
+        return deleted.size() > MAX_DELETED_KEYS || kept.isEmpty() ||
+            deleted.stream().filter(isTrader).count() > 1 && kept.stream().noneMatch(isTrader);
     }
 
     private boolean isTrader(final KeyDigest digest)

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.security;
 
+import io.lockstep.gateway.model.keys.SealedKeys;
+import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,111 +12,143 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Carries the edits of a key file's source, such as a container's secret, into the key file. It is a three-way merge
  * with a copy of the source from the previous start, so unchanged lines never undo a change of the key file.
  * {@link KeyFileReconciler} then treats them like any other edit. Not thread-safe.
  */
-public final class KeySourceMerger
+final class KeySourceMerger
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(KeySourceMerger.class);
 
-    private final ApiKeyFile file;
     private final Set<String> removed = new HashSet<>();
     private final List<ApiKey> added = new ArrayList<>();
+    private final ApiKeyFile file;
+    private final KeyFileJournal journal;
+    private final Path basePath;
+    private final byte[] content;
+    private final ApiKeyFile source;
+    /** Null at the first start. */
+    private final ApiKeyFile base;
 
-    private KeySourceMerger(final ApiKeyFile file)
+    KeySourceMerger(final Path sourcePath, final ApiKeyFile file) throws IOException
     {
         this.file = file;
+        journal = file.journal();
+        basePath = Path.of(file.path() + ".source");
+        content = Files.readAllBytes(sourcePath);
+        source = ApiKeyFile.parse(sourcePath, content);
+        base = Files.exists(basePath) ? ApiKeyFile.parse(basePath, Files.readAllBytes(basePath)) : null;
     }
 
-    /** Call it before the key file is used. A crash at any point leaves the rest to the next call. */
-    public static void merge(final Path sourcePath, final ApiKeyFile file) throws IOException
+    /**
+     * A failure or a crash at any point leaves the rest to the next call.
+     *
+     * @throws KeysInDoubtException if the policy does not decide on a key. Nothing is written then.
+     */
+    void merge(final SealedKeys cluster, final DoubtPolicy policy) throws IOException
     {
-        final Path basePath = Path.of(file.path() + ".source");
-        final byte[] content = Files.readAllBytes(sourcePath);
-        final byte[] base = Files.exists(basePath) ? Files.readAllBytes(basePath) : null;
-        if (Arrays.equals(content, base))
-        {
-            return;
-        }
-        final ApiKeyFile source = ApiKeyFile.parse(sourcePath, content);
+        removed.clear();
+        added.clear();
         if (null == base)
         {
-            warnOfDifferences(source, file);
+            begin(cluster, policy);
         }
         else
         {
-            new KeySourceMerger(file).apply(ApiKeyFile.parse(basePath, base), source);
+            mergeDeletions();
+            source.all().stream().filter((key) -> !key.isSameAs(base.find(key.key())))
+                .forEach((key) -> mergeEdit(base.find(key.key()), key, null != cluster.find(key.digest())));
         }
-        ApiKeyFile.write(basePath, content, ".new");
-    }
-
-    /** Either side may be the newer one, because below feature level 7 the admin API changes the key file. */
-    private static void warnOfDifferences(final ApiKeyFile source, final ApiKeyFile file)
-    {
-        final List<String> names = file.all().stream().filter((key) -> !key.isSameAs(source.find(key.key())))
-            .map((key) -> ApiKey.nameOf(key.digest())).toList();
-        if (!names.isEmpty())
-        {
-            LOGGER.warn("edits of {} apply from this start on. It already lacks or contradicts {} API keys of {}, " +
-                "which stay valid: {}. To end one, run: lockstep admin revoke-key KEY", source.path(), names.size(),
-                file.path(), names.subList(0, Math.min(names.size(), KeysInDoubtException.MAX_NAMED_KEYS)));
-        }
-    }
-
-    private void apply(final ApiKeyFile base, final ApiKeyFile source) throws IOException
-    {
-        base.all().stream().filter((old) -> !old.isSameAs(source.find(old.key())))
-            .forEach((old) -> onEdited(old, source.find(old.key())));
-        source.all().stream().filter((key) -> null == base.find(key.key())).forEach(this::put);
-        // The reconciler creates a new journal, once it has found no key in doubt.
-        if (!file.journal().isNew())
-        {
-            file.journal().flush();
-        }
+        journal.flush();
         if (!removed.isEmpty())
         {
             file.replace(removed, added);
             LOGGER.info("copied the edits of {} API keys from {}", removed.size(), source.path());
         }
+        if (null == base || !Arrays.equals(content, Files.readAllBytes(basePath)))
+        {
+            ApiKeyFile.write(basePath, content, ".new");
+        }
     }
 
-    /** @param edited null if the key was deleted. */
-    private void onEdited(final ApiKey old, final ApiKey edited)
+    /** A source that has lost all keys was tidied, as 0.6.0's manual advises. */
+    private void begin(final SealedKeys cluster, final DoubtPolicy policy)
     {
-        final ApiKey own = file.find(old.key());
-        if (null == own)
+        final List<ApiKey> inDoubt = DoubtPolicy.KEEP == policy || 0 == source.size() ? List.of() : file.all().stream()
+            .filter((key) -> null == cluster.find(key.digest()) || !cluster.find(key.digest()).isRevoked())
+            .filter((key) -> mayWithdraw(source.find(key.key()), key)).toList();
+        if (DoubtPolicy.STOP == policy && !inDoubt.isEmpty())
         {
-            onEditedWithoutLines(old, edited);
-            return;
+            throw new KeysInDoubtException(source.path(), inDoubt);
         }
-        if (file.journal().isNew())
+        for (final ApiKey key : inDoubt)
         {
-            file.journal().record(own);
+            journal.recordDoubt(key.digest());
+            removed.add(key.key());
         }
-        if (null == edited)
+    }
+
+    /** Below feature level 7 the admin API creates and rotates keys in the key file, and those are no edits. */
+    private static boolean mayWithdraw(final ApiKey ofSource, final ApiKey own)
+    {
+        if (null == ofSource)
+        {
+            return !ApiKey.mayBeGenerated(own.key());
+        }
+        return !ofSource.permissions().containsAll(own.permissions()) || KeyAttribute.ACCOUNT.differs(ofSource, own) ||
+            KeyAttribute.CREDENTIAL.differs(ofSource, own) && !ApiKey.mayBeGenerated(own.credential().text()) ||
+            KeyAttribute.ADDRESSES.differs(ofSource, own) && !ofSource.addresses().texts().isEmpty() ||
+            ofSource.requiresRouteSignature() && !own.requiresRouteSignature();
+    }
+
+    private void mergeDeletions()
+    {
+        final Map<Boolean, List<ApiKey>> byKept =
+            base.all().stream().collect(Collectors.partitioningBy((key) -> null != source.find(key.key())));
+        final boolean isLost = KeyFileReconciler.looksLost(
+            byKept.get(false), byKept.get(true), (key) -> ApiKey.NO_ACCOUNT != key.accountId());
+        for (final ApiKey old : byKept.get(false))
         {
             removed.add(old.key());
-        }
-        else
-        {
-            put(merged(old, edited, own));
+            if (isLost && !journal.wasEmptied())
+            {
+                journal.recordDoubt(old.digest());
+            }
+            else if (!journal.wasEmptied())
+            {
+                journal.record(old);
+            }
         }
     }
 
-    /** The cluster may still have the key. Its lines must not return, because it may also have been revoked. */
-    private void onEditedWithoutLines(final ApiKey old, final ApiKey edited)
+    /** @param old null for a new key. */
+    private void mergeEdit(final ApiKey old, final ApiKey edited, final boolean isInCluster)
     {
-        if (null == edited)
+        final ApiKey own = file.find(edited.key());
+        final boolean isJournaled = null != journal.history(edited.digest());
+        if (null == old)
         {
-            file.journal().record(old);
+            put(edited);
         }
-        else if (null == file.journal().history(old.digest()))
+        else if (null != own || isInCluster && !isJournaled)
         {
-            file.journal().recordDoubt(old.digest());
+            // Lines that were only tidied away return. Those of a key that was revoked in the file must not.
+            final ApiKey before = null == own ? old : own;
+            if (!isJournaled)
+            {
+                if (null == own)
+                {
+                    // First, because a journaled key without lines counts as deleted.
+                    UncheckedIo.run(() -> file.add(old));
+                }
+                journal.record(before);
+            }
+            put(merged(old, edited, before));
         }
     }
 

@@ -2,6 +2,7 @@ package io.lockstep.gateway.security;
 
 import io.lockstep.gateway.model.keys.SealedKey;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -9,7 +10,7 @@ import java.util.stream.Collectors;
 public final class KeysInDoubtException extends IllegalArgumentException
 {
     private static final long serialVersionUID = 1;
-    static final int MAX_NAMED_KEYS = 20;
+    private static final int MAX_NAMED_KEYS = 20;
 
     KeysInDoubtException(final List<SealedKey> missing, final List<SealedKey> differing)
     {
@@ -19,6 +20,15 @@ public final class KeysInDoubtException extends IllegalArgumentException
             "To go on serving them as the cluster has them, delete their lines and set api.keys.in.doubt=keep. ") +
             "To reject them at this gateway, also any ADMIN key among them, set api.keys.in.doubt=reject. " +
             "With up, the setting goes into settings/gateway.properties of the instance. " +
+            "After either, start, and end each withdrawn key with: lockstep admin revoke-key KEY");
+    }
+
+    KeysInDoubtException(final Path source, final List<ApiKey> keys)
+    {
+        super(source + " may have been edited to withdraw API keys, because it lacks or contradicts " + keys.size() +
+            " of api.keys.file: " + keys.stream().limit(MAX_NAMED_KEYS).map((key) -> ApiKey.nameOf(key.digest()))
+            .collect(Collectors.joining(", ")) + ". To go on serving them, set api.keys.in.doubt=keep. " +
+            "To reject them at this gateway, also any ADMIN key among them, set api.keys.in.doubt=reject. " +
             "After either, start, and end each withdrawn key with: lockstep admin revoke-key KEY");
     }
 

@@ -76,19 +76,19 @@ class KeyFileReconcilerTest
     private void load(final String text) throws IOException
     {
         TestReplica.write(keyFile, text);
-        final ApiKeyFile file = ApiKeyFile.load(keyFile, modelFile);
+        store = new ApiKeyStore(ApiKeyFile.load(keyFile, modelFile), SEALER, cluster, TestReplica.MAX_AGE_NS);
         if (Files.exists(directory.resolve("secret")))
         {
-            KeySourceMerger.merge(directory.resolve("secret"), file);
+            store.reconciler().follow(directory.resolve("secret"));
         }
-        store = new ApiKeyStore(file, SEALER, cluster, TestReplica.MAX_AGE_NS);
     }
 
     /** Starts a gateway, does what its migrator would, and returns the key's actions. */
     private String start(final String text) throws IOException
     {
         load(text);
-        final boolean wasAccepted = null != store.find(KEY);
+        // A source is merged in the first pass, before which the gateway is not ready.
+        final boolean wasAccepted = null != store.find(KEY) && !Files.exists(directory.resolve("secret"));
         store.reconciler().recordNewKeys(DoubtPolicy.REJECT);
         store.file().unordered().stream().filter((key) -> null == store.sealed(key.digest()))
             .forEach(cluster::importKey);
@@ -135,9 +135,14 @@ class KeyFileReconcilerTest
             case "LATER" -> nowNs = LATER_NS;
             case "NO_JOURNAL" -> Files.delete(journal());
             case "EMPTY_JOURNAL" -> Files.writeString(journal(), "");
+            case "TIDY" ->
+            {
+                Files.delete(journal());
+                TestReplica.write(keyFile, "");
+            }
             case "SOURCE" ->
             {
-                final String text = OTHER + linesOf(step.substring("SOURCE ".length()));
+                final String text = step.endsWith("lost") ? "" : OTHER + linesOf(step.substring("SOURCE ".length()));
                 Files.writeString(directory.resolve("secret"), text);
                 return start(Files.exists(keyFile) ? Files.readString(keyFile) : text);
             }
@@ -177,11 +182,22 @@ class KeyFileReconcilerTest
         SOURCE same; secret=s2; SOURCE same               | NONE      | secret=s2
         SOURCE same; secret=s2; SOURCE addresses=::1      | CONFIGURE | secret=s2 addresses=::1
         SOURCE same; deleted; SOURCE secret=s2            | NONE      | rejected
-        secret=s2; SOURCE same                            | NONE      | secret=s2
-        SOURCE same; NO_JOURNAL; SOURCE deleted           | REJECT    | rejected
+        SOURCE same; NO_JOURNAL; SOURCE deleted           | REVOKE    | rejected
         SOURCE same; EMPTY_JOURNAL; SOURCE deleted        | NONE      | same
-        SOURCE same; EMPTY_JOURNAL; deleted; SOURCE deleted   | REVOKE | rejected
-        SOURCE same; EMPTY_JOURNAL; deleted; SOURCE secret=s2 | REJECT | rejected
+        SOURCE same; SOURCE lost                          | REJECT    | rejected
+        SOURCE same; SOURCE lost; SOURCE same             | NONE      | same
+        # The key file has lost its lines under 0.6.0, but the source has not.
+        same; TIDY; SOURCE same; SOURCE deleted           | REVOKE    | rejected
+        same; TIDY; SOURCE same; SOURCE secret=s2         | ROTATE    | secret=s2
+        same; TIDY; SOURCE same; SOURCE permissions=READ  | CONFIGURE | permissions=READ
+        same; TIDY; SOURCE same; EMPTY_JOURNAL; SOURCE deleted | NONE | same
+        deleted; SOURCE same; SOURCE permissions=READ     | NONE      | rejected
+        # The source was edited before its first use.
+        same; SOURCE deleted                              | REJECT    | rejected
+        same; SOURCE secret=s2                            | REJECT    | rejected
+        same; SOURCE permissions=READ                     | REJECT    | rejected
+        same; SOURCE lost                                 | NONE      | same
+        addresses=::1; SOURCE same                        | NONE      | addresses=::1
         # No file brings back what was withdrawn.
         same; permissions=READ,TRADE,ADMIN                | NONE      | same
         same; permissions=READ; same                      | NONE      | permissions=READ
@@ -420,5 +436,30 @@ class KeyFileReconcilerTest
             assertEquals("same".equals(step) ? "NONE" : "REJECT", run(step));
             assertNotNull(store.find("other"));
         }
+    }
+
+    @Test
+    void shouldRevokeNothingForAnEmptySourceBesideAKeyOfTheAdminApi() throws IOException
+    {
+        final String created = OTHER.replace("other", ApiKey.randomText());
+        Files.writeString(directory.resolve("secret"), linesOf("same"));
+        load(created + linesOf("same"));
+        store.reconciler().recordNewKeys(DoubtPolicy.STOP);
+        start(created + linesOf("same"));
+
+        assertEquals("REJECT", run("SOURCE lost"));
+    }
+
+    @Test
+    void shouldAskOnceAboutAKeyThatTheSourceLacksAtItsFirstUse() throws IOException
+    {
+        run("same");
+        Files.writeString(directory.resolve("secret"), OTHER);
+        load(OTHER + linesOf("same"));
+
+        assertTrue(assertThrows(KeysInDoubtException.class, () -> store.reconciler().recordNewKeys(DoubtPolicy.STOP))
+            .getMessage().contains(KEY.hex()));
+        store.reconciler().recordNewKeys(DoubtPolicy.KEEP);
+        assertEquals("NONE", run("same"));
     }
 }
