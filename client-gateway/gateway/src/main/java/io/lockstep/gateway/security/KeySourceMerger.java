@@ -12,9 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Carries the edits of a key file's source, such as a container's secret, into the key file. It is a three-way merge
@@ -46,7 +44,7 @@ final class KeySourceMerger
     }
 
     /**
-     * A failure or a crash at any point leaves the rest to the next call.
+     * Flush the journal afterwards. A failure or a crash at any point leaves the rest to the next call.
      *
      * @throws KeysInDoubtException if the policy does not decide on a key. Nothing is written then.
      */
@@ -60,11 +58,15 @@ final class KeySourceMerger
         }
         else
         {
-            mergeDeletions();
+            mergeDeletions(cluster, policy);
             source.all().stream().filter((key) -> !key.isSameAs(base.find(key.key())))
                 .forEach((key) -> mergeEdit(base.find(key.key()), key, null != cluster.find(key.digest())));
         }
-        journal.flush();
+        // An emptied journal must stay so until the lines are gone, or a repetition would revoke their keys.
+        if (!journal.wasEmptied())
+        {
+            journal.flush();
+        }
         if (!removed.isEmpty())
         {
             file.replace(removed, added);
@@ -79,14 +81,34 @@ final class KeySourceMerger
     /** A source that has lost all keys was tidied, as 0.6.0's manual advises. */
     private void begin(final SealedKeys cluster, final DoubtPolicy policy)
     {
-        final List<ApiKey> inDoubt = DoubtPolicy.KEEP == policy || 0 == source.size() ? List.of() : file.all().stream()
-            .filter((key) -> null == cluster.find(key.digest()) || !cluster.find(key.digest()).isRevoked())
+        final List<ApiKey> inDoubt = 0 == source.size() ? List.of() : file.all().stream()
+            .filter((key) -> !isRevoked(key, cluster))
+            .filter((key) -> DoubtPolicy.KEEP != policy || null != source.find(key.key()))
             .filter((key) -> mayWithdraw(source.find(key.key()), key)).toList();
-        if (DoubtPolicy.STOP == policy && !inDoubt.isEmpty())
+        doubt(inDoubt, policy);
+        for (final ApiKey ofSource : source.all())
         {
-            throw new KeysInDoubtException(source.path(), inDoubt);
+            final ApiKey own = file.find(ofSource.key());
+            if (null == own && null == cluster.find(ofSource.digest()))
+            {
+                LOGGER.warn("API key {} of {} is ignored, because it may have been revoked in api.keys.file. " +
+                    "To add it, give it another name", ApiKey.nameOf(ofSource.digest()), source.path());
+            }
+            else if (null != own && !removed.contains(own.key()) &&
+                !ofSource.permissions().containsAll(own.permissions()))
+            {
+                put(merged(own, own.limitedTo(ofSource.permissions()), own));
+            }
         }
-        for (final ApiKey key : inDoubt)
+    }
+
+    private void doubt(final List<ApiKey> keys, final DoubtPolicy policy)
+    {
+        if (DoubtPolicy.REJECT != policy && !keys.isEmpty())
+        {
+            throw new KeysInDoubtException(source.path(), keys);
+        }
+        for (final ApiKey key : keys)
         {
             journal.recordDoubt(key.digest());
             removed.add(key.key());
@@ -100,30 +122,32 @@ final class KeySourceMerger
         {
             return !ApiKey.mayBeGenerated(own.key());
         }
-        return !ofSource.permissions().containsAll(own.permissions()) || KeyAttribute.ACCOUNT.differs(ofSource, own) ||
+        return KeyAttribute.ACCOUNT.differs(ofSource, own) ||
             KeyAttribute.CREDENTIAL.differs(ofSource, own) && !ApiKey.mayBeGenerated(own.credential().text()) ||
             KeyAttribute.ADDRESSES.differs(ofSource, own) && !ofSource.addresses().texts().isEmpty() ||
             ofSource.requiresRouteSignature() && !own.requiresRouteSignature();
     }
 
-    private void mergeDeletions()
+    private void mergeDeletions(final SealedKeys cluster, final DoubtPolicy policy)
     {
-        final Map<Boolean, List<ApiKey>> byKept =
-            base.all().stream().collect(Collectors.partitioningBy((key) -> null != source.find(key.key())));
-        final boolean isLost = KeyFileReconciler.looksLost(
-            byKept.get(false), byKept.get(true), (key) -> ApiKey.NO_ACCOUNT != key.accountId());
-        for (final ApiKey old : byKept.get(false))
+        final List<ApiKey> kept = base.all().stream().filter((key) -> null != source.find(key.key())).toList();
+        final List<ApiKey> deleted =
+            base.all().stream().filter((key) -> null == source.find(key.key()) && !isRevoked(key, cluster)).toList();
+        if (!journal.wasEmptied())
         {
-            removed.add(old.key());
-            if (isLost && !journal.wasEmptied())
+            if (KeyFileReconciler.looksLost(deleted, kept, (key) -> ApiKey.NO_ACCOUNT != key.accountId()))
             {
-                journal.recordDoubt(old.digest());
+                doubt(DoubtPolicy.KEEP == policy ? List.of() : deleted, policy);
+                return;
             }
-            else if (!journal.wasEmptied())
-            {
-                journal.record(old);
-            }
+            deleted.forEach(journal::record);
         }
+        deleted.forEach((key) -> removed.add(key.key()));
+    }
+
+    private static boolean isRevoked(final ApiKey key, final SealedKeys cluster)
+    {
+        return null != cluster.find(key.digest()) && cluster.find(key.digest()).isRevoked();
     }
 
     /** @param old null for a new key. */

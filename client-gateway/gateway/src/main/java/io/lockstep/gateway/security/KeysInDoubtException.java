@@ -26,8 +26,9 @@ public final class KeysInDoubtException extends IllegalArgumentException
     KeysInDoubtException(final Path source, final List<ApiKey> keys)
     {
         super(source + " may have been edited to withdraw API keys, because it lacks or contradicts " + keys.size() +
-            " of api.keys.file: " + keys.stream().limit(MAX_NAMED_KEYS).map((key) -> ApiKey.nameOf(key.digest()))
-            .collect(Collectors.joining(", ")) + ". To go on serving them, set api.keys.in.doubt=keep. " +
+            ": " + keys.stream().limit(MAX_NAMED_KEYS).map((key) -> ApiKey.nameOf(key.digest()))
+            .collect(Collectors.joining(", ")) + ". To go on serving them, restore that file; or delete their " +
+            "lines from it, and set api.keys.in.doubt=keep. " +
             "To reject them at this gateway, also any ADMIN key among them, set api.keys.in.doubt=reject. " +
             "After either, start, and end each withdrawn key with: lockstep admin revoke-key KEY");
     }

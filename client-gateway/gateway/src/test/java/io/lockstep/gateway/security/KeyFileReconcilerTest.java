@@ -87,8 +87,12 @@ class KeyFileReconcilerTest
     private String start(final String text) throws IOException
     {
         load(text);
-        // A source is merged in the first pass, before which the gateway is not ready.
-        final boolean wasAccepted = null != store.find(KEY) && !Files.exists(directory.resolve("secret"));
+        if (Files.exists(directory.resolve("secret")))
+        {
+            // A source is merged in the first pass, before which the gateway is not ready.
+            store.reconciler().recordNewKeys(DoubtPolicy.REJECT);
+        }
+        final boolean wasAccepted = null != store.find(KEY);
         store.reconciler().recordNewKeys(DoubtPolicy.REJECT);
         store.file().unordered().stream().filter((key) -> null == store.sealed(key.digest()))
             .forEach(cluster::importKey);
@@ -195,7 +199,7 @@ class KeyFileReconcilerTest
         # The source was edited before its first use.
         same; SOURCE deleted                              | REJECT    | rejected
         same; SOURCE secret=s2                            | REJECT    | rejected
-        same; SOURCE permissions=READ                     | REJECT    | rejected
+        same; SOURCE permissions=READ                     | CONFIGURE | permissions=READ
         same; SOURCE lost                                 | NONE      | same
         addresses=::1; SOURCE same                        | NONE      | addresses=::1
         # No file brings back what was withdrawn.
@@ -447,6 +451,9 @@ class KeyFileReconcilerTest
         store.reconciler().recordNewKeys(DoubtPolicy.STOP);
         start(created + linesOf("same"));
 
+        Files.writeString(directory.resolve("secret"), "");
+        load(created + linesOf("same"));
+        assertThrows(KeysInDoubtException.class, () -> store.reconciler().recordNewKeys(DoubtPolicy.STOP));
         assertEquals("REJECT", run("SOURCE lost"));
     }
 
@@ -461,5 +468,30 @@ class KeyFileReconcilerTest
             .getMessage().contains(KEY.hex()));
         store.reconciler().recordNewKeys(DoubtPolicy.KEEP);
         assertEquals("NONE", run("same"));
+    }
+
+    @Test
+    void shouldNotTakeTheLaunchersSecretForOneThatTheAdminApiRotated() throws IOException
+    {
+        Files.writeString(directory.resolve("secret"), linesOf("secret=new"));
+        load(linesOf("secret=" + "0f".repeat(32)));
+        assertThrows(KeysInDoubtException.class, () -> store.reconciler().recordNewKeys(DoubtPolicy.KEEP));
+
+        load(linesOf("secret=" + ApiKey.randomText()));
+        store.reconciler().recordNewKeys(DoubtPolicy.STOP);
+        assertNotNull(store.find(KEY));
+    }
+
+    @Test
+    void shouldKeepATidiedKeyIfTheMergeFailsHalfway() throws IOException
+    {
+        run("SOURCE same");
+        run("EMPTY_JOURNAL");
+        final Path obstacle = Files.createDirectories(directory.resolve("keys.source.new").resolve("full"));
+        assertThrows(IOException.class, () -> run("SOURCE deleted"));
+        Files.delete(obstacle);
+        Files.delete(obstacle.getParent());
+
+        assertEquals("NONE", run("SOURCE deleted"));
     }
 }
