@@ -1,6 +1,7 @@
 package io.lockstep.service;
 
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.client.AccountSeqReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.GenesisEncoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
@@ -61,8 +62,9 @@ class FeatureLevelTest
         service.logPosition += 64;
         service.ingress.onMessage(
             service.session, service.logPosition, service.core.nowNs() + 1_000, message, 0, message.capacity());
-        return new CommandResultDecoder()
-            .wrapAndApplyHeader(service.egress.replies.get(0), 0, new MessageHeaderDecoder()).code();
+        final MessageHeaderDecoder reply = new MessageHeaderDecoder().wrap(service.egress.replies.get(0), 0);
+        return AccountSeqReportDecoder.TEMPLATE_ID == reply.templateId() ? RejectCode.NONE :
+            new CommandResultDecoder().wrapAndApplyHeader(reply.buffer(), 0, reply).code();
     }
 
     private static Stream<CommandKind> laterCommands()

@@ -210,6 +210,11 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         receiver.onConnected(leaderMemberId);
     }
 
+    public void onHandOver()
+    {
+        receiver.onHandOver();
+    }
+
     public void onDisconnected()
     {
         startAnew();

@@ -330,6 +330,10 @@ final class ClusterSession implements ClusterTransport, EgressListener
         {
             receiver.onConnected(cluster.leaderMemberId());
         }
+        else
+        {
+            receiver.onHandOver();
+        }
         return 1;
     }
 

@@ -20,6 +20,11 @@ interface ClusterTransport extends AutoCloseable
         /** A session was opened, or moved to a new leader. Commands sent earlier may have been lost. */
         void onConnected(int leaderMemberId);
 
+        /** A session with proof of sender has taken over while no command was in flight. */
+        default void onHandOver()
+        {
+        }
+
         /** The session was lost. */
         void onDisconnected();
 

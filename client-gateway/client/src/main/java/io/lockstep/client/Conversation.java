@@ -268,6 +268,11 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
+    public void onHandOver()
+    {
+        router.onConnected();
+    }
+
     public void onDisconnected()
     {
         router.onDisconnected();

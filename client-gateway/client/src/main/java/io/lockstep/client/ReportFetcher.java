@@ -19,6 +19,8 @@ final class ReportFetcher
     /** Each attempt may be silent for this much longer than the one before. */
     private static final long SILENCE_STEP_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    /** For all fetches of one hold together, because a program that names no account does not expect to wait. */
+    private static final long UNFOLLOWED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ReplayEntryDecoder entry = new ReplayEntryDecoder();
@@ -32,6 +34,7 @@ final class ReportFetcher
     private long correlationId = ReportQuerySender.FIRST_FETCH_ID;
     private long timeoutNs;
     private long lastPollNs;
+    private long unfollowedNs;
     private long stalledNs;
     private long silentNs;
     private long maxSilenceNs;
@@ -96,7 +99,8 @@ final class ReportFetcher
         lastPollNs = nowNs;
         stalledNs += elapsedNs;
         silentNs += elapsedNs;
-        if (stalledNs > timeoutNs)
+        unfollowedNs += account.isFollowed ? 0 : elapsedNs;
+        if (stalledNs > timeoutNs || unfollowedNs > UNFOLLOWED_TIMEOUT_NS)
         {
             finish(ReplayStatus.UNAVAILABLE);
             return 1;
@@ -122,6 +126,12 @@ final class ReportFetcher
     {
         sender.changeServer();
         retryAfter(RETRY_NS);
+    }
+
+    /** No reply is held any more. */
+    void onDrained()
+    {
+        unfollowedNs = 0;
     }
 
     void onServerCount(final int count)

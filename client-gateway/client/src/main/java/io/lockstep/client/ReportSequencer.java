@@ -35,8 +35,6 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
 {
     static final long MAX_HELD_BYTES = 32 << 20;
 
-    /** A program that names no account may not expect to wait for long. */
-    private static final long UNFOLLOWED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_PING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(8);
     private static final int PROBES_PER_POLL = 64;
@@ -269,6 +267,10 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
             heldBytes -= held.remove().capacity();
         }
         failure = null;
+        if (held.isEmpty())
+        {
+            fetcher.onDrained();
+        }
     }
 
     /** Returns false if it has started a fetch, which must end before this reply. */
@@ -305,15 +307,23 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         {
             dispatcher.dispatch(buffer, offset);
         }
-        else if (ExecutionReportDecoder.correlationIdNullValue() != report.correlationId())
+        else
         {
-            // A former leader's late response. Its report has been replayed, but its command still needs an answer.
-            final UnsafeBuffer copy = ReportFetcher.copyOf(buffer, offset, length);
-            new ExecutionReportEncoder().wrap(copy, MessageHeaderDecoder.ENCODED_LENGTH)
-                .execType(ExecType.STATUS).duplicate(Bool.TRUE);
-            dispatcher.dispatch(copy, 0);
+            // A former leader's late report, which has been replayed.
+            answerAsStatus(buffer, offset, length);
         }
         return true;
+    }
+
+    /** For a report that is delivered at another time. If it is a response, its command still needs an answer. */
+    private void answerAsStatus(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (ExchangeClient.NULL_ID != report.wrapAndApplyHeader(buffer, offset, header).correlationId())
+        {
+            final UnsafeBuffer copy = ReportFetcher.copyOf(buffer, offset, length);
+            new ExecutionReportEncoder().wrap(copy, MessageHeaderDecoder.ENCODED_LENGTH).execType(ExecType.STATUS);
+            dispatcher.dispatch(copy, 0);
+        }
     }
 
     /** Brings the cursor to a number that the leader has named, or starts a fetch and returns false. */
@@ -333,14 +343,18 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
             return true;
         }
         final long lastSeq = Math.max(accountSeq, account.accountSeq);
+        if (null != failure && lastSeq == account.accountSeq)
+        {
+            // The snapshot is tried once the held replies have passed.
+            probe(account);
+            return true;
+        }
         if (null != failure || !account.isFollowed && !hasReachedServer)
         {
             giveUp(account, lastSeq, null == failure ? ReplayStatus.UNAVAILABLE : failure);
             return true;
         }
-        fetcher.start(account, lastSeq,
-            Math.min(context.recoveryTimeoutNs(), account.isFollowed ? Long.MAX_VALUE : UNFOLLOWED_TIMEOUT_NS),
-            context.nanoClock().nanoTime());
+        fetcher.start(account, lastSeq, context.recoveryTimeoutNs(), context.nanoClock().nanoTime());
         return false;
     }
 
@@ -413,6 +427,18 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         if (context.followedAccounts().isEmpty())
         {
             fetcher.finish(ReplayStatus.UNAVAILABLE);
+        }
+        for (final DirectBuffer reply : held)
+        {
+            final int templateId = SESSION_END == reply ? 0 : header.wrap(reply, 0).templateId();
+            if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
+            {
+                answerAsStatus(reply, 0, reply.capacity());
+            }
+            else if (SESSION_END != reply && AccountSeqReportDecoder.TEMPLATE_ID != templateId)
+            {
+                dispatcher.dispatch(reply, 0);
+            }
         }
         held.clear();
     }

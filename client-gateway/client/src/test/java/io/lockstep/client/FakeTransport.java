@@ -32,6 +32,11 @@ final class FakeTransport implements ClusterTransport
         receiver.onConnected(leaderMemberId);
     }
 
+    void handOver()
+    {
+        receiver.onHandOver();
+    }
+
     void disconnect()
     {
         isConnected = false;

@@ -53,12 +53,13 @@ class ReportSequencerTest extends NoOpListener
         2  | at:5 e:3 e:5 wait:1 e:4 e:5              | [at] [2-5] 3 [3-5] 4 5
         2  | at:4 e:3 wait:8 e:4                      | [at] [2-4] 3 [3-4] 4
         2  | at:4 e:3 e:4 3 r:4 5                     | [at] [2-4] 3 4 s4 5
+        2  | at:2 handover                            | [at] [at]
         2  | wait:10                                  | [at] [at]
         2  | at:3 EXPIRED wait:1 e:3                  | [at] [2-3] [2-3] 3
         2  | at:4 EXPIRED wait:1 EXPIRED COMPLETE:4 5 | [at] [2-4] [2-4] EXPIRED@2 [snapshot] snapshot@4 5
         2  | at:3 4 wait:21                           | [at] [2-3] [2-3] [2-3] UNAVAILABLE@2 4
         2  | at:3 4 disconnect wait:50 leader e:3     | [at] [2-3] [at] [2-3] 3 4
-        2  | at:3 4 close                             | [at] [2-3]
+        2  | at:3 4 r:5 result close                  | [at] [2-3] s5 result
         2  | reject 3                                 | [at] NOT_SUPPORTED@2 3
         -1 | at:4 5 COMPLETE:6 6 7                    | [at] [snapshot] 5 6 snapshot@6 7
         -1 | at:4 e:4 COMPLETE:4 wait:1 COMPLETE:4    | [at] [snapshot] [snapshot] snapshot@4
@@ -90,6 +91,7 @@ class ReportSequencerTest extends NoOpListener
         {
             case "leader" -> transport.connect(0);
             case "disconnect" -> transport.disconnect();
+            case "handover" -> transport.handOver();
             case "close" -> client.close();
             case "wait" -> LongStream.range(0, number).forEach((i) ->
             {

@@ -204,6 +204,8 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
         final String compId = frame.find(Tags.SENDER_COMP_ID);
         final MessageSender sender =
             new MessageSender(channel, profile, null == compId || compId.isEmpty() ? "UNKNOWN" : compId, services);
+        final boolean continues =
+            FixProfile.PLAIN == profile && frame.seqNum() > 1 && !"Y".equals(frame.find(Tags.RESET_SEQ_NUM_FLAG));
         try
         {
             services.gate().charge(address, LOGON_WEIGHT);
@@ -219,13 +221,13 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
         catch (final FixRejectException ex)
         {
             refuse(sender, FixProfile.BINANCE == profile ? sender.rejectOf(frame.seqNum(), frame.type(), ex) : null,
-                ex.getMessage());
+                ex.getMessage(), continues);
             return;
         }
         catch (final ApiException ex)
         {
             refuse(sender, FixProfile.BINANCE == profile ? sender.rejectOf(frame.seqNum(), frame.type(), ex) : null,
-                MessageSender.textOf(ex));
+                MessageSender.textOf(ex), continues && SequenceNegotiator.RESET_REQUIRED != ex.code());
             return;
         }
         connections.beginAnswer(channel);
@@ -247,10 +249,17 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
     }
 
     /** The standard refuses a Logon with a Logout alone. Binance sends a Reject, which has the error code. */
-    private void refuse(final MessageSender sender, final FixWriter reject, final String text)
+    private void refuse(final MessageSender sender, final FixWriter reject, final String text, final boolean continues)
     {
         isRefused = true;
         services.metrics().refusedLogons.increment();
+        if (continues && 1 == sender.nextSeqNum())
+        {
+            // An engine counts any Logout, so one from outside its session would make it skip a real message.
+            LOGGER.info("disconnecting a Logon that continues a FIX session: {}", ApiException.abbreviate(text));
+            context.close();
+            return;
+        }
         if (null != reject)
         {
             sender.send(reject);

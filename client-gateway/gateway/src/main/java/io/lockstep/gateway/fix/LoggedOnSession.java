@@ -91,7 +91,17 @@ final class LoggedOnSession implements FixSession
         }
         catch (final RuntimeException ex)
         {
-            CloseHelper.close(journal);
+            if (null != journal && journal.lastSentSeqNum() > 0 && logon.seqNum() > 1 &&
+                !logon.isSet(Tags.RESET_SEQ_NUM_FLAG))
+            {
+                // The Logout belongs to the stored session, and takes its next number.
+                sender.storeIn(journal, false);
+                sender.closeJournal(true);
+            }
+            else
+            {
+                CloseHelper.close(journal);
+            }
             services.registry().remove(this);
             throw ex;
         }
@@ -211,7 +221,7 @@ final class LoggedOnSession implements FixSession
     private void onTick()
     {
         final long nowNs = nowNs();
-        if (channel.isActive() && (!application.hasRoom() || resender.isReading()))
+        if (channel.isActive() && (!application.hasRoom() || resender.isSeeking()))
         {
             // The gateway is not reading, so the silence is not the client's fault.
             onClientProgress();
@@ -266,6 +276,7 @@ final class LoggedOnSession implements FixSession
 
     private void closeApplication()
     {
+        resender.drain();
         application.onClose();
         application.closingWork().whenComplete((result, error) -> ended.complete(null));
     }

@@ -1,10 +1,5 @@
 package io.lockstep.gateway.fix;
 
-import io.lockstep.util.UncheckedIo;
-
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -13,11 +8,17 @@ import java.util.concurrent.CompletableFuture;
  */
 final class MessageResender
 {
-    private final Deque<SessionJournal.Entry> unsent = new ArrayDeque<>();
+    /** Per turn of the event loop, which other sessions share. */
+    private static final int MAX_MESSAGES = 256;
+
     private final LoggedOnSession session;
     private final MessageSender sender;
     private final SessionDirectory directory;
-    private boolean isActive;
+    private SentMessageCursor cursor;
+    private long lastSeqNum;
+    /** The first number that has been neither resent nor filled. */
+    private long gapSeqNum;
+    private boolean isSeeking;
 
     MessageResender(final LoggedOnSession session, final MessageSender sender, final SessionDirectory directory)
     {
@@ -29,74 +30,81 @@ final class MessageResender
     /** The client's later messages wait meanwhile, so a session has one resend at a time. */
     boolean isActive()
     {
-        return isActive;
+        return null != cursor;
     }
 
     /** Whether it waits for the disk, and not for the client. */
-    boolean isReading()
+    boolean isSeeking()
     {
-        return isActive && unsent.isEmpty();
+        return isSeeking;
     }
 
-    void resend(final long firstSeqNum, final long lastSeqNum)
+    void resend(final long first, final long last)
     {
-        final SessionJournal journal = sender.journal();
-        if (null == journal)
+        if (null == sender.journal())
         {
-            sender.sendGapFill(firstSeqNum, lastSeqNum + 1);
-            return;
+            sender.sendGapFill(first, last + 1);
         }
-        if (isActive)
+        else if (!isActive())
         {
-            // Only a client that has disconnected gets here.
-            return;
-        }
-        journal.flush();
-        isActive = true;
-        CompletableFuture
-            .supplyAsync(() -> UncheckedIo.get(() -> journal.read(firstSeqNum, lastSeqNum)), directory.executor())
-            .whenCompleteAsync((entries, error) -> onRead(entries, firstSeqNum), session.channel().eventLoop());
-    }
-
-    /** A gap fill in place of lost messages would hide fills. */
-    private void onRead(final List<SessionJournal.Entry> entries, final long firstSeqNum)
-    {
-        if (null == entries)
-        {
-            session.end(EndReason.PROTOCOL_ERROR,
-                "message " + firstSeqNum + " is no longer stored. " + SequenceNegotiator.CURE);
-        }
-        else
-        {
-            unsent.addAll(entries);
-            drain();
+            cursor = sender.journal().openCursor();
+            gapSeqNum = first;
+            lastSeqNum = last;
+            isSeeking = true;
+            CompletableFuture.runAsync(() -> cursor.seek(first), directory.executor()).whenCompleteAsync((done, ex) ->
+            {
+                isSeeking = false;
+                drain();
+            }, session.channel().eventLoop());
         }
     }
 
+    /** Call it also once the session has ended, to release the files. */
     void drain()
     {
-        while (!unsent.isEmpty() && session.isOpen() && session.isWritable())
+        if (!isActive() || isSeeking)
         {
-            final SessionJournal.Entry first = unsent.remove();
-            if (first.type().isEmpty())
+            return;
+        }
+        for (int count = 0; cursor.nextSeqNum() <= lastSeqNum && session.isOpen(); count++)
+        {
+            if (!session.isWritable())
             {
-                long lastSeqNum = first.seqNum();
-                while (!unsent.isEmpty() && unsent.element().type().isEmpty())
-                {
-                    lastSeqNum = unsent.remove().seqNum();
-                }
-                sender.sendGapFill(first.seqNum(), lastSeqNum + 1);
+                return;
             }
-            else
+            if (MAX_MESSAGES == count)
             {
-                sender.resend(first.seqNum(), first.timeUs(), first.type(), first.body());
+                session.channel().eventLoop().execute(this::drain);
+                return;
             }
-            session.onClientProgress();
-            if (unsent.isEmpty())
+            send(cursor.nextSeqNum(), cursor.next());
+        }
+        cursor.close();
+        cursor = null;
+        session.resume();
+    }
+
+    private void send(final long seqNum, final SessionJournal.Entry entry)
+    {
+        session.onClientProgress();
+        if (null == entry)
+        {
+            // A gap fill in its place would hide fills.
+            session.end(EndReason.PROTOCOL_ERROR,
+                "message " + seqNum + " is no longer stored. " + SequenceNegotiator.CURE);
+        }
+        else if (!entry.type().isEmpty())
+        {
+            if (gapSeqNum < seqNum)
             {
-                isActive = false;
-                session.resume();
+                sender.sendGapFill(gapSeqNum, seqNum);
             }
+            sender.resend(seqNum, entry.timeUs(), entry.type(), entry.body());
+            gapSeqNum = seqNum + 1;
+        }
+        else if (seqNum == lastSeqNum)
+        {
+            sender.sendGapFill(gapSeqNum, seqNum + 1);
         }
     }
 }

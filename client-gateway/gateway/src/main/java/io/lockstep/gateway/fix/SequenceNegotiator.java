@@ -7,8 +7,7 @@ final class SequenceNegotiator
 {
     static final String CURE =
         "Log on with ResetSeqNumFlag(141)=Y and MsgSeqNum(34)=1, and with LastExecID(8014) for missed reports.";
-
-    private static final int RESET_REQUIRED = -1175;
+    static final int RESET_REQUIRED = -1175;
 
     private SequenceNegotiator()
     {

@@ -13,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 
@@ -27,10 +25,11 @@ import java.util.zip.CRC32C;
 final class SessionJournal implements AutoCloseable
 {
     static final String PREVIOUS = "~";
+    static final int SEQ_NUM_OFFSET = Integer.BYTES + Byte.BYTES;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(SessionJournal.class);
     private static final int FIELDS_LENGTH = 5 * Long.BYTES + Byte.BYTES;
-    private static final int FRAMING_LENGTH = 3 * Integer.BYTES;
+    static final int FRAMING_LENGTH = 3 * Integer.BYTES;
     private static final byte[] NO_BODY = {};
 
     private final Path file;
@@ -105,7 +104,7 @@ final class SessionJournal implements AutoCloseable
     }
 
     /** Returns null at the end or at damage, and then leaves the position alone. */
-    private static Entry next(final ByteBuffer bytes)
+    static Entry next(final ByteBuffer bytes)
     {
         final int start = bytes.position() + Integer.BYTES;
         final int length = bytes.remaining() < FRAMING_LENGTH ? 0 : bytes.getInt(bytes.position());
@@ -114,11 +113,11 @@ final class SessionJournal implements AutoCloseable
         {
             return null;
         }
-        final int typeStart = start + FIELDS_LENGTH;
-        final int typeLength = bytes.position(start).get();
+        final byte[] type = new byte[bytes.position(start).get()];
+        final byte[] body = new byte[length - FIELDS_LENGTH - type.length];
+        bytes.get(start + FIELDS_LENGTH, type).get(start + FIELDS_LENGTH + type.length, body);
         final Entry entry = new Entry(bytes.getLong(), bytes.getLong(), new ReportId(bytes.getLong(), bytes.getLong()),
-            bytes.getLong(), new String(bytes.array(), typeStart, typeLength, StandardCharsets.US_ASCII),
-            Arrays.copyOfRange(bytes.array(), typeStart + typeLength, start + length));
+            bytes.getLong(), new String(type, StandardCharsets.US_ASCII), body);
         bytes.position(start + length + 2 * Integer.BYTES);
         return entry;
     }
@@ -126,7 +125,7 @@ final class SessionJournal implements AutoCloseable
     private static int checksumOf(final ByteBuffer bytes, final int offset, final int length)
     {
         final CRC32C checksum = new CRC32C();
-        checksum.update(bytes.array(), offset, length);
+        checksum.update(bytes.slice(offset, length));
         return (int)checksum.getValue();
     }
 
@@ -166,7 +165,10 @@ final class SessionJournal implements AutoCloseable
         try
         {
             Files.deleteIfExists(previousFile);
-            channel.truncate(0);
+            // A new file, because an earlier connection's resend may still map the old one.
+            channel.close();
+            Files.deleteIfExists(file);
+            open();
         }
         catch (final IOException ex)
         {
@@ -240,27 +242,11 @@ final class SessionJournal implements AutoCloseable
             cause.toString());
     }
 
-    /**
-     * Reads the flushed messages of a range, one entry for each number. Callable from any thread.
-     *
-     * @return null if one of them is no longer stored.
-     */
-    List<Entry> read(final long firstSeqNum, final long lastSeqNum) throws IOException
+    /** The messages so far. */
+    SentMessageCursor openCursor()
     {
-        final List<Entry> entries = new ArrayList<>();
-        // The current generation first, so that a change of generation in between loses nothing recent.
-        final ByteBuffer current = contentOf(file);
-        for (final ByteBuffer bytes : List.of(contentOf(previousFile), current))
-        {
-            for (Entry entry = next(bytes); null != entry && entry.seqNum() <= lastSeqNum; entry = next(bytes))
-            {
-                if (entry.seqNum() == firstSeqNum + entries.size() && 0 != entry.timeUs())
-                {
-                    entries.add(entry);
-                }
-            }
-        }
-        return firstSeqNum + entries.size() > lastSeqNum ? entries : null;
+        flush();
+        return new SentMessageCursor(List.of(previousFile, file));
     }
 
     @Override

@@ -3,7 +3,11 @@ package io.lockstep.gateway.report;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A place in an account's reports, as an ExecID names it. The order id 0 stands for the end of the event. */
+/**
+ * A place in an account's reports, as an ExecID names it.
+ *
+ * @param orderId 0 for the end of the event. A negative one is the same, but holds only for that journal epoch.
+ */
 public record ReportId(long eventSeq, long orderId)
 {
     private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-(\\d{1,18})");
@@ -17,7 +21,7 @@ public record ReportId(long eventSeq, long orderId)
 
     boolean hasOrder()
     {
-        return 0 != orderId;
+        return orderId > 0;
     }
 
     boolean names(final StoredReport report)
@@ -28,6 +32,6 @@ public record ReportId(long eventSeq, long orderId)
     @Override
     public String toString()
     {
-        return eventSeq + "-" + orderId;
+        return eventSeq + "-" + Math.max(0, orderId);
     }
 }

@@ -127,6 +127,17 @@ final class ReportJournal implements AutoCloseable
         return eventSeq;
     }
 
+    /** Negative. It changes when the journal starts anew, as after a restore, which reuses event numbers. */
+    long epochId()
+    {
+        return epochIdOf(originEventSeq);
+    }
+
+    static long epochIdOf(final long originEventSeq)
+    {
+        return ~originEventSeq;
+    }
+
     long chainHash()
     {
         return chainHash;
@@ -273,7 +284,7 @@ final class ReportJournal implements AutoCloseable
         final Entry next = null == head ? null : ceiling(head, Entry::eventSeq, id.eventSeq() + 1);
         final long previousEventSeq =
             null != next ? next.previousEventSeq : null != head ? head.eventSeq : originEventSeq;
-        if (previousEventSeq > id.eventSeq())
+        if (previousEventSeq > id.eventSeq() || id.orderId() < 0 && id.orderId() != epochId())
         {
             return ReportPage.of(ReplayStatus.EXPIRED);
         }

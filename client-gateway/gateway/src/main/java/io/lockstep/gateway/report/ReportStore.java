@@ -61,6 +61,7 @@ public final class ReportStore implements AutoCloseable
     private long rolledMs;
     private long failedMs;
     private volatile boolean isVerified;
+    private volatile long epochId;
     private volatile long sizeBytes;
 
     /**
@@ -113,6 +114,7 @@ public final class ReportStore implements AutoCloseable
         {
             journal.reset(0, 0);
         }
+        epochId = journal.epochId();
         pendingEventSeq = journal.eventSeq();
         pendingChainHash = journal.chainHash();
     }
@@ -121,6 +123,12 @@ public final class ReportStore implements AutoCloseable
     public boolean isOpen()
     {
         return null != journal;
+    }
+
+    /** In place of a {@link ReportId}'s order id, it ties the id to the present history. */
+    public long epochId()
+    {
+        return epochId;
     }
 
     public long sizeBytes()
@@ -150,6 +158,7 @@ public final class ReportStore implements AutoCloseable
     {
         pending.clear();
         restart = new Mark(eventSeq, chainHash);
+        epochId = ReportJournal.epochIdOf(eventSeq);
         pendingEventSeq = eventSeq;
         pendingChainHash = chainHash;
     }
@@ -212,6 +221,7 @@ public final class ReportStore implements AutoCloseable
             else if (clock.time() - failedMs >= RETRY_MS)
             {
                 journal.reset(batch.end().eventSeq(), batch.end().chainHash());
+                epochId = journal.epochId();
                 failedMs = 0;
             }
             sizeBytes = log.sizeBytes();

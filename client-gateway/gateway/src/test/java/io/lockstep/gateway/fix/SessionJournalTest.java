@@ -10,10 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 class SessionJournalTest
 {
@@ -23,6 +24,15 @@ class SessionJournalTest
     private SessionJournal open() throws IOException
     {
         return new SessionJournal(directory.resolve("session"), 1_000, () -> {});
+    }
+
+    private static long countFrom(final SessionJournal journal, final long seqNum)
+    {
+        try (SentMessageCursor cursor = journal.openCursor())
+        {
+            cursor.seek(seqNum);
+            return Stream.generate(cursor::next).takeWhile(Objects::nonNull).count();
+        }
     }
 
     private static void send(final SessionJournal journal, final int count)
@@ -42,8 +52,8 @@ class SessionJournalTest
         try (SessionJournal journal = open())
         {
             send(journal, 25);
-            assertEquals(15, journal.read(11, 25).size());
-            assertNull(journal.read(10, 25));
+            assertEquals(15, countFrom(journal, 11));
+            assertEquals(0, countFrom(journal, 10));
         }
     }
 
@@ -63,7 +73,7 @@ class SessionJournalTest
                 final long last = 10 + length / 100;
                 assertEquals(List.of(last, last), List.of(journal.lastSentSeqNum(), journal.lastReport().eventSeq()));
                 send(journal, 1);
-                assertEquals(last + 1, journal.read(1, last + 1).size());
+                assertEquals(last + 1, countFrom(journal, 1));
             }
         }
     }

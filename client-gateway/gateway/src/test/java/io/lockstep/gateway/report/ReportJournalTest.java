@@ -175,4 +175,15 @@ class ReportJournalTest
 
         assertThrows(IOException.class, () -> journal.after(OWN, 0));
     }
+
+    @Test
+    void shouldNotTakeAnEventOfALostHistoryForOneOfThePresent() throws IOException
+    {
+        final ReportId lost = new ReportId(20, journal.epochId());
+        journal.reset(5, 0);
+        append(1, 3, 0);
+
+        assertEquals("EXPIRED", text(journal.after(OWN, lost)));
+        assertEquals("3..3", text(journal.after(OWN, new ReportId(20, journal.epochId()))));
+    }
 }

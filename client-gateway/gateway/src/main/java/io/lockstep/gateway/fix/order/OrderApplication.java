@@ -62,7 +62,7 @@ final class OrderApplication implements FixApplication
     {
         if (null == replayFrom)
         {
-            session.onReport(shared.port.status().eventSeq(), 0);
+            session.onReport(shared.port.status().eventSeq(), null == shared.store ? 0 : shared.store.epochId());
             shared.publisher.subscribe(accountId, queue);
         }
         else

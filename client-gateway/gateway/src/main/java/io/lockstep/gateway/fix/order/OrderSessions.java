@@ -23,6 +23,7 @@ public final class OrderSessions
     final AsyncClusterClient port;
     final ApiRequestFilter gate;
     final ReportPublisher publisher;
+    /** Null for the warm-up, whose session is not stored. */
     final ReportStore store;
     final boolean rejectsContradictions;
     final ReportQueue.Budget budget = new ReportQueue.Budget(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);

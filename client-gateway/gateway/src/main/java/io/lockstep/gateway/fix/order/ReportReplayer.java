@@ -42,6 +42,7 @@ final class ReportReplayer
     private final ReportId start;
     private final long accountId;
     private long seamEventSeq;
+    private long sentEventSeq;
     private int attempts;
 
     ReportReplayer(final OrderSessions shared, final FixSession session, final ReportQueue queue, final ReportId start)
@@ -112,6 +113,7 @@ final class ReportReplayer
             .filter((report) -> null != report.fill() || OrderChange.COMPLETED != report.change())
             .<Supplier<FixWriter>>map((report) -> () -> queue.encode(reportOf(report))).toList();
         final StoredReport last = page.isEmpty() ? null : page.get(page.size() - 1);
+        sentEventSeq = null == last ? sentEventSeq : last.eventSeq();
         queue.replay(messages, null == last || last.eventSeq() > seamEventSeq ?
             () -> queue.release(seamEventSeq) :
             () -> fetch(() -> shared.store.after(accountId, last.accountSeq(), seamEventSeq)));
@@ -143,10 +145,10 @@ final class ReportReplayer
                 retry(() -> sendOpenOrders(reason));
                 return;
             }
-            session.onReport(seamEventSeq, 0);
+            session.onReport(seamEventSeq, shared.store.epochId());
             session.reject(session.logon(), ApiErrors.badRequest(TOO_OLD, "The reports after ExecID " + start + ' ' +
                 reason + '.', "Open orders, whose status reports follow: " + count));
-            queue.release(seamEventSeq);
+            queue.release(sentEventSeq);
         });
     }
 

@@ -24,6 +24,7 @@ import static io.lockstep.gateway.fix.FixProfile.PLAIN;
 import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
 import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Plain sessions across connections, restarts and gateways. */
@@ -104,19 +105,23 @@ class FixRecoveryTest
         try (RawFixClient low = connect("B", 3); RawFixClient unknown = connect("nobody", 3);
             RawFixClient ahead = connect("B", 4); RawFixClient high = connect("B", 6))
         {
-            assertEquals("MsgSeqNum too low, expecting 4 but received 3", low.resume(ALICE, 1).awaitLogout());
+            assertEquals("MsgSeqNum too low, expecting 4 but received 3", low.resume(ALICE, 4).awaitLogout());
             assertTrue(unknown.resume(ALICE, 1).awaitLogout().contains("LastExecID(8014)"));
-            assertTrue(ahead.resume(ALICE, 1, "789=5").awaitLogout().contains("from 1 to 4, not 5"));
-            high.resume(ALICE, 4).next("A");
+            assertTrue(ahead.resume(ALICE, 5, "789=6").awaitLogout().contains("from 1 to 5, not 6"));
+            high.resume(ALICE, 6).next("A");
+            try (RawFixClient twin = connect("B", 7).resume(ALICE, 1))
+            {
+                assertNull(twin.read(), "a Logout would have a number outside the session");
+            }
             high.next("2", "7=4", "16=0");
             high.at(4).send("D", "43=Y|122=20260101-00:00:00|11=stale", BID).next("j");
             high.send("4", "43=Y|123=Y|36=7").at(7).send("5").awaitLogout();
         }
-        try (RawFixClient behind = connect("B", 8).resume(ALICE, 8, "789=6"))
+        try (RawFixClient behind = connect("B", 8).resume(ALICE, 10, "789=8"))
         {
             behind.next("A", "789=9");
-            behind.next("j", "34=6", "43=Y");
-            behind.next("4", "34=7", "36=9");
+            behind.next("j", "34=8", "43=Y");
+            behind.next("4", "34=9", "36=11");
             behind.send("5").awaitLogout();
         }
         hit();
@@ -175,6 +180,17 @@ class FixRecoveryTest
             hit();
             copy.next("8", "150=F");
             assertTrue(wrong.sendLogon(ALICE, "8014=x").awaitLogout().startsWith("LastExecID(8014): must be"));
+        }
+    }
+
+    @Test
+    void shouldReportAnOrderThatWasPlacedWhileTheReplayWasFailing() throws IOException
+    {
+        try (RawFixClient client = connect("E", 1).logOn(ALICE, "8014=999999999-1"))
+        {
+            client.send("D", "11=e|59=3", BID).next("j", "372=A");
+            client.next("8", "11=e", "150=0");
+            client.next("8", "11=e", "150=4");
         }
     }
 }
