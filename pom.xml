@@ -84,7 +84,9 @@
     <test.jvmArgs></test.jvmArgs>
     <!-- Many tests wait for a timeout or a process, so two JVMs share a module's test classes. -->
     <test.forks>2</test.forks>
-    <test.jit></test.jit>
+    <!-- Most tests end before C2 repays its processor time. Those of the off-heap and allocation-free code keep it. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <test.jit.hot></test.jit.hot>
     <!-- The tests of the profile mutation. A module sets its own. -->
     <mutation.tests>none</mutation.tests>
   </properties>
@@ -205,7 +207,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dlockstep.fork=${surefire.forkNumber} ${test.jit} ${test.jvmArgs}</argLine>
+            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dlockstep.fork=${surefire.forkNumber} ${test.jit} ${test.jvmArgs}</argLine>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <groups>${test.groups}</groups>
             <forkCount>${test.forks}</forkCount>
@@ -224,7 +226,7 @@
             <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
           </executions>
           <configuration>
-            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -Xmx1g ${test.jvmArgs}</argLine>
+            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g ${test.jvmArgs}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <maven.home>${maven.home}</maven.home>
@@ -286,6 +288,7 @@
       <properties>
         <test.groups>system</test.groups>
         <test.excludedGroups></test.excludedGroups>
+        <test.jit.hot>-XX:TieredStopAtLevel=1</test.jit.hot>
         <skipITs>true</skipITs>
       </properties>
     </profile>

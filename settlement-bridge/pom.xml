@@ -6,10 +6,6 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.7.0</version></parent>
   <artifactId>settlement-bridge</artifactId>
   <name>Lockstep :: Settlement Bridge</name>
-  <properties>
-    <!-- The embedded brokers live too briefly for C2 to repay its processor time. -->
-    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-  </properties>
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>

@@ -9,6 +9,9 @@
   </parent>
   <artifactId>engines</artifactId>
   <name>Lockstep :: Benchmarks :: Engines</name>
+  <properties>
+    <test.jit>${test.jit.hot}</test.jit>
+  </properties>
   <description>Our core beside exchange-core: the same results, and how fast</description>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId></dependency>

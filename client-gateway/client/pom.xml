@@ -6,6 +6,9 @@
   <parent><groupId>io.lockstep</groupId><artifactId>client-gateway</artifactId><version>0.7.0</version></parent>
   <artifactId>client</artifactId>
   <name>Lockstep :: Client</name>
+  <properties>
+    <test.jit>${test.jit.hot}</test.jit>
+  </properties>
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>sbe-schemas</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>

@@ -6,6 +6,9 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>runtime</artifactId>
   <name>Lockstep :: Runtime</name>
+  <properties>
+    <test.jit>${test.jit.hot}</test.jit>
+  </properties>
   <description>Configuration, networking, logging, metrics and idle strategies that all processes share</description>
   <dependencies>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
