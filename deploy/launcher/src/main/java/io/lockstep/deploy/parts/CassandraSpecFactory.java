@@ -75,7 +75,6 @@ public final class CassandraSpecFactory
         final JvmCommandBuilder java = new JvmCommandBuilder(JavaHomes.cassandra(environment), instance, name)
             .classesFrom(CacheDirLocator.archives(sources, instance), Instance.CASSANDRA,
                 CdsArchives.isWrittenBy(settings.stores(), Instance.CASSANDRA, node))
-            .options("-XX:+UseTransparentHugePages")
             .frugalCompiler()
             // A heap that starts smaller grows by full collections.
             .options("-Xms2g", "-Xmx2g", "-Xmn768m", "-Xss512k", "-XX:MaxDirectMemorySize=512m")

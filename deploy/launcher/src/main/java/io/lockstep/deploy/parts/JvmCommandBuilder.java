@@ -35,6 +35,17 @@ final class JvmCommandBuilder
         options("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
             "-Djava.net.preferIPv4Stack=true", "-Duser.language=en", "-Duser.country=US");
         options("-Djava.io.tmpdir=" + instance.tmp(), "-XX:ErrorFile=" + instance.log(process + "-crash"));
+        if (hasHugePagesOnRequest())
+        {
+            options("-XX:+UseTransparentHugePages");
+        }
+    }
+
+    /** Page faults and TLB misses are dear in a virtual machine. Without the kernel's support the JVM would warn. */
+    private static boolean hasHugePagesOnRequest()
+    {
+        final Path mode = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+        return Files.isReadable(mode) && !UncheckedIo.get(() -> Files.readAllLines(mode)).get(0).contains("[never]");
     }
 
     static boolean hasFewCores()
