@@ -1,6 +1,5 @@
 package io.lockstep.node;
 
-import io.aeron.Counter;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
@@ -17,6 +16,7 @@ import io.lockstep.idle.WakeupGroup;
 import io.lockstep.service.DeferringService;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.status.CountersReader;
 
 import java.util.concurrent.TimeUnit;
 
@@ -32,6 +32,8 @@ import java.util.concurrent.TimeUnit;
  * A follower's service is not latency-critical unless a client replays its events. It applies the log in batches,
  * whenever all threads are woken or its sleep times out. On few cores the consensus module's thread runs the media
  * driver, so the wake-ups between these two cost nothing.
+ * <p>
+ * A thread reads counters only through its own Aeron client, because each client unmaps them when it closes.
  */
 final class NodeWakeups
 {
@@ -51,9 +53,9 @@ final class NodeWakeups
     /** Null until the consensus module has been launched. */
     private volatile LogPositionReader log;
     private volatile boolean isLeader;
-    private volatile Counter replaySessions;
-    /** The archive's position in the log, or null if it is not known. */
-    private volatile ReadableCounter recordedLog;
+    private volatile boolean hasReplays;
+    /** The counter of the archive's position in the log, if it is known. */
+    private volatile int recordedLogCounterId = CountersReader.NULL_COUNTER_ID;
     /** Confined to the consensus module's thread. */
     private DeadlineTimerService timers;
     private long commitPosition;
@@ -127,7 +129,7 @@ final class NodeWakeups
         {
             archive.wake();
         }
-        if (hasCommitted && (leads || replaySessions.get() > 0))
+        if (hasCommitted && (leads || hasReplays))
         {
             service.wake();
         }
@@ -138,9 +140,10 @@ final class NodeWakeups
     private boolean hasAppended(final long committed)
     {
         final ReadableCounter recorded = log.recordedPosition();
-        if (recorded != recordedLog)
+        final int counterId = null == recorded ? CountersReader.NULL_COUNTER_ID : recorded.counterId();
+        if (counterId != recordedLogCounterId)
         {
-            recordedLog = recorded;
+            recordedLogCounterId = counterId;
         }
         final long before = appendedPosition;
         appendedPosition = log.appendedPosition();
@@ -167,17 +170,22 @@ final class NodeWakeups
     IdleStrategy archive(final Archive.Context context)
     {
         group.addMember(context.aeron());
-        replaySessions = context.replaySessionCounter();
         return archive
-            .onWork((workCount) -> onArchiveWork(workCount, context.totalWriteBytesCounter().get()))
+            .onWork((workCount) -> onArchiveWork(workCount, context))
             .broadcastEvery(ARCHIVE_BROADCAST_BYTES);
     }
 
-    private void onArchiveWork(final int workCount, final long totalWrittenBytes)
+    private void onArchiveWork(final int workCount, final Archive.Context context)
     {
+        final boolean isReplaying = context.replaySessionCounter().get() > 0;
+        if (isReplaying != hasReplays)
+        {
+            hasReplays = isReplaying;
+        }
+        final long totalWrittenBytes = context.totalWriteBytesCounter().get();
         final long written = totalWrittenBytes - writtenBytes;
         writtenBytes = totalWrittenBytes;
-        if (written > 0 && hasRecordedLog())
+        if (written > 0 && hasRecordedLog(context.aeron().countersReader()))
         {
             consensus.wake();
         }
@@ -187,15 +195,15 @@ final class NodeWakeups
         }
     }
 
-    private boolean hasRecordedLog()
+    private boolean hasRecordedLog(final CountersReader counters)
     {
-        final ReadableCounter recorded = recordedLog;
-        if (null == recorded)
+        final int counterId = recordedLogCounterId;
+        if (CountersReader.NULL_COUNTER_ID == counterId)
         {
             return true;
         }
         final long before = recordedLogPosition;
-        recordedLogPosition = recorded.get();
+        recordedLogPosition = counters.getCounterValue(counterId);
         return before != recordedLogPosition;
     }
 
@@ -212,7 +220,7 @@ final class NodeWakeups
                 group.wakeDriver();
             }
             // Without a reader, the events can wait for the archive's next write to the log.
-            if (replaySessions.get() > 0)
+            if (hasReplays)
             {
                 archive.wake();
             }
