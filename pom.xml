@@ -85,7 +85,7 @@
     <!-- Many tests wait for a timeout or a process, so two JVMs share a module's test classes. -->
     <test.forks>2</test.forks>
     <!-- Most tests end before C2 repays its processor time. Those of the off-heap and allocation-free code keep it. -->
-    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <test.jit.hot></test.jit.hot>
     <!-- The tests of the profile mutation. A module sets its own. -->
     <mutation.tests>none</mutation.tests>
@@ -288,7 +288,7 @@
       <properties>
         <test.groups>system</test.groups>
         <test.excludedGroups></test.excludedGroups>
-        <test.jit.hot>-XX:TieredStopAtLevel=1</test.jit.hot>
+        <test.jit.hot>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit.hot>
         <skipITs>true</skipITs>
       </properties>
     </profile>
