@@ -13,14 +13,14 @@ import java.util.regex.Pattern;
 enum ExchangeScenario
 {
     /** Cassandra's compilers need the longest warm-up. */
-    STORES("up --free-ports", 40)
+    STORES("up --free-ports", 90)
     {
         @Override
         Map<Figure, Double> measure(final LaunchedExchange exchange, final Path launcher, final Run run)
             throws IOException
         {
             final String lines = exchange.run(
-                "load --transport sbe --rate " + run.ordersPerSecond + " --rows --warm-up 2 --duration " + run.seconds);
+                "load --transport sbe --rate " + run.ordersPerSecond + " --rows --warm-up 4 --duration " + run.seconds);
             final String name = String.format(Locale.ROOT, "up with stores, %,d orders/s: ", run.ordersPerSecond);
             return Map.of(
                 new Figure(name + "report p50, µs", Bound.ABOVE), value(lines, "ack_p50_us"),
