@@ -198,6 +198,7 @@ public final class CassandraProcess implements AutoCloseable
         }
         command.addAll(List.of(javaHome().resolve("bin/java").toString(), "-Xms512m", "-Xmx1g", "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1", "-Xss512k", "-XX:MaxDirectMemorySize=128m", "-javaagent:" + jamm,
+            "-XX:+UseTransparentHugePages", "-XX:ReservedCodeCacheSize=240m",
             "-Djdk.attach.allowAttachSelf=true", "-Dio.netty.tryReflectionSetAccessible=true",
             "-Dcassandra.config=" + directory.resolve("cassandra.yaml").toUri(),
             "-Dcassandra.storagedir=" + directory,
