@@ -10,7 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Blocks of free ports, below those that the system hands out itself.
+ * Blocks of free ports, below the ephemeral range. A port that a test gets by binding port 0 and closing the socket
+ * may be handed out again, also to the same test.
  */
 public final class TestPorts
 {

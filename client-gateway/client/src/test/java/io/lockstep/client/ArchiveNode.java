@@ -9,20 +9,15 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.testing.TestPorts;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -38,7 +33,7 @@ final class ArchiveNode implements AutoCloseable
     private static final int HIGHEST_PORT = 32_000;
     private static final Set<Integer> GIVEN_PORTS = ConcurrentHashMap.newKeySet();
 
-    private final int port = freePort();
+    private final int port = TestPorts.findBase();
     private final File folder;
     private MediaDriver driver;
     private Archive archive;
@@ -200,28 +195,4 @@ final class ArchiveNode implements AutoCloseable
     /**
      * A port that nobody has now and that this process never gave before: some are first bound after a restart. It is
      * below the range from which the kernel serves those who ask for any, so that a node finds it free again.
-     */
-    static int freePort()
-    {
-        while (true)
-        {
-            final int port = ThreadLocalRandom.current().nextInt(LOWEST_PORT, HIGHEST_PORT);
-            try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("127.0.0.1", port)))
-            {
-                if (GIVEN_PORTS.add(port))
-                {
-                    return socket.getLocalPort();
-                }
-            }
-            catch (final BindException ex)
-            {
-                // Taken: the next, then.
-                continue;
-            }
-            catch (final IOException ex)
-            {
-                throw new UncheckedIOException(ex);
-            }
-        }
-    }
-}
+     */}

@@ -3,6 +3,7 @@ package io.lockstep.client;
 import com.sun.management.ThreadMXBean;
 import io.lockstep.client.feed.FeedListener;
 import io.lockstep.client.feed.FeedScript;
+import io.lockstep.testing.TestPorts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -40,8 +41,8 @@ class FeedReaderTest implements FeedListener
     @Test
     void shouldJoinLateFollowEitherFeedAndRecoverFromAGapAndFromSilence()
     {
-        final ScriptedFeed a = new ScriptedFeed(publisher.aeron(), ScriptedFeed.freePort());
-        final ScriptedFeed b = new ScriptedFeed(publisher.aeron(), ScriptedFeed.freePort());
+        final ScriptedFeed a = new ScriptedFeed(publisher.aeron(), TestPorts.findBase());
+        final ScriptedFeed b = new ScriptedFeed(publisher.aeron(), TestPorts.findBase());
         script.add(BUY, 10, 1).add(BUY, 10, 2).add(SELL, 12, 3).command();
         launch(a.address() + ", " + b.address());
         awaitCurrent(() -> a.serve(script));

@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.lockstep.client.feed.FeedScript;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPorts;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,7 @@ class MarketMakerTest
     {
         try (TestCluster cluster = TestCluster.launch(1);
             AeronConnection publisher = new AeronConnection(null, null, "feed", Throwable::printStackTrace);
-            ScriptedFeed feed = new ScriptedFeed(publisher.aeron(), ScriptedFeed.freePort());
+            ScriptedFeed feed = new ScriptedFeed(publisher.aeron(), TestPorts.findBase());
             Program program = start(cluster, feed))
         {
             maker = program;

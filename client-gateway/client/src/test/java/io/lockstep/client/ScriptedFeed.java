@@ -6,11 +6,6 @@ import io.lockstep.client.feed.FeedScript;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.SocketException;
 import java.util.List;
 
 /** Publishes a {@link FeedScript} on the channels of a real feed. */
@@ -25,25 +20,6 @@ final class ScriptedFeed implements AutoCloseable
         this.port = port;
         increments = aeron.addExclusivePublication(channel(port), 201);
         snapshots = aeron.addExclusivePublication(channel(port + 1), 202);
-    }
-
-    /** Returns the first of two free ports. */
-    static int freePort()
-    {
-        while (true)
-        {
-            try (DatagramSocket first = new DatagramSocket(0, InetAddress.getLoopbackAddress()))
-            {
-                if (isFree(first.getLocalPort() + 1))
-                {
-                    return first.getLocalPort();
-                }
-            }
-            catch (final IOException ex)
-            {
-                throw new UncheckedIOException(ex);
-            }
-        }
     }
 
     String address()
@@ -77,18 +53,6 @@ final class ScriptedFeed implements AutoCloseable
     public void close()
     {
         CloseHelper.closeAll(increments, snapshots);
-    }
-
-    private static boolean isFree(final int port)
-    {
-        try (DatagramSocket socket = new DatagramSocket(port, InetAddress.getLoopbackAddress()))
-        {
-            return socket.isBound();
-        }
-        catch (final SocketException | IllegalArgumentException ex)
-        {
-            return false;
-        }
     }
 
     private static String channel(final int port)

@@ -24,6 +24,7 @@ import io.lockstep.sbe.client.ReplyBatchEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.testing.TestPorts;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -53,7 +54,7 @@ final class ToyCluster implements AutoCloseable
         {
             for (int i = 0; i < nodePorts.length; i++)
             {
-                nodePorts[i] = ArchiveNode.freePort();
+                nodePorts[i] = TestPorts.findBase();
             }
         }
     }

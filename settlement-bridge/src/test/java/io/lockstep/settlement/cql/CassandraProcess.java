@@ -1,11 +1,11 @@
 package io.lockstep.settlement.cql;
 
 import io.lockstep.settlement.TestCertificate;
+import io.lockstep.testing.TestPorts;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,8 +58,8 @@ public final class CassandraProcess implements AutoCloseable
     {
         this.directory = directory.toAbsolutePath();
         this.isRestartable = FORGETFUL.equals(commitLog);
-        this.port = freePort();
-        this.storagePort = freePort();
+        this.port = TestPorts.findBase();
+        this.storagePort = TestPorts.findBase();
         Files.createDirectories(this.directory.resolve("triggers"));
         Files.writeString(this.directory.resolve("cassandra.yaml"), """
             cluster_name: test
@@ -169,14 +169,6 @@ public final class CassandraProcess implements AutoCloseable
         catch (final IOException ex)
         {
             return false;
-        }
-    }
-
-    private static int freePort() throws IOException
-    {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-        {
-            return socket.getLocalPort();
         }
     }
 

@@ -11,6 +11,7 @@ import com.datastax.oss.simulacron.server.Server;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.testing.TestPorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -48,11 +48,7 @@ class StatementRunnerTest
     static void startStore() throws IOException
     {
         // Any free port: the usual one may be in use by a real store.
-        final InetSocketAddress free;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-        {
-            free = new InetSocketAddress(InetAddress.getLoopbackAddress(), socket.getLocalPort());
-        }
+        final InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.findBase());
         server = Server.builder().withAddressResolver(() -> free).build();
         store = server.register(ClusterSpec.builder().withNodes(1));
         final InetSocketAddress address = store.node(0).inetSocketAddress();

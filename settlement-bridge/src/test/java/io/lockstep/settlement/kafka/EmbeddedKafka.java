@@ -1,6 +1,7 @@
 package io.lockstep.settlement.kafka;
 
 import io.lockstep.settlement.TestCertificate;
+import io.lockstep.testing.TestPorts;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import org.apache.kafka.clients.admin.Admin;
@@ -12,9 +13,6 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -88,8 +86,8 @@ public final class EmbeddedKafka implements AutoCloseable
     EmbeddedKafka(final Path directory, final Map<String, String> settings, final List<String> passwords)
         throws Exception
     {
-        port = freePort();
-        final int controllerPort = freePort();
+        port = TestPorts.findBase();
+        final int controllerPort = TestPorts.findBase();
         final String logs = directory.resolve("kafka").toString();
         properties.putAll(Map.ofEntries(
             Map.entry("process.roles", "broker,controller"),
@@ -140,7 +138,7 @@ public final class EmbeddedKafka implements AutoCloseable
         final Path directory, final TestCertificate certificate, final String user, final String password)
         throws Exception
     {
-        final String listeners = "SASL_SSL://CLIENTS,PLAINTEXT://127.0.0.1:" + freePort();
+        final String listeners = "SASL_SSL://CLIENTS,PLAINTEXT://127.0.0.1:" + TestPorts.findBase();
         final Map<String, String> settings = new HashMap<>(Map.of(
             "listeners", listeners + ",CONTROLLER://CONTROLLERS",
             "advertised.listeners", listeners,
@@ -188,14 +186,6 @@ public final class EmbeddedKafka implements AutoCloseable
     public void setClockAhead(final long aheadMs)
     {
         clock.aheadMs = aheadMs;
-    }
-
-    static int freePort() throws IOException
-    {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-        {
-            return socket.getLocalPort();
-        }
     }
 
     /** Start after {@link #stop()}, with the files as they are. */

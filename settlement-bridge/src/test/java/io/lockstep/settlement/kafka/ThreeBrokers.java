@@ -1,5 +1,6 @@
 package io.lockstep.settlement.kafka;
 
+import io.lockstep.testing.TestPorts;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -32,10 +33,10 @@ public final class ThreeBrokers implements AutoCloseable
      */
     public ThreeBrokers(final Path directory) throws Exception
     {
-        final String voters = "1@127.0.0.1:" + EmbeddedKafka.freePort();
+        final String voters = "1@127.0.0.1:" + TestPorts.findBase();
         for (int id = 1; id <= 3; id++)
         {
-            final int port = EmbeddedKafka.freePort();
+            final int port = TestPorts.findBase();
             final HoldingProxy proxy = new HoldingProxy(port);
             proxies.add(proxy);
             brokers.add(new EmbeddedKafka(directory.resolve("broker-" + id), Map.of(

@@ -11,6 +11,7 @@ import io.aeron.driver.ThreadingMode;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.testing.TestPorts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -23,8 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +55,7 @@ class LossToolTest
     void launch() throws IOException
     {
         restore = new RestoreFixture(directory.resolve("losses"), 1, 300, 1_000);
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress()))
-        {
-            endpoint = "127.0.0.1:" + socket.getLocalPort();
-        }
+        endpoint = "127.0.0.1:" + TestPorts.findBase();
         final String aeronDir = directory.resolve("node").toString();
         driver = ArchivingMediaDriver.launch(
             new MediaDriver.Context().aeronDirectoryName(aeronDir).threadingMode(ThreadingMode.SHARED)

@@ -14,6 +14,7 @@ import io.lockstep.sbe.EventStream;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.testing.TestPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -55,14 +54,6 @@ class NodeArchiveReaderTest
     {
         keyFile = Files.writeString(
             directory.resolve("bridge.key"), "bridge:" + Base64.getEncoder().encodeToString(new byte[32]));
-    }
-
-    private static int freePort() throws IOException
-    {
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress()))
-        {
-            return socket.getLocalPort();
-        }
     }
 
     private ArchivingMediaDriver launch(final String endpoint)
@@ -108,7 +99,7 @@ class NodeArchiveReaderTest
     @Test
     void shouldReadWhatANodeHasRecordedToItsEnd() throws Exception
     {
-        final String endpoint = "127.0.0.1:" + freePort();
+        final String endpoint = "127.0.0.1:" + TestPorts.findBase();
         try (ArchivingMediaDriver driver = launch(endpoint);
             AeronArchive archive = connect(driver);
             ExclusivePublication publication = publish(archive))
@@ -135,7 +126,7 @@ class NodeArchiveReaderTest
     @Test
     void shouldBeAnsweredWhereItSays() throws Exception
     {
-        final String endpoint = "127.0.0.1:" + freePort();
+        final String endpoint = "127.0.0.1:" + TestPorts.findBase();
         try (ArchivingMediaDriver driver = launch(endpoint);
             AeronArchive archive = connect(driver);
             ExclusivePublication publication = publish(archive))
@@ -163,8 +154,8 @@ class NodeArchiveReaderTest
     @Test
     void shouldSayThatNobodyAnswers() throws Exception
     {
-        final String endpoint = "127.0.0.1:" + freePort();
-        try (ArchivingMediaDriver driver = launch("127.0.0.1:" + freePort()))
+        final String endpoint = "127.0.0.1:" + TestPorts.findBase();
+        try (ArchivingMediaDriver driver = launch("127.0.0.1:" + TestPorts.findBase()))
         {
             final NodeArchiveReader node =
                 new NodeArchiveReader(endpoint, "127.0.0.1", keyFile, driver.mediaDriver().aeronDirectoryName());

@@ -8,6 +8,7 @@ import com.datastax.oss.simulacron.server.Server;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.testing.TestPorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,9 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,14 +44,6 @@ class UnreadableStoreTest
     private final VerifiedStream verified = VerifiedStream.of(new EventStreamFixture().begin().events());
     private final VerifyResult result = new VerifyResult();
 
-    private static int freePort() throws IOException
-    {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-        {
-            return socket.getLocalPort();
-        }
-    }
-
     private static SettlementConfiguration store(final int port, final int waitMs)
     {
         return TestConfiguration.with("cql.contact", "127.0.0.1:" + port, "kafka.bootstrap", "127.0.0.1:" + port,
@@ -69,7 +60,7 @@ class UnreadableStoreTest
     @Test
     void shouldRetryAReadThatTimesOutAndGiveUpWithoutFindings() throws Exception
     {
-        final InetSocketAddress address = new InetSocketAddress("127.0.0.1", freePort());
+        final InetSocketAddress address = new InetSocketAddress("127.0.0.1", TestPorts.findBase());
         try (Server server = Server.builder().withAddressResolver(() -> address).build();
             BoundCluster store = server.register(ClusterSpec.builder().withNodes(1)))
         {
@@ -97,7 +88,8 @@ class UnreadableStoreTest
     @Test
     void shouldExitWithTwoWhenNoCqlNodeAnswersUnlessSomethingDiffers() throws IOException
     {
-        new StoreVerifier(store(freePort(), 0), result).verifyTables(verified.stream(), verified.model(), () -> false);
+        new StoreVerifier(store(TestPorts.findBase(), 0), result)
+            .verifyTables(verified.stream(), verified.model(), () -> false);
         assertUnreadable("cannot connect in 3 attempts");
 
         final Check check = new Check("kafka engine.outputs");
@@ -109,7 +101,7 @@ class UnreadableStoreTest
     @Test
     void shouldGiveUpOnKafkaWhenNoBrokerAnswers() throws IOException
     {
-        try (KafkaReader reader = new KafkaReader(store(freePort(), 0), 100))
+        try (KafkaReader reader = new KafkaReader(store(TestPorts.findBase(), 0), 100))
         {
             final String message = assertThrows(UnreadableStoreException.class,
                 () -> reader.read(new KafkaCheck(verified.stream(), verified.model()))).getMessage();
@@ -129,7 +121,7 @@ class UnreadableStoreTest
     void shouldExitWithTwoWhenNoNodeCanBeRead() throws Exception
     {
         final Properties properties = TestConfiguration.properties();
-        properties.setProperty("cluster.archives", "127.0.0.1:" + freePort());
+        properties.setProperty("cluster.archives", "127.0.0.1:" + TestPorts.findBase());
         properties.setProperty("cluster.key.file", Files.writeString(directory.resolve("empty.key"), "").toString());
         properties.setProperty("aeron.dir", directory.resolve("aeron").toString());
         final Path file = directory.resolve("bridge.properties");

@@ -1,13 +1,11 @@
 package io.lockstep.deploy.helm;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.Programs;
+import io.lockstep.testing.TestPorts;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * A Kubernetes control plane on loopback, which validates objects and creates pods. It has no kubelet, so the pods do
@@ -42,9 +42,9 @@ final class ControlPlane implements AutoCloseable
     {
         this.dir = dir;
         Runtime.getRuntime().addShutdownHook(end);
-        final String store = "http://127.0.0.1:" + freePort();
-        final String peer = "http://127.0.0.1:" + freePort();
-        final int port = freePort();
+        final String store = "http://127.0.0.1:" + TestPorts.findBase();
+        final String peer = "http://127.0.0.1:" + TestPorts.findBase();
+        final int port = TestPorts.findBase();
         writeKeys();
         Files.writeString(dir.resolve("tokens.csv"), TOKEN + ",admin,admin,\"system:masters\"\n");
         Files.writeString(kubeconfig(), """
@@ -64,7 +64,8 @@ final class ControlPlane implements AutoCloseable
             "--service-account-signing-key-file=private.pem", "--service-cluster-ip-range=10.0.0.0/24",
             "--endpoint-reconciler-type=none");
         start("kube-controller-manager", "--kubeconfig=kubeconfig", "--bind-address=127.0.0.1",
-            "--secure-port=" + freePort(), "--cert-dir=controllers", "--service-account-private-key-file=private.pem",
+            "--secure-port=" + TestPorts.findBase(), "--cert-dir=controllers",
+            "--service-account-private-key-file=private.pem",
             "--leader-elect=false");
         final boolean isReady = Await.until(
             Await.TIMEOUT_MS, () -> hasEnded() || run("-n", "default", "get", "serviceaccount", "default").isWell);
@@ -164,14 +165,6 @@ final class ControlPlane implements AutoCloseable
     {
         Files.writeString(dir.resolve(file), "-----BEGIN " + kind + "-----\n" +
             Base64.getMimeEncoder().encodeToString(key.getEncoded()) + "\n-----END " + kind + "-----\n");
-    }
-
-    private static int freePort() throws IOException
-    {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-        {
-            return socket.getLocalPort();
-        }
     }
 
     @Override

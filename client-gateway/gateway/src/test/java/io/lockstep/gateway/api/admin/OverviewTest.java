@@ -3,12 +3,11 @@ package io.lockstep.gateway.api.admin;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.security.AddressAllowList;
 import io.lockstep.settings.Endpoint;
+import io.lockstep.testing.TestPorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -33,7 +32,7 @@ class OverviewTest
     @Test
     void shouldTellAdministratorsOfAllProcesses() throws IOException
     {
-        final int silent = freePort();
+        final int silent = TestPorts.findBase();
         try (HttpFixture http = new HttpFixture(directory))
         {
             http.gate.serveMetrics(AddressAllowList.ANYWHERE, Runnable::run, () -> METRICS);
@@ -64,15 +63,6 @@ class OverviewTest
                 () -> "own 1\n", full, () -> 7_000)::addTo);
 
             assertEquals(500, http.signed("GET", "/api/v1/admin/overview", "", http.admin).statusCode());
-        }
-    }
-
-    /** A port that this test has just closed. */
-    private static int freePort() throws IOException
-    {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-        {
-            return socket.getLocalPort();
         }
     }
 }
