@@ -73,10 +73,9 @@ class MutationCheckTest
                 final CoreBuild core =
                     CoreBuild.of(mutant.getKey().replace(' ', '-'), mutant.getValue(), false);
                 final String oracle = caughtByOracle(core);
-                final String scenarios = caughtByScenarios(core);
-                System.out.println(
-                    "planted: " + mutant.getKey() + "\n  oracle: " + oracle + "\n  scenarios: " + scenarios);
-                if (null == oracle && null == scenarios)
+                final String finding = null == oracle ? caughtByScenarios(core) : oracle;
+                System.out.println("planted: " + mutant.getKey() + "\n  caught by: " + finding);
+                if (null == finding)
                 {
                     missed.add(mutant.getKey());
                 }
