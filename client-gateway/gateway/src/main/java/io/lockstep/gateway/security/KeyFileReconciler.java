@@ -2,6 +2,7 @@ package io.lockstep.gateway.security;
 
 import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
+import io.lockstep.gateway.model.keys.SealedKeys;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -106,7 +107,8 @@ public final class KeyFileReconciler
         }
         if (null != source)
         {
-            source.merge(replica.sealedKeys(), policy);
+            final SealedKeys cluster = replica.sealedKeys();
+            source.merge(cluster, new KeySourceAuditor(file, cluster, sealer, imports), policy);
             source = null;
         }
         file.unordered().stream()

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Carries the edits of a key file's source, such as a container's secret, into the key file. It is a three-way merge
@@ -29,6 +30,7 @@ final class KeySourceMerger
     private final KeyFileJournal journal;
     private final Path basePath;
     private final byte[] content;
+    private final long sourceTimeNs;
     private final ApiKeyFile source;
     /** Null at the first start. */
     private final ApiKeyFile base;
@@ -39,6 +41,7 @@ final class KeySourceMerger
         journal = file.journal();
         basePath = Path.of(file.path() + ".source");
         content = Files.readAllBytes(sourcePath);
+        sourceTimeNs = Files.getLastModifiedTime(sourcePath).to(TimeUnit.NANOSECONDS);
         source = ApiKeyFile.parse(sourcePath, content);
         base = Files.exists(basePath) ? ApiKeyFile.parse(basePath, Files.readAllBytes(basePath)) : null;
     }
@@ -48,13 +51,13 @@ final class KeySourceMerger
      *
      * @throws KeysInDoubtException if the policy does not decide on a key. Nothing is written then.
      */
-    void merge(final SealedKeys cluster, final DoubtPolicy policy) throws IOException
+    void merge(final SealedKeys cluster, final KeySourceAuditor auditor, final DoubtPolicy policy) throws IOException
     {
         removed.clear();
         added.clear();
         if (null == base)
         {
-            begin(cluster, policy);
+            begin(cluster, auditor, policy);
         }
         else
         {
@@ -79,53 +82,33 @@ final class KeySourceMerger
     }
 
     /** A source that has lost all keys was tidied, as 0.6.0's manual advises. */
-    private void begin(final SealedKeys cluster, final DoubtPolicy policy)
+    private void begin(final SealedKeys cluster, final KeySourceAuditor auditor, final DoubtPolicy policy)
     {
-        final List<ApiKey> inDoubt = 0 == source.size() ? List.of() : file.all().stream()
-            .filter((key) -> !isRevoked(key, cluster))
-            .filter((key) -> DoubtPolicy.KEEP != policy || null != source.find(key.key()))
-            .filter((key) -> mayWithdraw(source.find(key.key()), key)).toList();
-        doubt(inDoubt, policy);
+        doubt(0 == source.size() ? List.of() : auditor.withdrawnBy(source, sourceTimeNs).stream()
+            .filter((key) -> DoubtPolicy.KEEP != policy || null != source.find(key.key())).toList(), cluster, policy);
         for (final ApiKey ofSource : source.all())
         {
-            final ApiKey own = file.find(ofSource.key());
-            if (null == own && null == cluster.find(ofSource.digest()))
+            if (null == file.find(ofSource.key()) && null == cluster.find(ofSource.digest()))
             {
                 LOGGER.warn("API key {} of {} is ignored, because it may have been revoked in api.keys.file. " +
                     "To add it, give it another name", ApiKey.nameOf(ofSource.digest()), source.path());
             }
-            else if (null != own && !removed.contains(own.key()) &&
-                !ofSource.permissions().containsAll(own.permissions()))
-            {
-                put(merged(own, own.limitedTo(ofSource.permissions()), own));
-            }
         }
     }
 
-    private void doubt(final List<ApiKey> keys, final DoubtPolicy policy)
+    private void doubt(final List<ApiKey> keys, final SealedKeys cluster, final DoubtPolicy policy)
     {
-        if (DoubtPolicy.REJECT != policy && !keys.isEmpty())
+        // A rejected key loses its lines, which are the only copy of a key that the cluster lacks.
+        final boolean canReject = keys.stream().allMatch((key) -> null != cluster.find(key.digest()));
+        if (!keys.isEmpty() && !(DoubtPolicy.REJECT == policy && canReject))
         {
-            throw new KeysInDoubtException(source.path(), keys);
+            throw new KeysInDoubtException(source.path(), keys, canReject);
         }
         for (final ApiKey key : keys)
         {
             journal.recordDoubt(key.digest());
             removed.add(key.key());
         }
-    }
-
-    /** Below feature level 7 the admin API creates and rotates keys in the key file, and those are no edits. */
-    private static boolean mayWithdraw(final ApiKey ofSource, final ApiKey own)
-    {
-        if (null == ofSource)
-        {
-            return !ApiKey.mayBeGenerated(own.key());
-        }
-        return KeyAttribute.ACCOUNT.differs(ofSource, own) ||
-            KeyAttribute.CREDENTIAL.differs(ofSource, own) && !ApiKey.mayBeGenerated(own.credential().text()) ||
-            KeyAttribute.ADDRESSES.differs(ofSource, own) && !ofSource.addresses().texts().isEmpty() ||
-            ofSource.requiresRouteSignature() && !own.requiresRouteSignature();
     }
 
     private void mergeDeletions(final SealedKeys cluster, final DoubtPolicy policy)
@@ -137,7 +120,7 @@ final class KeySourceMerger
         {
             if (KeyFileReconciler.looksLost(deleted, kept, (key) -> ApiKey.NO_ACCOUNT != key.accountId()))
             {
-                doubt(DoubtPolicy.KEEP == policy ? List.of() : deleted, policy);
+                doubt(DoubtPolicy.KEEP == policy ? List.of() : deleted, cluster, policy);
                 return;
             }
             deleted.forEach(journal::record);

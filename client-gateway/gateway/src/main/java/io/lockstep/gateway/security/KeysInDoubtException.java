@@ -23,13 +23,15 @@ public final class KeysInDoubtException extends IllegalArgumentException
             "After either, start, and end each withdrawn key with: lockstep admin revoke-key KEY");
     }
 
-    KeysInDoubtException(final Path source, final List<ApiKey> keys)
+    KeysInDoubtException(final Path source, final List<ApiKey> keys, final boolean canReject)
     {
         super(source + " may have been edited to withdraw API keys, because it lacks or contradicts " + keys.size() +
             ": " + keys.stream().limit(MAX_NAMED_KEYS).map((key) -> ApiKey.nameOf(key.digest()))
             .collect(Collectors.joining(", ")) + ". To go on serving them, restore that file; or delete their " +
             "lines from it, and set api.keys.in.doubt=keep. " +
-            "To reject them at this gateway, also any ADMIN key among them, set api.keys.in.doubt=reject. " +
+            (canReject ?
+            "To reject them at this gateway, also any ADMIN key among them, set api.keys.in.doubt=reject. " :
+            "api.keys.in.doubt=reject is only for keys that the cluster has. ") +
             "After either, start, and end each withdrawn key with: lockstep admin revoke-key KEY");
     }
 

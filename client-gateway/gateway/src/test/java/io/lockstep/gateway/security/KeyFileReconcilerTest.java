@@ -4,6 +4,7 @@ import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.KeyFileReconciler.Action;
 import io.lockstep.gateway.security.KeyFileReconciler.Decision;
+import io.lockstep.settings.SettingsException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +75,12 @@ class KeyFileReconcilerTest
         return directory.resolve("keys.journal");
     }
 
+    private void writeSource(final String text, final long timeNs) throws IOException
+    {
+        Files.setLastModifiedTime(
+            Files.writeString(directory.resolve("secret"), text), FileTime.from(timeNs, TimeUnit.NANOSECONDS));
+    }
+
     private void load(final String text) throws IOException
     {
         TestReplica.write(keyFile, text);
@@ -95,7 +103,7 @@ class KeyFileReconcilerTest
         final boolean wasAccepted = null != store.find(KEY);
         store.reconciler().recordNewKeys(DoubtPolicy.REJECT);
         store.file().unordered().stream().filter((key) -> null == store.sealed(key.digest()))
-            .forEach(cluster::importKey);
+            .forEach((key) -> cluster.put(key, SEALER, SealedKey.IMPORTED_VERSION, "", nowNs));
         store.reconciler().unsettled().stream().filter((digest) -> !KEY.equals(digest)).forEach(this::apply);
         final Action action = apply(KEY);
         assertFalse(wasAccepted && Action.NONE != action, "the key was accepted before " + action);
@@ -144,10 +152,10 @@ class KeyFileReconcilerTest
                 Files.delete(journal());
                 TestReplica.write(keyFile, "");
             }
-            case "SOURCE" ->
+            case "SOURCE", "OLD_SOURCE" ->
             {
-                final String text = step.endsWith("lost") ? "" : OTHER + linesOf(step.substring("SOURCE ".length()));
-                Files.writeString(directory.resolve("secret"), text);
+                final String text = step.endsWith("lost") ? "" : OTHER + linesOf(step.split(" ", 2)[1]);
+                writeSource(text, step.startsWith("OLD") ? 0 : LATER_NS);
                 return start(Files.exists(keyFile) ? Files.readString(keyFile) : text);
             }
             default ->
@@ -199,9 +207,25 @@ class KeyFileReconcilerTest
         # The source was edited before its first use.
         same; SOURCE deleted                              | REJECT    | rejected
         same; SOURCE secret=s2                            | REJECT    | rejected
-        same; SOURCE permissions=READ                     | CONFIGURE | permissions=READ
+        same; SOURCE permissions=READ                     | REJECT    | rejected
+        same; TIDY; SOURCE deleted                        | REJECT    | rejected
+        same; TIDY; SOURCE secret=s2                      | REJECT    | rejected
+        same; TIDY; SOURCE permissions=READ               | REJECT    | rejected
+        same; TIDY; SOURCE addresses=::1                  | REJECT    | rejected
+        same; ROTATE secret=s2; TIDY; SOURCE deleted      | REJECT    | rejected
+        same; ROTATE secret=s2; TIDY; SOURCE same         | NONE      | secret=s2
+        same; TIDY; SOURCE lost                           | NONE      | same
+        deleted; FOREIGN_IMPORT; SOURCE deleted           | REJECT    | rejected
         same; SOURCE lost                                 | NONE      | same
         addresses=::1; SOURCE same                        | NONE      | addresses=::1
+        # A source that is older than a key proves nothing, unless that key was added to the key file later.
+        deleted; LATER; same; OLD_SOURCE deleted          | NONE      | same
+        deleted; LATER; same; TIDY; OLD_SOURCE deleted    | NONE      | same
+        deleted; LATER; same; SOURCE deleted              | REJECT    | rejected
+        same; OLD_SOURCE deleted                          | REJECT    | rejected
+        same; OLD_SOURCE secret=s2                        | REJECT    | rejected
+        same; LATER; SELF_ROTATE; OLD_SOURCE deleted      | REJECT    | rejected
+        same; LATER; ROTATE; OLD_SOURCE permissions=READ  | REJECT    | rejected
         # No file brings back what was withdrawn.
         same; permissions=READ,TRADE,ADMIN                | NONE      | same
         same; permissions=READ; same                      | NONE      | permissions=READ
@@ -473,7 +497,7 @@ class KeyFileReconcilerTest
     @Test
     void shouldNotTakeTheLaunchersSecretForOneThatTheAdminApiRotated() throws IOException
     {
-        Files.writeString(directory.resolve("secret"), linesOf("secret=new"));
+        writeSource(linesOf("secret=new"), LATER_NS);
         load(linesOf("secret=" + "0f".repeat(32)));
         assertThrows(KeysInDoubtException.class, () -> store.reconciler().recordNewKeys(DoubtPolicy.KEEP));
 
@@ -493,5 +517,43 @@ class KeyFileReconcilerTest
         Files.delete(obstacle.getParent());
 
         assertEquals("NONE", run("SOURCE deleted"));
+    }
+
+    @Test
+    void shouldNotEraseTheOnlyCopyOfAKeyInDoubt() throws IOException
+    {
+        writeSource(OTHER, 0);
+        load(OTHER + linesOf("same"));
+
+        assertThrows(KeysInDoubtException.class, () -> store.reconciler().recordNewKeys(DoubtPolicy.REJECT));
+        store.reconciler().recordNewKeys(DoubtPolicy.KEEP);
+
+        assertNotNull(store.find(KEY));
+    }
+
+    @Test
+    void shouldCompareTheSourceWithTheImportOfATidiedKeyThatHasChangedSince() throws IOException
+    {
+        run("addresses=::2");
+        final SealedKey imported = store.sealed(KEY);
+        run("UPDATE addresses=::1");
+        run("TIDY");
+        writeSource(OTHER + linesOf("addresses=::2"), LATER_NS);
+        load("");
+        assertThrows(KeysInDoubtException.class, () -> store.reconciler().recordNewKeys(DoubtPolicy.STOP));
+
+        store.reconciler().consult((digests) -> List.of(imported));
+        store.reconciler().recordNewKeys(DoubtPolicy.STOP);
+
+        assertEquals(describe(keyOf("addresses=::1")), describe(store.find(KEY)));
+    }
+
+    @Test
+    void shouldNotStartBesideASourceInWhichAKeyHasLostItsSecret() throws IOException
+    {
+        run("same");
+        writeSource(OTHER + "key.k.account=7\n", 0);
+
+        assertTrue(assertThrows(SettingsException.class, () -> run("same")).getMessage().contains("key.k.secret"));
     }
 }
