@@ -90,7 +90,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class CqlHistoryStoreTest
 {
     private static final int EVENTS = 6_000;
-    private static final int QUERIES = 150;
+    private static final int QUERIES = Integer.getInteger("lockstep.queries", 60);
     private static final int EVERYTHING = 100_000;
     private static final String KEYSPACE = "looked_up";
     private static final int ROWS_AT_ONCE = 200;

@@ -130,6 +130,8 @@ class BalanceOperationsConsumerTest
         final TopicPartition partition = new TopicPartition("balance.operations.results", 0);
         results.assign(List.of(partition));
         results.seekToBeginning(List.of(partition));
+        // Logs on now. Later each step of the handshake would wait for one poll of the bridge.
+        results.position(partition);
     }
 
     @AfterEach
