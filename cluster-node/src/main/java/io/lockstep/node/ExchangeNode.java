@@ -39,6 +39,7 @@ import io.lockstep.service.DeferringService;
 import io.lockstep.service.ExchangeClusteredService;
 import io.lockstep.service.ScratchExchange;
 import io.lockstep.service.events.EventFsyncWorker;
+import io.lockstep.service.session.Principal;
 import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.util.Threads;
@@ -48,8 +49,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -92,10 +93,12 @@ public final class ExchangeNode implements AutoCloseable
     private volatile boolean hasStartedEmpty;
     private volatile boolean isClosing;
 
-    ExchangeNode(
-        final NodeConfiguration configuration,
-        final WakeupGroup wakeupGroup,
-        final BiFunction<ServiceStatus, EventFsyncWorker, ? extends ClusteredService> service)
+    interface ServiceFactory
+    {
+        ClusteredService create(ServiceStatus status, EventFsyncWorker disk, Predicate<Principal> isAdmitted);
+    }
+
+    ExchangeNode(final NodeConfiguration configuration, final WakeupGroup wakeupGroup, final ServiceFactory service)
     {
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
@@ -126,7 +129,7 @@ public final class ExchangeNode implements AutoCloseable
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
             consensusModule = contexts.launchConsensusModule(status::featureLevel);
-            container = contexts.launchContainer(service.apply(status, eventDisk));
+            container = contexts.launchContainer(service.create(status, eventDisk, principals::admits));
             backgroundSnapshot = newBackgroundSnapshot(contexts);
             snapshotSchedule = newSnapshotSchedule(snapshots);
             snapshotSchedule.start();
@@ -158,7 +161,7 @@ public final class ExchangeNode implements AutoCloseable
     public static ExchangeNode launch(
         final NodeConfiguration configuration, final Function<ServiceStatus, ? extends ClusteredService> service)
     {
-        return new ExchangeNode(configuration, new WakeupGroup(), (status, disk) -> service.apply(status));
+        return new ExchangeNode(configuration, new WakeupGroup(), (status, disk, isAdmitted) -> service.apply(status));
     }
 
     /** Starts a node whose exchange service is wrapped in a decorator, such as a tracer. */
@@ -166,7 +169,7 @@ public final class ExchangeNode implements AutoCloseable
         final NodeConfiguration configuration, final UnaryOperator<DeferringService> wrapper)
     {
         return new ExchangeNode(configuration, new WakeupGroup(),
-            (status, disk) -> wrapper.apply(new ExchangeClusteredService(status, disk)));
+            (status, disk, isAdmitted) -> wrapper.apply(new ExchangeClusteredService(status, disk, isAdmitted)));
     }
 
     /** Loads and compiles the code of every command, so that the first orders need not. Call it before a launch. */

@@ -25,13 +25,14 @@ import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.ConnectedSessions;
 import io.lockstep.service.session.Principal;
+import io.lockstep.service.session.SessionRevoker;
 import io.lockstep.service.snapshot.SnapshotFailedException;
 import io.lockstep.service.snapshot.SnapshotLoader;
 import io.lockstep.service.snapshot.SnapshotSink;
 import io.lockstep.service.snapshot.SnapshotTaker;
 import io.lockstep.service.status.LogCheckpoint;
-import io.lockstep.service.status.ServiceCounters.Stock;
 import io.lockstep.service.status.ServiceCounters;
+import io.lockstep.service.status.ServiceCounters.Stock;
 import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.service.verdict.VerdictLog;
 import io.lockstep.service.verdict.VerdictStore;
@@ -40,6 +41,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -64,18 +66,24 @@ public final class ExchangeClusteredService implements DeferringService
     private final RecordedEventChannel.Source recordings;
     private RecordedEventChannel recording;
     private Cluster cluster;
+    private SessionRevoker revoker = new SessionRevoker((principal) -> true);
 
     /** @param status publishes the service's progress to other threads. */
     public ExchangeClusteredService(final ServiceStatus status)
     {
-        this(status, EventFsyncWorker.NONE);
+        this(status, EventFsyncWorker.NONE, (principal) -> true);
     }
 
-    /** @param disk fsyncs the recorded events. */
-    public ExchangeClusteredService(final ServiceStatus status, final EventFsyncWorker disk)
+    /**
+     * @param disk fsyncs the recorded events.
+     * @param isAdmitted whether a session may stay open while this node leads.
+     */
+    public ExchangeClusteredService(
+        final ServiceStatus status, final EventFsyncWorker disk, final Predicate<Principal> isAdmitted)
     {
         this(status, UnaryOperator.identity(),
             (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, disk));
+        revoker = new SessionRevoker(isAdmitted);
         verdicts.commands.preTouch();
         verdicts.requests.preTouch();
     }
@@ -115,6 +123,7 @@ public final class ExchangeClusteredService implements DeferringService
             egress.start(cluster);
             verdicts.logs().forEach(VerdictLog::allocate);
             cluster.forEachClientSession(sessions::open);
+            sessions.forEach(revoker::onOpen);
             if (null != snapshotImage)
             {
                 new SnapshotLoader(core, events, verdicts).load(snapshotImage, cluster.idleStrategy());
@@ -138,6 +147,7 @@ public final class ExchangeClusteredService implements DeferringService
         try
         {
             sessions.open(session);
+            revoker.onOpen(sessions.get(session.id()));
             status.onCommand(cluster.logPosition());
         }
         catch (final Throwable ex)
@@ -156,6 +166,7 @@ public final class ExchangeClusteredService implements DeferringService
             {
                 egress.forget(closed);
             }
+            revoker.onClose(session.id());
             verdicts.proofCounters.remove(session.id());
             final Principal gone = sessions.close(session.id());
             if (null != gone)
@@ -209,6 +220,7 @@ public final class ExchangeClusteredService implements DeferringService
             ingress.onTimer(cluster.logPosition(), timestamp);
             armTick(timestamp);
             count(timestamp);
+            revoker.onTick(cluster);
             proofOffers.onTick(core.featureLevel());
             status.onCommand(cluster.logPosition());
             if (status.isMarkWanted())

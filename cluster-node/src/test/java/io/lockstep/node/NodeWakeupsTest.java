@@ -98,7 +98,7 @@ class NodeWakeupsTest
     {
         groups[nodeId] = new WakeupGroup(MAX_SLEEP_NS);
         nodes[nodeId] = new ExchangeNode(
-            NodeConfiguration.of(cluster.properties(nodeId)), groups[nodeId], (status, disk) -> new Echo());
+            NodeConfiguration.of(cluster.properties(nodeId)), groups[nodeId], (status, disk, admits) -> new Echo());
     }
 
     private void abort(final int nodeId)

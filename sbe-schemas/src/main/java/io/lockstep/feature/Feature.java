@@ -43,7 +43,9 @@ public enum Feature
     /** An order in a chain has the filled quantity as a field of its own. Before, it also occupies the order's tags. */
     UNTAGGED_CHAINS(8),
     /** One message can carry many commands. */
-    BATCHES(8);
+    BATCHES(8),
+    /** The log names the secret with which a session has logged on, so that a change of it ends the session. */
+    SECRET_IDS(8);
 
     private final int level;
 

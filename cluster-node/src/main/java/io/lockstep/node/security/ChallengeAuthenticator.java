@@ -144,7 +144,7 @@ public final class ChallengeAuthenticator implements Authenticator
         }
         if (hasProof)
         {
-            return entry.principal().encode(ProofLogon.sessionKey(secret, challenge, response));
+            return encode(entry, ProofLogon.sessionKey(secret, challenge, response));
         }
         if (entry.requiresProof() && null != featureLevel)
         {
@@ -153,7 +153,14 @@ public final class ChallengeAuthenticator implements Authenticator
                 hasRoom(entry) ? "the cluster is below feature level 7" : "its list of accounts is too long");
             return null;
         }
-        return ProofLogon.isOffer(challenge) ? entry.principal().encode(new byte[0]) : entry.principal().encode();
+        return ProofLogon.isOffer(challenge) ? encode(entry, new byte[0]) : entry.principal().encode();
+    }
+
+    private byte[] encode(final Principals.Entry entry, final byte[] sessionKey)
+    {
+        final byte[] withSecretId = entry.principal().encode(sessionKey, entry.secretId());
+        return null != featureLevel && Feature.SECRET_IDS.isOn(featureLevel.getAsLong()) &&
+            withSecretId.length <= MAX_PRINCIPAL_LENGTH ? withSecretId : entry.principal().encode(sessionKey);
     }
 
     @Override

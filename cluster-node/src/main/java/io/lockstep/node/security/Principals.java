@@ -8,6 +8,7 @@ import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.TextFile;
+import io.lockstep.util.Digests;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,8 +49,14 @@ public final class Principals
     private final Map<String, Entry> byId = new HashMap<>();
 
     /** A principal and its 32-byte secret. If it requires proof of sender, it gets no cluster session without. */
-    record Entry(Principal principal, byte[] secret, boolean requiresProof)
+    record Entry(Principal principal, byte[] secret, boolean requiresProof, String secretId)
     {
+        /** The id is a plain hash, because an HMAC under the secret would answer a challenge. */
+        Entry(final Principal principal, final byte[] secret, final boolean requiresProof)
+        {
+            this(principal, secret, requiresProof,
+                HexFormat.of().formatHex(Digests.sha256().digest(secret), 0, Principal.SECRET_ID_LENGTH / 2));
+        }
     }
 
     private Principals()
@@ -229,6 +237,15 @@ public final class Principals
     {
         final Entry entry = get(id);
         return null != entry && entry.principal().has(role) ? new ChallengeResponse(id, entry.secret()) : null;
+    }
+
+    /** Whether the client of an open session could log on again as it did, and would lose no right. */
+    public boolean admits(final Principal ofSession)
+    {
+        final Entry entry = get(ofSession.id());
+        return null != entry && entry.principal().covers(ofSession) &&
+            (ofSession.secretId().isEmpty() || ofSession.secretId().equals(entry.secretId())) &&
+            !(entry.requiresProof() && null == ofSession.sessionKey());
     }
 
     /** Returns null for an unknown id. */

@@ -13,12 +13,14 @@ import io.lockstep.sbe.proof.SessionKey;
  * <p>
  * The log carries it as ASCII text {@code <id>;<ROLE,ROLE>;<account,first-last,…>}, so every node authorises the same
  * commands. A session with proof of sender appends {@code ;<session key in hex>}, so a replay of the log needs no
- * secret. The key is empty if the client declined the proof. Immutable.
+ * secret. The key is empty if the client declined the proof. From feature level 8 on, {@code ;<secret id>} follows.
+ * Immutable.
  */
 public final class Principal
 {
+    public static final int SECRET_ID_LENGTH = 16;
     /** A principal without any rights. */
-    public static final Principal NOBODY = new Principal("", 0, new long[0], false, null);
+    public static final Principal NOBODY = new Principal("", 0, new long[0], false, null, "");
 
     /**
      * The most accounts that a principal with cancel-on-disconnect may have. Commands of all other sessions wait while
@@ -31,11 +33,13 @@ public final class Principal
     private final long[] accountRanges;
     private final boolean wasOfferedProof;
     private final SessionKey sessionKey;
+    private final String secretId;
 
     private Principal(
         final String id, final int roles, final long[] accountRanges, final boolean wasOfferedProof,
-        final SessionKey sessionKey)
+        final SessionKey sessionKey, final String secretId)
     {
+        this.secretId = secretId;
         this.wasOfferedProof = wasOfferedProof;
         this.sessionKey = sessionKey;
         this.id = id;
@@ -56,11 +60,13 @@ public final class Principal
         final String[] parts = new String(encodedPrincipal, StandardCharsets.US_ASCII).split(";", -1);
         try
         {
-            if (4 == parts.length && (parts[3].isEmpty() || 2 * SessionKey.LENGTH == parts[3].length()))
+            final String secretId = 5 == parts.length && SECRET_ID_LENGTH == parts[4].length() ? parts[4] : "";
+            if ((4 == parts.length || !secretId.isEmpty()) &&
+                (parts[3].isEmpty() || 2 * SessionKey.LENGTH == parts[3].length()))
             {
                 final Principal bare = of(parts[0], parts[1], parts[2]);
                 return new Principal(bare.id, bare.roles, bare.accountRanges, true,
-                    parts[3].isEmpty() ? null : new SessionKey(HexFormat.of().parseHex(parts[3])));
+                    parts[3].isEmpty() ? null : new SessionKey(HexFormat.of().parseHex(parts[3])), secretId);
             }
             return 3 == parts.length ? of(parts[0], parts[1], parts[2]) : NOBODY;
         }
@@ -102,7 +108,7 @@ public final class Principal
             ranges.add(last);
         }
         final Principal principal =
-            new Principal(id, bits, ranges.stream().mapToLong(Long::longValue).toArray(), false, null);
+            new Principal(id, bits, ranges.stream().mapToLong(Long::longValue).toArray(), false, null, "");
         if (principal.has(Role.CANCEL_ON_DISCONNECT) &&
             !(principal.has(Role.TRADER) && principal.hasAtMost(MAX_ACCOUNTS_TO_CANCEL)))
         {
@@ -157,6 +163,38 @@ public final class Principal
     {
         return (new String(encode(), StandardCharsets.US_ASCII) + ';' + HexFormat.of().formatHex(sessionKey))
             .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** As {@link #encode(byte[])}, with the id of the secret that the client has proved. It needs feature level 8. */
+    public byte[] encode(final byte[] sessionKey, final String idOfSecret)
+    {
+        return (new String(encode(sessionKey), StandardCharsets.US_ASCII) + ';' + idOfSecret)
+            .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Empty if the log does not say with which secret the session has logged on. */
+    public String secretId()
+    {
+        return secretId;
+    }
+
+    /** Whether this principal has every right and every account of another. */
+    public boolean covers(final Principal other)
+    {
+        boolean isCovered = 0 == (other.roles & ~roles & ~Role.CANCEL_ON_DISCONNECT.bit);
+        for (int i = 0; i < other.accountRanges.length && isCovered && other.has(Role.TRADER); i += 2)
+        {
+            final long first = other.accountRanges[i];
+            final long last = other.accountRanges[i + 1];
+            isCovered = tradesFor(first);
+            // Any later gap begins right after one of our ranges.
+            for (int end = 1; end < accountRanges.length && isCovered; end += 2)
+            {
+                final long accountId = accountRanges[end];
+                isCovered = accountId < first || accountId >= last || tradesFor(accountId + 1);
+            }
+        }
+        return isCovered;
     }
 
     /** False for a session that began below feature level 7. */

@@ -4,10 +4,13 @@ import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.SessionProxy;
 import io.lockstep.sbe.proof.ProofLogon;
 import io.lockstep.sbe.proof.ProofSigner;
+import io.lockstep.service.session.Principal;
 import io.lockstep.settings.SettingsException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -101,6 +104,37 @@ class ChallengeAuthenticatorTest implements SessionProxy
         assertTrue(signer.hasKey());
         assertNotEquals(first, logOn(proving("lax")));
         assertEquals("lax;ADMIN;;", logOn(plain("lax")));
+    }
+
+    /** The columns: the level at the logon, the principal's later lines, and whether its session stays open. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        8 | roles=TRADER,CASHIER accounts=5-9,20                | true
+        8 | roles=TRADER,CASHIER,ADMIN accounts=8-30,1-6,7      | true
+        8 | roles=TRADER accounts=5-9,20                        | false
+        8 | roles=TRADER,CASHIER accounts=5-9                   | false
+        8 | roles=TRADER,CASHIER accounts=6-20                  | false
+        8 | roles=TRADER,CASHIER accounts=5,7-20                | false
+        8 | roles=TRADER,CASHIER accounts=5-8,20                | false
+        8 | roles=TRADER,CASHIER accounts=5-9,20 proof=required | false
+        8 | roles=TRADER,CASHIER accounts=5-9,20 secret=NEW     | false
+        7 | roles=TRADER,CASHIER accounts=5-9,20                | true
+        6 | roles=TRADER accounts=5-9,20                        | false
+        """)
+    void shouldAdmitAnOpenSessionUnlessItHasLostARight(final int level, final String later, final boolean isAdmitted)
+        throws IOException
+    {
+        principals = withFirm("roles=TRADER,CASHIER,CANCEL_ON_DISCONNECT accounts=5-9,20");
+        authenticator = ChallengeAuthenticator.ofCluster(principals, () -> level);
+        final Principal session = Principal.decode(logOn(plain("firm")).getBytes(StandardCharsets.US_ASCII));
+
+        assertEquals(isAdmitted, withFirm(later.replace("NEW", "A".repeat(43) + '=')).admits(session));
+        assertFalse(read("").admits(session));
+    }
+
+    private Principals withFirm(final String fields) throws IOException
+    {
+        return read((" secret=" + SECRET + ' ' + fields).replace(" ", "\nprincipal.firm."));
     }
 
     @Test
