@@ -263,6 +263,15 @@ groups:
       summary: Gateway {{ $labels.instance }} cannot open some API keys.
       description: It lacks their sealing key. It answers them with 503, unless its own key file has them. Give all gateways the same entries in sealing.keys, and restart them.
       runbook: docs/reference/alerts.md#lockstepapikeysunreadable
+  - alert: LockstepReplayWindowShort
+    expr: increase(lockstep_gateway_report_journal_losses_total[5m]) > 0
+    for: 0m
+    labels:
+      severity: warning
+    annotations:
+      summary: Gateway {{ $labels.instance }} has lost reports that clients may ask for.
+      description: A client that has missed one of them gets a reject, and must start from a snapshot. Trading and settlement are not affected. Read the cause in the gateway's log. If room is short, give reports.dir a larger disk, or raise reports.max.bytes.
+      runbook: docs/reference/alerts.md#lockstepreplaywindowshort
   - alert: LockstepErrors
     expr: increase(lockstep_errors_total[5m]) > 0
     for: 0m

@@ -267,6 +267,14 @@ alerts:
   meaning: It lacks their sealing key. It answers them with 503, unless its own key file has them.
   action: Give all gateways the same entries in sealing.keys, and restart them.
 
+- name: LockstepReplayWindowShort
+  severity: warning
+  for: 0m
+  expr: increase(lockstep_gateway_report_journal_losses_total[5m]) > 0
+  summary: Gateway {{ $labels.instance }} has lost reports that clients may ask for.
+  meaning: A client that has missed one of them gets a reject, and must start from a snapshot. Trading and settlement are not affected.
+  action: Read the cause in the gateway's log. If room is short, give reports.dir a larger disk, or raise reports.max.bytes.
+
 - name: LockstepErrors
   severity: warning
   for: 0m

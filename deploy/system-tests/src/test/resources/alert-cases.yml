@@ -2,6 +2,7 @@
 # A series of the same name and labels replaces the healthy one. "also" names what must be raised beside the alert.
 # A case without an alert must raise none.
 healthy:
+  lockstep_gateway_report_journal_losses_total{instance="g"}: 2x400
   up{job="lockstep-node",instance="n0"}: 1x400
   up{job="lockstep-node",instance="n1"}: 1x400
   up{job="lockstep-node",instance="n2"}: 1x400
@@ -135,6 +136,8 @@ cases:
   series: {'lockstep_gateway_version_gaps_total{instance="g"}': 1x400}
 - alert: LockstepApiKeysUnreadable
   series: {'lockstep_gateway_unreadable_api_keys{instance="g"}': 3x400}
+- alert: LockstepReplayWindowShort
+  series: {'lockstep_gateway_report_journal_losses_total{instance="g"}': 2x155 3x200}
 - alert: LockstepErrors
   series: {'lockstep_errors_total{instance="n0"}': 2x155 3x200}
 - alert: LockstepFeedSilent

@@ -7,10 +7,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ReportStoreTest
@@ -77,6 +79,24 @@ class ReportStoreTest
         {
             assertEquals(List.of(true, false), List.of(first.isOpen(), second.isOpen()));
             assertEquals(ReplayStatus.EXPIRED, second.after(7, 0, 0).join().status());
+        }
+    }
+
+    @Test
+    void shouldMakeAReadWaitForTheRateButNoWrite()
+    {
+        try (ReportStore store =
+            new ReportStore(new ReportStore.Settings(directory, DAY_MS, Long.MAX_VALUE, 1), nowMs::get))
+        {
+            store.onVerified();
+            assertEquals(ReplayStatus.COMPLETE, append(store, 1));
+
+            final CompletableFuture<ReportPage> next = store.after(7, 0, seq);
+            // Both pass through the store's thread, behind a read that is due.
+            store.sync();
+            store.sync();
+
+            assertFalse(next.isDone());
         }
     }
 }

@@ -97,6 +97,8 @@ final class Causes
             cause("the gateway has lost the file with its sealing key", () ->
                 exchange.restart(Instance.GATEWAY, Wrong.configuration("api.keys.file=" + folder("no-keys") + "\n")),
                 this::mend, "LockstepApiKeysUnreadable"),
+            cause("the gateway has too little room for reports", this::crampReports, this::mend,
+                "LockstepReplayWindowShort"),
             cause("a client reads no replies", () -> clients().askAndNeverRead(), this::close,
                 "LockstepRepliesDropped"),
             cause("a client omits the proof of sender that it agreed", () -> clients().omitProof(), this::close,
@@ -336,6 +338,13 @@ final class Causes
         exchange.load("http", 10);
         exchange.awaitEvents(200);
         exchange.kill(node);
+    }
+
+    private void crampReports()
+    {
+        exchange.restart(Instance.GATEWAY, Wrong.configuration("reports.max.bytes=65536\n"));
+        exchange.awaitReady();
+        exchange.load("http", 50);
     }
 
     private void loseChanges()
