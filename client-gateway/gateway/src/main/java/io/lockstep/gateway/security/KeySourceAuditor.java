@@ -43,7 +43,11 @@ final class KeySourceAuditor
         final long copyImportedNs = source.unordered().stream().map((key) -> cluster.find(key.digest()))
             .filter(KeySourceAuditor::isAsImported).mapToLong((key) -> key.issuedTimeNs() + MAX_IMPORT_DURATION_NS)
             .max().orElse(Long.MAX_VALUE);
-        return Stream.concat(file.all().stream(), withoutLine(source).stream())
+        final boolean isShapeOfApi = source.unordered().stream()
+            .noneMatch((key) -> ApiKey.mayBeGenerated(key.key()) || ApiKey.mayBeGenerated(key.credential().text()));
+        final Stream<ApiKey> withLine =
+            file.all().stream().filter((key) -> !(isShapeOfApi && isChangeOfApi(source.find(key.key()), key)));
+        return Stream.concat(withLine, withoutLine(source).stream())
             .filter((key) -> mayWithdraw(source.find(key.key()), key))
             .filter((key) -> mayDateFrom(Math.max(sourceTimeNs, copyImportedNs), cluster.find(key.digest()))).toList();
     }
@@ -74,7 +78,7 @@ final class KeySourceAuditor
             {
                 // A rotation has withdrawn the source's secret already.
                 keys.put(digest, sealed.wasIssuedByApi() ? key.with(ofSource.credential()) : key);
-                if (SealedKey.IMPORTED_VERSION != sealed.version() && mayWithdraw(ofSource, keys.get(digest)))
+                if (SealedKey.IMPORTED_VERSION != sealed.version() && mayWithdraw(ofSource, key))
                 {
                     changed.add(digest);
                 }
@@ -92,15 +96,17 @@ final class KeySourceAuditor
         return keys.values();
     }
 
-    /** Keys that the admin API has created or rotated in the key file are no edits of the source. */
+    /** Below feature level 7 the admin API creates and rotates keys in the key file. Only their shape tells. */
+    private static boolean isChangeOfApi(final ApiKey ofSource, final ApiKey own)
+    {
+        return null == ofSource ? ApiKey.mayBeGenerated(own.key()) :
+            ApiKey.mayBeGenerated(own.credential().text()) && !mayWithdraw(ofSource, own.with(ofSource.credential()));
+    }
+
     private static boolean mayWithdraw(final ApiKey ofSource, final ApiKey own)
     {
-        if (null == ofSource)
-        {
-            return !ApiKey.mayBeGenerated(own.key());
-        }
-        return KeyAttribute.ACCOUNT.differs(ofSource, own) || !ofSource.permissions().containsAll(own.permissions()) ||
-            KeyAttribute.CREDENTIAL.differs(ofSource, own) && !ApiKey.mayBeGenerated(own.credential().text()) ||
+        return null == ofSource || KeyAttribute.ACCOUNT.differs(ofSource, own) ||
+            !ofSource.permissions().containsAll(own.permissions()) || KeyAttribute.CREDENTIAL.differs(ofSource, own) ||
             KeyAttribute.ADDRESSES.differs(ofSource, own) && !ofSource.addresses().texts().isEmpty() ||
             ofSource.requiresRouteSignature() && !own.requiresRouteSignature();
     }

@@ -86,6 +86,8 @@ final class KeySourceMerger
     {
         doubt(0 == source.size() ? List.of() : auditor.withdrawnBy(source, sourceTimeNs).stream()
             .filter((key) -> DoubtPolicy.KEEP != policy || null != source.find(key.key())).toList(), cluster, policy);
+        warnOfKept(file.all().stream().filter((key) -> !removed.contains(key.key()) && !isRevoked(key, cluster))
+            .filter((key) -> !key.isSameAs(source.find(key.key()))).toList());
         for (final ApiKey ofSource : source.all())
         {
             if (null == file.find(ofSource.key()) && null == cluster.find(ofSource.digest()))
@@ -93,6 +95,15 @@ final class KeySourceMerger
                 LOGGER.warn("API key {} of {} is ignored, because it may have been revoked in api.keys.file. " +
                     "To add it, give it another name", ApiKey.nameOf(ofSource.digest()), source.path());
             }
+        }
+    }
+
+    private void warnOfKept(final List<ApiKey> keys)
+    {
+        if (!keys.isEmpty())
+        {
+            LOGGER.warn("{} API keys stay valid although {} lacks them or differs, such as {}. To end one, run: " +
+                "lockstep admin revoke-key KEY", keys.size(), source.path(), ApiKey.nameOf(keys.get(0).digest()));
         }
     }
 
@@ -121,6 +132,7 @@ final class KeySourceMerger
             if (KeyFileReconciler.looksLost(deleted, kept, (key) -> ApiKey.NO_ACCOUNT != key.accountId()))
             {
                 doubt(DoubtPolicy.KEEP == policy ? List.of() : deleted, cluster, policy);
+                warnOfKept(DoubtPolicy.KEEP == policy ? deleted : List.of());
                 return;
             }
             deleted.forEach(journal::record);

@@ -556,4 +556,19 @@ class KeyFileReconcilerTest
 
         assertTrue(assertThrows(SettingsException.class, () -> run("same")).getMessage().contains("key.k.secret"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void shouldDoubtAKeyWithTheAdminApisShapeIfItHasNoLineOrTheSourceHasThatShape(
+        final boolean isTidied, final boolean isDeleted) throws IOException
+    {
+        final String others = isTidied ? OTHER : OTHER.replace("other", ApiKey.randomText());
+        final String prefix = "key." + (isDeleted ? ApiKey.randomText() : "k") + ".secret=";
+        start(others + prefix + ApiKey.randomText());
+        run(isTidied ? "TIDY" : "NO_JOURNAL");
+        writeSource(others + (isDeleted ? "" : prefix + "new"), LATER_NS);
+        load(Files.readString(keyFile));
+
+        assertThrows(KeysInDoubtException.class, () -> store.reconciler().recordNewKeys(DoubtPolicy.STOP));
+    }
 }
