@@ -23,8 +23,20 @@ public final class TestPorts
     private static final int FORK = Integer.getInteger("lockstep.fork", 0);
     private static final Set<Integer> GIVEN_BASES = ConcurrentHashMap.newKeySet();
 
+    private static int nextPort;
+
     private TestPorts()
     {
+    }
+
+    /** One free port. A JVM has only 600 blocks. */
+    public static synchronized int findPort()
+    {
+        if (0 == nextPort % BLOCK)
+        {
+            nextPort = findBase();
+        }
+        return nextPort++;
     }
 
     /** First of ten that are free. */

@@ -16,8 +16,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.File;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -29,11 +27,8 @@ final class ArchiveNode implements AutoCloseable
     static final PrincipalKey KEY =
         new PrincipalKey("bridge", "0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
 
-    private static final int LOWEST_PORT = 22_000;
-    private static final int HIGHEST_PORT = 32_000;
-    private static final Set<Integer> GIVEN_PORTS = ConcurrentHashMap.newKeySet();
 
-    private final int port = TestPorts.findBase();
+    private final int port = TestPorts.findPort();
     private final File folder;
     private MediaDriver driver;
     private Archive archive;
@@ -191,8 +186,4 @@ final class ArchiveNode implements AutoCloseable
         close();
         IoUtil.delete(folder, true);
     }
-
-    /**
-     * A port that nobody has now and that this process never gave before: some are first bound after a restart. It is
-     * below the range from which the kernel serves those who ask for any, so that a node finds it free again.
-     */}
+}

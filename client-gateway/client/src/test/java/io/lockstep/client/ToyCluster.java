@@ -54,7 +54,7 @@ final class ToyCluster implements AutoCloseable
         {
             for (int i = 0; i < nodePorts.length; i++)
             {
-                nodePorts[i] = TestPorts.findBase();
+                nodePorts[i] = TestPorts.findPort();
             }
         }
     }

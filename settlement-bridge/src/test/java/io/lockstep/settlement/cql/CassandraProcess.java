@@ -58,8 +58,8 @@ public final class CassandraProcess implements AutoCloseable
     {
         this.directory = directory.toAbsolutePath();
         this.isRestartable = FORGETFUL.equals(commitLog);
-        this.port = TestPorts.findBase();
-        this.storagePort = TestPorts.findBase();
+        this.port = TestPorts.findPort();
+        this.storagePort = TestPorts.findPort();
         Files.createDirectories(this.directory.resolve("triggers"));
         Files.writeString(this.directory.resolve("cassandra.yaml"), """
             cluster_name: test

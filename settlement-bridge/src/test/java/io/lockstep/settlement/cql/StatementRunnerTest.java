@@ -48,7 +48,7 @@ class StatementRunnerTest
     static void startStore() throws IOException
     {
         // Any free port: the usual one may be in use by a real store.
-        final InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.findBase());
+        final InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.findPort());
         server = Server.builder().withAddressResolver(() -> free).build();
         store = server.register(ClusterSpec.builder().withNodes(1));
         final InetSocketAddress address = store.node(0).inetSocketAddress();

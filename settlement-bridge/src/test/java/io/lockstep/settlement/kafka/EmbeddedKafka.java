@@ -86,8 +86,8 @@ public final class EmbeddedKafka implements AutoCloseable
     EmbeddedKafka(final Path directory, final Map<String, String> settings, final List<String> passwords)
         throws Exception
     {
-        port = TestPorts.findBase();
-        final int controllerPort = TestPorts.findBase();
+        port = TestPorts.findPort();
+        final int controllerPort = TestPorts.findPort();
         final String logs = directory.resolve("kafka").toString();
         properties.putAll(Map.ofEntries(
             Map.entry("process.roles", "broker,controller"),
@@ -138,7 +138,7 @@ public final class EmbeddedKafka implements AutoCloseable
         final Path directory, final TestCertificate certificate, final String user, final String password)
         throws Exception
     {
-        final String listeners = "SASL_SSL://CLIENTS,PLAINTEXT://127.0.0.1:" + TestPorts.findBase();
+        final String listeners = "SASL_SSL://CLIENTS,PLAINTEXT://127.0.0.1:" + TestPorts.findPort();
         final Map<String, String> settings = new HashMap<>(Map.of(
             "listeners", listeners + ",CONTROLLER://CONTROLLERS",
             "advertised.listeners", listeners,

@@ -33,10 +33,10 @@ public final class ThreeBrokers implements AutoCloseable
      */
     public ThreeBrokers(final Path directory) throws Exception
     {
-        final String voters = "1@127.0.0.1:" + TestPorts.findBase();
+        final String voters = "1@127.0.0.1:" + TestPorts.findPort();
         for (int id = 1; id <= 3; id++)
         {
-            final int port = TestPorts.findBase();
+            final int port = TestPorts.findPort();
             final HoldingProxy proxy = new HoldingProxy(port);
             proxies.add(proxy);
             brokers.add(new EmbeddedKafka(directory.resolve("broker-" + id), Map.of(

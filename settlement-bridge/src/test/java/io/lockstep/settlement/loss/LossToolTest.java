@@ -55,7 +55,7 @@ class LossToolTest
     void launch() throws IOException
     {
         restore = new RestoreFixture(directory.resolve("losses"), 1, 300, 1_000);
-        endpoint = "127.0.0.1:" + TestPorts.findBase();
+        endpoint = "127.0.0.1:" + TestPorts.findPort();
         final String aeronDir = directory.resolve("node").toString();
         driver = ArchivingMediaDriver.launch(
             new MediaDriver.Context().aeronDirectoryName(aeronDir).threadingMode(ThreadingMode.SHARED)

@@ -99,7 +99,7 @@ class NodeArchiveReaderTest
     @Test
     void shouldReadWhatANodeHasRecordedToItsEnd() throws Exception
     {
-        final String endpoint = "127.0.0.1:" + TestPorts.findBase();
+        final String endpoint = "127.0.0.1:" + TestPorts.findPort();
         try (ArchivingMediaDriver driver = launch(endpoint);
             AeronArchive archive = connect(driver);
             ExclusivePublication publication = publish(archive))
@@ -126,7 +126,7 @@ class NodeArchiveReaderTest
     @Test
     void shouldBeAnsweredWhereItSays() throws Exception
     {
-        final String endpoint = "127.0.0.1:" + TestPorts.findBase();
+        final String endpoint = "127.0.0.1:" + TestPorts.findPort();
         try (ArchivingMediaDriver driver = launch(endpoint);
             AeronArchive archive = connect(driver);
             ExclusivePublication publication = publish(archive))
@@ -154,8 +154,8 @@ class NodeArchiveReaderTest
     @Test
     void shouldSayThatNobodyAnswers() throws Exception
     {
-        final String endpoint = "127.0.0.1:" + TestPorts.findBase();
-        try (ArchivingMediaDriver driver = launch("127.0.0.1:" + TestPorts.findBase()))
+        final String endpoint = "127.0.0.1:" + TestPorts.findPort();
+        try (ArchivingMediaDriver driver = launch("127.0.0.1:" + TestPorts.findPort()))
         {
             final NodeArchiveReader node =
                 new NodeArchiveReader(endpoint, "127.0.0.1", keyFile, driver.mediaDriver().aeronDirectoryName());

@@ -60,7 +60,7 @@ class UnreadableStoreTest
     @Test
     void shouldRetryAReadThatTimesOutAndGiveUpWithoutFindings() throws Exception
     {
-        final InetSocketAddress address = new InetSocketAddress("127.0.0.1", TestPorts.findBase());
+        final InetSocketAddress address = new InetSocketAddress("127.0.0.1", TestPorts.findPort());
         try (Server server = Server.builder().withAddressResolver(() -> address).build();
             BoundCluster store = server.register(ClusterSpec.builder().withNodes(1)))
         {
@@ -88,7 +88,7 @@ class UnreadableStoreTest
     @Test
     void shouldExitWithTwoWhenNoCqlNodeAnswersUnlessSomethingDiffers() throws IOException
     {
-        new StoreVerifier(store(TestPorts.findBase(), 0), result)
+        new StoreVerifier(store(TestPorts.findPort(), 0), result)
             .verifyTables(verified.stream(), verified.model(), () -> false);
         assertUnreadable("cannot connect in 3 attempts");
 
@@ -101,7 +101,7 @@ class UnreadableStoreTest
     @Test
     void shouldGiveUpOnKafkaWhenNoBrokerAnswers() throws IOException
     {
-        try (KafkaReader reader = new KafkaReader(store(TestPorts.findBase(), 0), 100))
+        try (KafkaReader reader = new KafkaReader(store(TestPorts.findPort(), 0), 100))
         {
             final String message = assertThrows(UnreadableStoreException.class,
                 () -> reader.read(new KafkaCheck(verified.stream(), verified.model()))).getMessage();
@@ -121,7 +121,7 @@ class UnreadableStoreTest
     void shouldExitWithTwoWhenNoNodeCanBeRead() throws Exception
     {
         final Properties properties = TestConfiguration.properties();
-        properties.setProperty("cluster.archives", "127.0.0.1:" + TestPorts.findBase());
+        properties.setProperty("cluster.archives", "127.0.0.1:" + TestPorts.findPort());
         properties.setProperty("cluster.key.file", Files.writeString(directory.resolve("empty.key"), "").toString());
         properties.setProperty("aeron.dir", directory.resolve("aeron").toString());
         final Path file = directory.resolve("bridge.properties");

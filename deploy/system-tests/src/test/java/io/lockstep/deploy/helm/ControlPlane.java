@@ -42,9 +42,9 @@ final class ControlPlane implements AutoCloseable
     {
         this.dir = dir;
         Runtime.getRuntime().addShutdownHook(end);
-        final String store = "http://127.0.0.1:" + TestPorts.findBase();
-        final String peer = "http://127.0.0.1:" + TestPorts.findBase();
-        final int port = TestPorts.findBase();
+        final String store = "http://127.0.0.1:" + TestPorts.findPort();
+        final String peer = "http://127.0.0.1:" + TestPorts.findPort();
+        final int port = TestPorts.findPort();
         writeKeys();
         Files.writeString(dir.resolve("tokens.csv"), TOKEN + ",admin,admin,\"system:masters\"\n");
         Files.writeString(kubeconfig(), """
@@ -64,7 +64,7 @@ final class ControlPlane implements AutoCloseable
             "--service-account-signing-key-file=private.pem", "--service-cluster-ip-range=10.0.0.0/24",
             "--endpoint-reconciler-type=none");
         start("kube-controller-manager", "--kubeconfig=kubeconfig", "--bind-address=127.0.0.1",
-            "--secure-port=" + TestPorts.findBase(), "--cert-dir=controllers",
+            "--secure-port=" + TestPorts.findPort(), "--cert-dir=controllers",
             "--service-account-private-key-file=private.pem",
             "--leader-elect=false");
         final boolean isReady = Await.until(

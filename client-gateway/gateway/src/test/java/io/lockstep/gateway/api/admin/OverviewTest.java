@@ -32,7 +32,7 @@ class OverviewTest
     @Test
     void shouldTellAdministratorsOfAllProcesses() throws IOException
     {
-        final int silent = TestPorts.findBase();
+        final int silent = TestPorts.findPort();
         try (HttpFixture http = new HttpFixture(directory))
         {
             http.gate.serveMetrics(AddressAllowList.ANYWHERE, Runnable::run, () -> METRICS);
