@@ -27,7 +27,6 @@ final class ArchiveNode implements AutoCloseable
     static final PrincipalKey KEY =
         new PrincipalKey("bridge", "0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
 
-
     private final int port = TestPorts.findPort();
     private final File folder;
     private MediaDriver driver;
