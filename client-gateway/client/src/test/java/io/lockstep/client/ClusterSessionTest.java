@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ClusterSessionTest
 {
     private static final int COMMANDS = 3_000;
+    private static final int COMMANDS_PER_POLL = 10;
 
     @TempDir
     private File folder;
@@ -52,7 +53,11 @@ class ClusterSessionTest
         int lost = -1;
         for (int i = 1; i <= COMMANDS; i++)
         {
-            send(() -> client.createAccount(2, 0));
+            // Each poll sends the open batch, so most commands go without one.
+            if (1 == i % COMMANDS_PER_POLL || client.createAccount(2, 0) <= 0)
+            {
+                send(() -> client.createAccount(2, 0));
+            }
             if (1 == i)
             {
                 // The cluster agrees to batches before it answers this command.
