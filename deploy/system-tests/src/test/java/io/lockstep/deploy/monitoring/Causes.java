@@ -97,7 +97,7 @@ final class Causes
             cause("the gateway has lost the file with its sealing key", () ->
                 exchange.restart(Instance.GATEWAY, Wrong.configuration("api.keys.file=" + folder("no-keys") + "\n")),
                 this::mend, "LockstepApiKeysUnreadable"),
-            cause("the gateway has too little room for reports", this::crampReports, this::mend,
+            cause("the gateway has too little space for reports", this::crampReports, this::mend,
                 "LockstepReplayWindowShort"),
             cause("a client reads no replies", () -> clients().askAndNeverRead(), this::close,
                 "LockstepRepliesDropped"),
