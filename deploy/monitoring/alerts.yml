@@ -270,7 +270,7 @@ groups:
       severity: warning
     annotations:
       summary: Gateway {{ $labels.instance }} has lost reports that clients may ask for.
-      description: A client that has missed one of them gets a reject, and must start from a snapshot. Trading and settlement are not affected. Read the cause in the gateway's log. If room is short, give reports.dir a larger disk, or raise reports.max.bytes.
+      description: A client that asks for a lost execution report gets a reject, and must start from a snapshot. Trading and settlement are not affected. Read the cause in the gateway's log. If space is short, give reports.dir a larger disk, or raise reports.max.bytes.
       runbook: docs/reference/alerts.md#lockstepreplaywindowshort
   - alert: LockstepErrors
     expr: increase(lockstep_errors_total[5m]) > 0

@@ -272,8 +272,8 @@ alerts:
   for: 0m
   expr: increase(lockstep_gateway_report_journal_losses_total[5m]) > 0
   summary: Gateway {{ $labels.instance }} has lost reports that clients may ask for.
-  meaning: A client that has missed one of them gets a reject, and must start from a snapshot. Trading and settlement are not affected.
-  action: Read the cause in the gateway's log. If room is short, give reports.dir a larger disk, or raise reports.max.bytes.
+  meaning: A client that asks for a lost execution report gets a reject, and must start from a snapshot. Trading and settlement are not affected.
+  action: Read the cause in the gateway's log. If space is short, give reports.dir a larger disk, or raise reports.max.bytes.
 
 - name: LockstepErrors
   severity: warning
