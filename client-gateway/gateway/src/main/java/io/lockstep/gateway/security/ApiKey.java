@@ -88,12 +88,6 @@ public final class ApiKey
         return text.toString();
     }
 
-    /** Whether the admin API may have put this key or secret in a key file. The launcher writes hex digits. */
-    static boolean mayBeGenerated(final String text)
-    {
-        return RANDOM_LENGTH == text.length() && FORMAT.matcher(text).matches() && !text.matches("\\p{XDigit}+");
-    }
-
     /** The digest of an API key, or of the key that has this {@link #name()}. */
     public static KeyDigest digestOf(final String keyOrName)
     {

@@ -43,11 +43,7 @@ final class KeySourceAuditor
         final long copyImportedNs = source.unordered().stream().map((key) -> cluster.find(key.digest()))
             .filter(KeySourceAuditor::isAsImported).mapToLong((key) -> key.issuedTimeNs() + MAX_IMPORT_DURATION_NS)
             .max().orElse(Long.MAX_VALUE);
-        final boolean isShapeOfApi = source.unordered().stream()
-            .noneMatch((key) -> ApiKey.mayBeGenerated(key.key()) || ApiKey.mayBeGenerated(key.credential().text()));
-        final Stream<ApiKey> withLine =
-            file.all().stream().filter((key) -> !(isShapeOfApi && isChangeOfApi(source.find(key.key()), key)));
-        return Stream.concat(withLine, withoutLine(source).stream())
+        return Stream.concat(file.all().stream(), withoutLine(source).stream())
             .filter((key) -> mayWithdraw(source.find(key.key()), key))
             .filter((key) -> mayDateFrom(Math.max(sourceTimeNs, copyImportedNs), cluster.find(key.digest()))).toList();
     }
@@ -94,13 +90,6 @@ final class KeySourceAuditor
                 .forEach((key) -> keys.put(key.digest(), key));
         }
         return keys.values();
-    }
-
-    /** Below feature level 7 the admin API creates and rotates keys in the key file. Only their shape tells. */
-    private static boolean isChangeOfApi(final ApiKey ofSource, final ApiKey own)
-    {
-        return null == ofSource ? ApiKey.mayBeGenerated(own.key()) :
-            ApiKey.mayBeGenerated(own.credential().text()) && !mayWithdraw(ofSource, own.with(ofSource.credential()));
     }
 
     private static boolean mayWithdraw(final ApiKey ofSource, final ApiKey own)

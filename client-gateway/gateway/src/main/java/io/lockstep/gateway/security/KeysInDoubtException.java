@@ -27,8 +27,9 @@ public final class KeysInDoubtException extends IllegalArgumentException
     {
         super(source + " may have been edited to withdraw API keys, because it lacks or contradicts " + keys.size() +
             ": " + keys.stream().limit(MAX_NAMED_KEYS).map((key) -> ApiKey.nameOf(key.digest()))
-            .collect(Collectors.joining(", ")) + ". To go on serving them, restore that file; or delete their " +
-            "lines from it, and set api.keys.in.doubt=keep. " +
+            .collect(Collectors.joining(", ")) + ". Keys that the admin API wrote below feature level 7 look the " +
+            "same. To go on serving them, give that file their valid lines; or delete their lines from it, and set " +
+            "api.keys.in.doubt=keep. " +
             (canReject ?
             "To reject them at this gateway, also any ADMIN key among them, set api.keys.in.doubt=reject. " :
             "api.keys.in.doubt=reject is only for keys that the cluster has. ") +

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -472,7 +473,7 @@ class KeyFileReconcilerTest
         final String created = OTHER.replace("other", ApiKey.randomText());
         Files.writeString(directory.resolve("secret"), linesOf("same"));
         load(created + linesOf("same"));
-        store.reconciler().recordNewKeys(DoubtPolicy.STOP);
+        store.reconciler().recordNewKeys(DoubtPolicy.KEEP);
         start(created + linesOf("same"));
 
         Files.writeString(directory.resolve("secret"), "");
@@ -494,16 +495,23 @@ class KeyFileReconcilerTest
         assertEquals("NONE", run("same"));
     }
 
-    @Test
-    void shouldNotTakeTheLaunchersSecretForOneThatTheAdminApiRotated() throws IOException
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldServeTheAdminApisChangesOfAKeyFileAfterEitherCure(final boolean isCopiedToSource) throws IOException
     {
-        writeSource(linesOf("secret=new"), LATER_NS);
-        load(linesOf("secret=" + "0f".repeat(32)));
+        final String created = ApiKey.randomText();
+        final String rotated = "secret=" + ApiKey.randomText();
+        final String text = OTHER + linesOf(rotated) + OTHER.replace("other", created);
+        writeSource(OTHER + linesOf("same"), 0);
+        load(text);
         assertThrows(KeysInDoubtException.class, () -> store.reconciler().recordNewKeys(DoubtPolicy.KEEP));
 
-        load(linesOf("secret=" + ApiKey.randomText()));
-        store.reconciler().recordNewKeys(DoubtPolicy.STOP);
-        assertNotNull(store.find(KEY));
+        writeSource(isCopiedToSource ? text : OTHER, LATER_NS);
+        load(text);
+        store.reconciler().recordNewKeys(isCopiedToSource ? DoubtPolicy.STOP : DoubtPolicy.KEEP);
+
+        assertEquals(describe(keyOf(rotated)), describe(store.find(KEY)));
+        assertNotNull(store.find(created));
     }
 
     @Test
@@ -559,14 +567,12 @@ class KeyFileReconcilerTest
 
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    void shouldDoubtAKeyWithTheAdminApisShapeIfItHasNoLineOrTheSourceHasThatShape(
-        final boolean isTidied, final boolean isDeleted) throws IOException
+    void shouldDoubtAKeyWithTheAdminApisShape(final boolean isTidied, final boolean isDeleted) throws IOException
     {
-        final String others = isTidied ? OTHER : OTHER.replace("other", ApiKey.randomText());
         final String prefix = "key." + (isDeleted ? ApiKey.randomText() : "k") + ".secret=";
-        start(others + prefix + ApiKey.randomText());
+        start(OTHER + prefix + ApiKey.randomText());
         run(isTidied ? "TIDY" : "NO_JOURNAL");
-        writeSource(others + (isDeleted ? "" : prefix + "new"), LATER_NS);
+        writeSource(OTHER + (isDeleted ? "" : prefix + "new"), LATER_NS);
         load(Files.readString(keyFile));
 
         assertThrows(KeysInDoubtException.class, () -> store.reconciler().recordNewKeys(DoubtPolicy.STOP));
