@@ -36,6 +36,8 @@ public final class ClientWorkload implements Workload
     private final List<ReportFollower> followers = new ArrayList<>();
     private final RunCounters total = new RunCounters();
     private final List<LossyFeedReader> readers = new ArrayList<>();
+    /** They are part of the summary, because the end of a log may be all that is kept of a failed run. */
+    private final List<String> shownFindings = new ArrayList<>();
     private EventReader events;
     private Path historyFile;
     private ClientHistory history;
@@ -165,7 +167,7 @@ public final class ClientWorkload implements Workload
 
         final List<String> failures = Stream.concat(history.failures().stream().limit(FINDINGS_SHOWN_BY_RULE),
             tally.missing(hasStalled).stream().map((what) -> "never happened: " + what)).toList();
-        failures.forEach(progress::say);
+        shownFindings.addAll(failures);
         progress.say("checked: " + tally.summary());
         total.add(tally);
         close();
@@ -184,15 +186,16 @@ public final class ClientWorkload implements Workload
         history.tally().add(finding.rule(), 1);
         if (history.tally().sum(finding.rule()) <= FINDINGS_SHOWN_BY_RULE)
         {
-            progress.say(finding.toString());
+            shownFindings.add(finding.toString());
         }
     }
 
     @Override
     public List<String> summary()
     {
-        return 0 == total.requests() ? List.of("no request was checked") : Stream.concat(
-            total.details().stream(), Stream.of(total.summary() + ", state of all nodes equal")).toList();
+        return 0 == total.requests() ? List.of("no request was checked") :
+            Stream.of(total.details(), shownFindings, List.of(total.summary() + ", state of all nodes equal"))
+                .flatMap(List::stream).toList();
     }
 
     private void stopClients()
