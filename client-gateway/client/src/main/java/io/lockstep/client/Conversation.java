@@ -59,7 +59,7 @@ final class Conversation implements ClusterTransport.Receiver
     private int answeredCount;
     private ClusterTransport transport;
     private ReplyRouter router;
-    private long nextCorrelationId = 1;
+    private long nextCorrelationId;
     private long lastOrderTimeNs;
     private long resendCount;
 
@@ -68,6 +68,7 @@ final class Conversation implements ClusterTransport.Receiver
         this.context = context;
         this.listener = context.listener();
         this.resendIntervalNs = context.resendIntervalNs();
+        this.nextCorrelationId = context.firstCorrelationId();
         this.pending = new PendingCommands(context.maxInFlight(), context.orderWindow());
     }
 

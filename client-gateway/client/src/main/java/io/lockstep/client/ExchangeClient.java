@@ -219,6 +219,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         private String egressChannel = "aeron:udp?endpoint=127.0.0.1:0|term-length=1m";
         private ExchangeListener listener;
         private long replyTimeoutNs = TimeUnit.SECONDS.toNanos(5);
+        private long firstCorrelationId = 1;
         private long resendIntervalNs = TimeUnit.SECONDS.toNanos(1);
         private long connectTimeoutNs = TimeUnit.SECONDS.toNanos(10);
         private long sessionTimeoutNs = TimeUnit.SECONDS.toNanos(5);
@@ -316,6 +317,21 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         long resendIntervalNs()
         {
             return resendIntervalNs;
+        }
+
+        /**
+         * Sets the correlation id of the first command. Default: 1. Clients that send copies of each other's commands
+         * need distinct ranges, if they are to tell from a CopyReport whose copy came first.
+         */
+        public Context firstCorrelationId(final long firstCorrelationId)
+        {
+            this.firstCorrelationId = firstCorrelationId;
+            return this;
+        }
+
+        long firstCorrelationId()
+        {
+            return firstCorrelationId;
         }
 
         /**
@@ -516,6 +532,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             Arguments.given("epochNanoClock", epochNanoClock, null);
             Arguments.range("maxInFlight", maxInFlight, 1, 65_536);
             Arguments.range("batchThreshold", batchThreshold, 0, Integer.MAX_VALUE);
+            Arguments.id("firstCorrelationId", firstCorrelationId);
             Arguments.range("orderWindow", orderWindow, 1, 255);
             Arguments.range(
                 "recoveryTimeoutNs", recoveryTimeoutNs, followedAccounts.isEmpty() ? 0 : 1, Long.MAX_VALUE);

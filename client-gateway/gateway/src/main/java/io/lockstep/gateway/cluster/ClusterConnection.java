@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -30,6 +31,8 @@ public final class ClusterConnection implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterConnection.class);
     private static final int MAX_CLIENT_IN_FLIGHT = 65_536;
+    /** Far above the ids of an earlier release's gateway, which count from 1. */
+    private static final long MIN_CORRELATION_ID = 1L << 51;
 
     private final MediaDriver driver;
     private final AgentRunner runner;
@@ -70,6 +73,8 @@ public final class ClusterConnection implements AutoCloseable
                 .errorHandler(errorHandler)
                 .replyTimeoutNs(TimeUnit.MILLISECONDS.toNanos(settings.replyTimeoutMs()))
                 .connectTimeoutNs(0)
+                // A range of its own tells this gateway's resend from a client's copy that another gateway has sent.
+                .firstCorrelationId(new SecureRandom().nextLong(MIN_CORRELATION_ID, 2 * MIN_CORRELATION_ID))
                 // Room for the commands of every lane and for the eventSeq probe, so that the client's table of pending
                 // commands is not full when a cancel arrives.
                 .maxInFlight(Math.min(

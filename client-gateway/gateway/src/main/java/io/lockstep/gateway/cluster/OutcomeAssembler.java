@@ -307,10 +307,8 @@ final class OutcomeAssembler implements ExchangeListener
         final PendingRequest request = pending.get(report.correlationId());
         if (null != request)
         {
-            // Another gateway may have used the same correlation id. The first copy is therefore this gateway's own
-            // only if it was also processed after this command was sent.
-            final boolean isOwn = report.firstCorrelationId() == report.correlationId() &&
-                report.firstEventSeq() >= request.seenEventSeq;
+            // Each start of a gateway has its own range of correlation ids.
+            final boolean isOwn = report.firstCorrelationId() == report.correlationId();
             request.firstCopy = new FirstCopy(
                 isOwn, Bool.TRUE == report.firstDuplicate(), report.firstEventSeq(), report.firstClusterTimeNs());
         }

@@ -114,11 +114,15 @@ class ReplicatedKeysTest
         return listenKey;
     }
 
+    private String signedAdjustment()
+    {
+        return KeyGateway.sign("/api/v1/admin/balance-adjustments",
+            "accountId=1001&asset=BTC&amount=1&note=test&transferId=t" + ++deposits, ADMIN);
+    }
+
     private void assertStreams(final SocketClient stream)
     {
-        ok(first.signed(
-            "POST", "/api/v1/admin/balance-adjustments",
-            "accountId=1001&asset=BTC&amount=1&note=test&transferId=t" + ++deposits, ADMIN));
+        ok(first.send("POST", signedAdjustment(), ADMIN));
         final String messages = stream.next() + stream.next();
         assertTrue(messages.contains("balanceUpdate"), messages);
     }
@@ -358,5 +362,23 @@ class ReplicatedKeysTest
         assertTrue(doubt.contains("-1007") && doubt.contains("cannot tell whether"), doubt);
         first.awaitStatus(401, unseen);
         assertEquals(503, lagging.signed("POST", HALT, "", createAdmin()).statusCode());
+    }
+
+    /** The second gateway begins ahead in its count of commands and is overtaken, so the counts are equal once. */
+    @Test
+    void shouldMarkACopyAtAnotherGatewayThatHasSentAsManyCommands()
+    {
+        try (KeyGateway fast = launch("fast", "", Map.of()).awaitReady();
+            KeyGateway slow = launch("slow", "", Map.of()).awaitReady())
+        {
+            IntStream.range(0, 10).forEach((i) -> ok(slow.send("POST", signedAdjustment(), ADMIN)));
+            for (int i = 0; i < 20; i++)
+            {
+                ok(fast.send("POST", signedAdjustment(), ADMIN));
+                final String request = signedAdjustment();
+                assertTrue(ok(fast.send("POST", request, ADMIN)).contains("\"duplicate\":false"));
+                assertTrue(ok(slow.send("POST", request, ADMIN)).contains("\"duplicate\":true"), "copy " + i);
+            }
+        }
     }
 }
