@@ -30,7 +30,8 @@ final class ApiKeyKeeper implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ApiKeyKeeper.class);
     /** Short, because a starting gateway is not ready before the migrator's first pass. */
-    private static final long TICK_MS = 50;
+    private static final long START_TICK_MS = 50;
+    private static final long TICK_MS = 200;
     private static final long MAX_PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int MIN_PROBES_PER_MAX_AGE = 4;
 
@@ -87,7 +88,7 @@ final class ApiKeyKeeper implements AutoCloseable
         {
             store.reconciler().consult(imports);
         }
-        executor.scheduleWithFixedDelay(this::migrate, 0, TICK_MS, TimeUnit.MILLISECONDS);
+        executor.execute(this::migrate);
         executor.scheduleWithFixedDelay(() -> watch(onStale), 0, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -100,6 +101,7 @@ final class ApiKeyKeeper implements AutoCloseable
         try
         {
             migrator.poll();
+            executor.schedule(this::migrate, null == store.whyStale() ? TICK_MS : START_TICK_MS, TimeUnit.MILLISECONDS);
         }
         catch (final KeysInDoubtException ex)
         {
