@@ -31,6 +31,8 @@ final class ExchangeState
     final OrderRateLimiter orderRates = new OrderRateLimiter();
     final OrderCountLimiter orderCounts = new OrderCountLimiter(memory, lists);
     final FillLimits fillLimits = new FillLimits();
+    final MakerProtectionTable protections = new MakerProtectionTable();
+    final SessionRegistry sessions = new SessionRegistry();
     final ApiKeyTable apiKeys = new ApiKeyTable();
     final Approvals approvals = new Approvals();
     final TransferLog transfers;

@@ -60,6 +60,8 @@ public final class ExchangeStateMachine
     private final TrailingStopHandler trailingStops;
     private final QuoteHandler quotes;
     private final BulkCancelHandler bulkCancels;
+    private final DisconnectHandler disconnects;
+    private final MakerProtectionHandler protections;
     private final InstrumentStatusHandler instruments;
     private final InstrumentUpdateHandler instrumentUpdates;
     private final MoneyCommandHandler money;
@@ -79,6 +81,8 @@ public final class ExchangeStateMachine
         trailingStops = new TrailingStopHandler(state, engine, orders, events, outcome);
         quotes = new QuoteHandler(state, engine, orders, events, outcome);
         bulkCancels = new BulkCancelHandler(state, engine, events, outcome);
+        disconnects = new DisconnectHandler(state, engine);
+        protections = engine.protections;
         instrumentUpdates = new InstrumentUpdateHandler(state, engine, events, outcome);
         instruments = new InstrumentStatusHandler(state, engine, bulkCancels, events, outcome);
         final ApprovalGate gate = new ApprovalGate(state, requester, events);
@@ -381,6 +385,43 @@ public final class ExchangeStateMachine
     public CommandOutcome cancelAllAfter(final CancelAllAfter command)
     {
         return begin() ? bulkCancels.cancelAllAfter(command) : outcome;
+    }
+
+    /** Sets or resets a maker protection. A quantity of 0 removes it. */
+    public CommandOutcome setMakerProtection(
+        final long accountId, final int instrumentId, final long maxQuantity, final long intervalNs)
+    {
+        if (!begin())
+        {
+            return outcome;
+        }
+        final RejectCode code = protections.set(accountId, instrumentId, maxQuantity, intervalNs);
+        return RejectCode.NONE == code ? outcome : reject(code, accountId, instrumentId, 0);
+    }
+
+    /** Names the session of the next command, to which its orders with a connection id are bound. */
+    public void sessionId(final long sessionId)
+    {
+        state.sessions.currentSessionId(sessionId);
+    }
+
+    /** Cancels an account's open orders with a connection id. The outcome has their number. */
+    public CommandOutcome cancelConnectionOrders(final long accountId, final long connectionId)
+    {
+        final int accountIndex = state.ubs.accountIndex(accountId);
+        return !begin() ? outcome : UBSCore.NO_ACCOUNT == accountIndex ? reject(RejectCode.UNKNOWN_ACCOUNT, accountId) :
+            outcome.withAffectedOrders(disconnects.cancelConnection(accountIndex, connectionId));
+    }
+
+    /** Returns whether a closed session leaves bound orders. If so, {@link #cancelSessionOrders} must follow. */
+    public boolean closeSession(final long sessionId)
+    {
+        return disconnects.collectSession(sessionId);
+    }
+
+    public CommandOutcome cancelSessionOrders()
+    {
+        return outcome.reset().withAffectedOrders(disconnects.cancelCollected());
     }
 
     /** Cancels all open orders of an account whose last trading session has closed. Ignores an unknown account. */

@@ -21,6 +21,7 @@ import io.lockstep.feature.Feature;
  */
 final class MatchingEngine
 {
+    final MakerProtectionHandler protections;
     private final ExchangeState state;
     private final UBSCore ubs;
     private final Books books;
@@ -40,6 +41,7 @@ final class MatchingEngine
         settlement = new Settlement(state);
         contingencies = new ContingencyHandler(state, this);
         stops = new StopTrigger(state, this, contingencies, events);
+        protections = new MakerProtectionHandler(state, this);
         maker = state.memory.newView();
     }
 
@@ -81,6 +83,7 @@ final class MatchingEngine
         {
             end(taker, OrderStatus.EXPIRED, remainderReason(taker, opposite));
         }
+        protections.pullTripped();
     }
 
     private static CloseReason remainderReason(final Order taker, final BookSide opposite)
@@ -160,6 +163,7 @@ final class MatchingEngine
         books.fill(maker, lots);
         taker.leavesLots(taker.isByQuote() ? leavesByQuote(taker, priceTicks, instrument) : taker.leavesLots() - lots);
         instrument.onTrade(priceTicks);
+        protections.onFill(maker, lots);
         onTrade(trade);
         if (maker.isInList())
         {

@@ -21,8 +21,6 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 import io.lockstep.feature.Feature;
-import io.lockstep.sbe.order.OrderField;
-import io.lockstep.sbe.order.OrderFieldValues;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -40,6 +38,7 @@ final class OrderCommandHandler
     private final CommandOutcome outcome;
     private final OrderRules rules;
     private final OrderDraft draft = new OrderDraft();
+    private final ChainPlanner chains = new ChainPlanner();
     private final BalanceLeg leg = new BalanceLeg();
     private final OrderReference renamed = new OrderReference();
     private final RequestId oldId = new RequestId();
@@ -91,18 +90,29 @@ final class OrderCommandHandler
         }
         code = rules.check(command, draft, null);
         code = RejectCode.NONE == code ? checkCounts(command, draft) : code;
+        code = RejectCode.NONE == code ? checkProtection() : code;
         if (RejectCode.NONE != code)
         {
             return reject(code, NULL_VALUE, command);
         }
 
+        accept(command);
+        execute();
+        return outcome;
+    }
+
+    private void accept(final PlaceOrder command)
+    {
         final int payAssetId = draft.instrument.payAssetId(draft.side);
         draft.receiveHandle = ubs.openBalance(draft.accountIndex, draft.instrument.receiveAssetId(draft.side));
         ubs.hold(draft.payHandle, draft.holdAmount, leg);
         create(command, draft, order);
         events.onOrderAccepted(order, ubs.accountAt(draft.accountIndex).nextAccountSeq(), payAssetId, leg);
-        execute();
-        return outcome;
+    }
+
+    private RejectCode checkProtection()
+    {
+        return OrderType.LIMIT_MAKER == draft.orderType ? state.protections.check(draft) : RejectCode.NONE;
     }
 
     /** Runs the checks that precede the look-up of the client order id. */
@@ -229,7 +239,7 @@ final class OrderCommandHandler
         draft.expireTimeNs = command.expireTimeNs;
         draft.requestTimeNs = command.requestTimeNs;
         draft.createTimeNs = state.nowNs;
-        draft.options = command.options;
+        draft.options = null == command.options ? null : state.sessions.bind(command.options, draft.accountIndex);
         state.orders.create(draft, view);
         if (null != command.options)
         {
@@ -299,22 +309,50 @@ final class OrderCommandHandler
         {
             return reject(whyNotOpen(command.target), command.target.orderId, replacement);
         }
-        if (target.isWaiting() || engine.isLinked(target) || !isReplacement(replacement.orderType))
+        if (replacement.continuesChain() && ChainPlanner.isFilled(replacement.quantity, target))
         {
-            return reject(RejectCode.INVALID_COMBINATION, command.target.orderId, replacement);
+            events.onCancelRequested(target, replacement.clientOrderId);
+            engine.cancel(target, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
+            return outcome;
         }
-        if (hasMissedFill(replacement.options))
-        {
-            return reject(RejectCode.FILLED_QUANTITY_CHANGED, command.target.orderId, replacement);
-        }
+
+        final PlaceOrder placed = replacement.continuesChain() ? chains.rest() : replacement;
         draft.instrument = target.instrument();
-        code = rules.check(replacement, draft, target);
+        code = checkReplaceable(replacement);
+        code = RejectCode.NONE == code ? rules.check(placed, draft, target) : code;
+        code = RejectCode.NONE == code ? checkProtection() : code;
         code = RejectCode.NONE == code ? requestCancel(target, command.target.cancelId) : code;
         if (RejectCode.NONE != code)
         {
             return reject(code, command.target.orderId, replacement);
         }
 
+        replaceTarget(placed);
+        execute();
+        return outcome;
+    }
+
+    private RejectCode checkReplaceable(final PlaceOrder replacement)
+    {
+        if (target.isWaiting() || engine.isLinked(target) || !isReplacement(replacement.orderType))
+        {
+            return RejectCode.INVALID_COMBINATION;
+        }
+        if (ChainPlanner.hasMissedFill(replacement.options, target) && Feature.GUARDED_CHAINS.isOn(state.featureLevel))
+        {
+            return RejectCode.FILLED_QUANTITY_CHANGED;
+        }
+        return replacement.continuesChain() ? chains.plan(replacement, target) : RejectCode.NONE;
+    }
+
+    private void replaceTarget(final PlaceOrder replacement)
+    {
+        if (!OrderFieldValidator.fitsReplacedEvent(replacement))
+        {
+            engine.cancel(target, OrderStatus.CANCELED, CloseReason.REPLACED);
+            accept(replacement);
+            return;
+        }
         engine.takeOut(target);
         draft.receiveHandle = target.receiveHandle();
         ubs.rehold(target.payHandle(), target.heldAmount(), draft.holdAmount, leg);
@@ -323,21 +361,6 @@ final class OrderCommandHandler
         events.onOrderReplaced(
             order, target, ubs.accountAt(draft.accountIndex).nextAccountSeq(), ubs.assetId(draft.payHandle), leg);
         state.orders.discard(target);
-        execute();
-        return outcome;
-    }
-
-    /** Whether a replacement in a chain was sized for another filled quantity than the chain has now. */
-    private boolean hasMissedFill(final OrderFieldValues options)
-    {
-        if (null == options || !options.has(OrderField.CHAIN_FILLED_QUANTITY) ||
-            !Feature.GUARDED_CHAINS.isOn(state.featureLevel))
-        {
-            return false;
-        }
-        final long stated = options.get(OrderField.CHAIN_FILLED_QUANTITY);
-        final long earlier = Math.max(0, target.fields().get(OrderField.CHAIN_FILLED_QUANTITY));
-        return stated < earlier || stated - earlier != target.instrument().quantity(target.cumLots());
     }
 
     private static boolean isReplacement(final OrderType orderType)

@@ -107,6 +107,12 @@ final class OrderFieldValidator
     /** Whether an order that {@link #isAllowed} accepts may also replace another order. */
     static boolean isAllowedAsReplacement(final PlaceOrder command)
     {
-        return TimeInForce.GTD != command.timeInForce && NULL_VALUE == command.displayQuantity && !command.isPegged();
+        return !command.isPegged() && (command.continuesChain() || fitsReplacedEvent(command));
+    }
+
+    /** OrderReplaced has neither an expiry nor a display quantity. */
+    static boolean fitsReplacedEvent(final PlaceOrder command)
+    {
+        return TimeInForce.GTD != command.timeInForce && NULL_VALUE == command.displayQuantity;
     }
 }

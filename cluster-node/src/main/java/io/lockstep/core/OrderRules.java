@@ -271,7 +271,8 @@ final class OrderRules
         final long display = command.displayQuantity;
         if (NULL_VALUE != display)
         {
-            if (display < definition.minQuantity() || display >= quantity ||
+            // The rest of a chain may have shrunk to its last slice.
+            if (display < definition.minQuantity() || (display >= quantity && !command.continuesChain()) ||
                 display <= (quantity - 1) / ExchangeLimits.MAX_ICEBERG_PARTS)
             {
                 return RejectCode.INVALID_QUANTITY;

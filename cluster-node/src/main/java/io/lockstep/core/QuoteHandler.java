@@ -75,6 +75,7 @@ final class QuoteHandler
         if (RejectCode.NONE == code && command.levelCount > 0)
         {
             code = checkStates();
+            code = RejectCode.NONE == code ? state.protections.check(draft) : code;
             code = RejectCode.NONE == code ? checkLevels(command) : code;
             code = RejectCode.NONE == code ? checkNewOrders(command) : code;
         }
@@ -195,6 +196,7 @@ final class QuoteHandler
         final ReplaceQuotes.Level level = command.levels[index];
         place.instrumentId = command.instrumentId;
         place.requestTimeNs = command.requestTimeNs;
+        place.options = command.options;
         place.side = level.side;
         place.orderType = isAuction() ? OrderType.LIMIT : OrderType.LIMIT_MAKER;
         place.price = level.price;

@@ -7,6 +7,8 @@ import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.Account;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.Arrays;
 
@@ -61,11 +63,15 @@ final class QuoteSet
         return id.set(idWords[0], idWords[1], idWords[2], 0, 0);
     }
 
-    /** A trader can guess the next order id, so the id alone does not rule out a stop, an iceberg or a list. */
     boolean isQuote(final Order open)
     {
-        return open.instrumentId() == instrumentId &&
-            (open.isMakerOnly() || OrderType.LIMIT == open.orderType()) && !open.isInList() &&
+        return open.instrumentId() == instrumentId && isQuoteOfAnyInstrument(open);
+    }
+
+    /** A trader can guess the next order id, so the id alone does not rule out a stop, an iceberg or a list. */
+    boolean isQuoteOfAnyInstrument(final Order open)
+    {
+        return (open.isMakerOnly() || OrderType.LIMIT == open.orderType()) && !open.isInList() &&
             !open.isGoodTillDate() && NULL_VALUE == open.displayLots() &&
             open.clientOrderId().isSame(clientOrderIdOf(open.orderId()));
     }
@@ -112,13 +118,21 @@ final class QuoteSet
         {
             final ReplaceQuotes.Level level = command.levels[i];
             if (level.price == price && level.side == side && Order.NONE == orderByLevel[i] &&
-                (!mustFit || fits(level.quantity)))
+                (!mustFit || (fits(level.quantity) && isOfConnection(command.options))))
             {
                 orderByLevel[i] = order.ref();
                 matchedCount++;
                 return;
             }
         }
+    }
+
+    /** A command with a connection keeps only that connection's quotes, so that all its levels end with it. */
+    private boolean isOfConnection(final OrderFieldValues options)
+    {
+        return null == options ||
+            (options.get(OrderField.CONNECTION_ID) == order.fields().get(OrderField.CONNECTION_ID) &&
+            state.sessions.currentSessionId() == order.fields().get(OrderField.SESSION_ID));
     }
 
     /** Whether the quote has this open quantity, or may be reduced to it. */

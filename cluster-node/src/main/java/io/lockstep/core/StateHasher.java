@@ -197,6 +197,13 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
+    public void onMakerProtection(final MakerProtection protection)
+    {
+        mix(45).mix(protection.accountId).mix(protection.instrumentId).mix(protection.maxQuantity)
+            .mix(protection.intervalNs).mix(protection.intervalEndNs).mix(protection.leftQuantity);
+    }
+
+    @Override
     public void onFillLimit(final int instrumentId, final int maxFills)
     {
         mix(44).mix(instrumentId).mix(maxFills);

@@ -214,6 +214,7 @@ public final class StateRestorer
         if (null != draft.options)
         {
             state.memory.addToCounters(order, decrementedLots, amendmentCount);
+            state.sessions.bind(draft.options, draft.accountIndex);
         }
         if (isPending)
         {
@@ -351,6 +352,21 @@ public final class StateRestorer
         final int accountIndex = ubs.accountIndex(accountId);
         Invariants.require(UBSCore.NO_ACCOUNT != accountIndex, "a restored countdown has an account");
         state.countdowns.set(accountIndex, instrumentId, deadlineNs);
+    }
+
+    public void makerProtection(
+        final long accountId,
+        final int instrumentId,
+        final long maxQuantity,
+        final long intervalNs,
+        final long intervalEndNs,
+        final long leftQuantity)
+    {
+        Invariants.require(null != ubs.account(accountId), "a restored maker protection has an account");
+        final MakerProtection protection =
+            state.protections.set(ubs.account(accountId), instrumentId, maxQuantity, intervalNs);
+        protection.intervalEndNs = intervalEndNs;
+        protection.leftQuantity = leftQuantity;
     }
 
     public void apiKey(final ApiKeyState key)

@@ -94,6 +94,9 @@ public interface StateVisitor
     /** Called in instrument id order for the limits that are set. Id 0 stands for those over all instruments. */
     void onOrderLimits(int instrumentId, OrderLimits limits);
 
+    /** Called after the dead man's switches, by account id and then by instrument. It must not be changed. */
+    void onMakerProtection(MakerProtection protection);
+
     /** Called in instrument id order for the limits on fills that are set. Id 0 is exchange-wide. */
     void onFillLimit(int instrumentId, int maxFills);
 

@@ -84,6 +84,7 @@ final class StateWalker
         visitFees(visitor);
         visitLists(visitor);
         visitCountdowns(visitor);
+        state.protections.visit(visitor);
         visitApiKeys(visitor);
         visitControl(visitor);
         visitOrderLimits(visitor);

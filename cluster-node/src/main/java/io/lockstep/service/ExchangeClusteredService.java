@@ -168,11 +168,7 @@ public final class ExchangeClusteredService implements DeferringService
             }
             revoker.onClose(session.id());
             verdicts.proofCounters.remove(session.id());
-            final Principal gone = sessions.close(session.id());
-            if (null != gone)
-            {
-                ingress.onDisconnect(gone, cluster.logPosition(), timestamp);
-            }
+            ingress.onDisconnect(session.id(), sessions.close(session.id()), cluster.logPosition(), timestamp);
             if (CloseReason.TIMEOUT == closeReason && egress.isSending())
             {
                 closeNotifier.onTimeout(cluster, session, timestamp, events.leadershipTermId());

@@ -365,6 +365,12 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
+    public void onMakerProtection(final MakerProtection protection)
+    {
+        assertTrue(protection.leftQuantity >= -1 && protection.leftQuantity <= protection.maxQuantity, "left to trade");
+    }
+
+    @Override
     public void onFillLimit(final int instrumentId, final int maxFills)
     {
         assertTrue(maxFills >= 0, "a limit on fills is set");

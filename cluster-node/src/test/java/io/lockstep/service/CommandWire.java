@@ -188,7 +188,7 @@ public final class CommandWire
             new OrderFieldsCommandDecoder().wrapAndApplyHeader(buffer, offset, header).sbeDecodedLength());
     }
 
-    private long changeTimeNs()
+    public long changeTimeNs()
     {
         return hasChangeTimes ? 1 : 0;
     }
@@ -416,7 +416,9 @@ public final class CommandWire
             levels.next().price(level.price).quantity(level.quantity);
             code(entry + ReplaceQuotesEncoder.LevelsEncoder.sideEncodingOffset(), code(level.side));
         }
-        return BODY + quotes.encodedLength();
+        final PlaceOrder quote = new PlaceOrder();
+        quote.options = command.options;
+        return withOptions(BODY + quotes.encodedLength(), null, quote);
     }
 
     public int massCancel(final MassCancel command)

@@ -54,6 +54,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -451,6 +452,14 @@ class DeduplicatorTest
         assertEquals("NEW #1", send(withFields(OrderField.STRATEGY_ID.bit(), chain.offset, 1, sell("x"))));
         assertEquals("MALFORMED_MESSAGE", send(withFields(0, Long.BYTES - 1, 0, sell("y"))));
         assertEquals("NEW #2", send(withFields(0, Long.BYTES, 0, sell("y"))));
+    }
+
+    @Test
+    void shouldRejectANewOrderWithAFieldThatTheExchangeSets()
+    {
+        Stream.of(OrderField.CHAIN_ORDER_ID, OrderField.CHAIN_FILLED_AMOUNT, OrderField.SESSION_ID).forEach((field) ->
+            assertEquals(
+                "MALFORMED_MESSAGE", send(withFields(field.bit(), OrderFieldsEncoder.ENCODED_LENGTH, 0, sell("x")))));
     }
 
     /** A gateway of release 0.6.0 states a chain's filled quantity in the tags, whatever the feature level. */

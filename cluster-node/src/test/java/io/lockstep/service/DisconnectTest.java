@@ -44,7 +44,7 @@ class DisconnectTest
         service.egress.forget();
 
         final long timeNs = service.core.nowNs() + 1;
-        service.ingress.onDisconnect(close(maker), service.logPosition + 64, timeNs);
+        service.ingress.onDisconnect(maker.id(), close(maker), service.logPosition + 64, timeNs);
 
         assertEquals(before + 2, service.channel.frames.size());
         for (int i = 0; i < 2; i++)

@@ -121,7 +121,7 @@ class QuoteIngressTest
         ask(1, 500, 501);
         assertEquals(2, service.core.openOrderCount());
         service.ingress.onDisconnect(
-            service.sessions.close(maker.clientSession().id()), service.logPosition + 64, NOW_NS);
+            maker.id(), service.sessions.close(maker.id()), service.logPosition + 64, NOW_NS);
         assertEquals(0, service.core.openOrderCount());
     }
 

@@ -193,10 +193,7 @@ class ReleasedDataTest
                     new SessionCloseEventDecoder().wrapAndApplyHeader(entry, 0, header);
                 service.verdicts.proofCounters.remove(closed.clusterSessionId());
                 final Principal gone = service.sessions.close(closed.clusterSessionId());
-                if (null != gone)
-                {
-                    service.ingress.onDisconnect(gone, logPosition, closed.timestamp());
-                }
+                service.ingress.onDisconnect(closed.clusterSessionId(), gone, logPosition, closed.timestamp());
                 break;
 
             case NewLeadershipTermEventDecoder.TEMPLATE_ID:

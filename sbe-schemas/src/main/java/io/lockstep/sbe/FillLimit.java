@@ -1,9 +1,6 @@
 package io.lockstep.sbe;
 
-import io.lockstep.sbe.common.CloseReason;
-import io.lockstep.sbe.event.OrderClosedDecoder;
-
-/** The special values of SetFillLimit's {@code maxFills}, and the close reason of an order that reached the limit. */
+/** The special values of SetFillLimit's {@code maxFills}. */
 public final class FillLimit
 {
     public static final int UNLIMITED = 0;
@@ -14,11 +11,5 @@ public final class FillLimit
 
     private FillLimit()
     {
-    }
-
-    /** Returns why an order closed. Unlike the field {@code closeReason}, this may be FILL_LIMIT. */
-    public static CloseReason exactReason(final OrderClosedDecoder event)
-    {
-        return CloseReason.FILL_LIMIT.value() == event.reserved() ? CloseReason.FILL_LIMIT : event.closeReason();
     }
 }

@@ -19,7 +19,7 @@ public final class ReplyOptions
      * is reported. Those have consecutive trade ids, so a gap in the ids tells how many are omitted.
      */
     public static final int OMIT_FILLS = 1;
-    /** A report has the close reason FILL_LIMIT, and not the IOC_REMAINDER that earlier clients know. */
+    /** A report has the exact close reason, and not the nearest that earlier clients know. */
     public static final int EXACT_REASONS = 2;
     /** Enough for nearly every order, whose sender thus need not wait for the events. */
     public static final int REPORTED_FILLS = 16;

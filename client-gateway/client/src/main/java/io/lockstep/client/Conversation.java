@@ -44,6 +44,7 @@ final class Conversation implements ClusterTransport.Receiver
     private final ExchangeClient.Context context;
     private final ExchangeListener listener;
     private final long resendIntervalNs;
+    private final boolean cancelsOnDisconnect;
     private final PendingCommands pending;
     private final AttributionEncoder attribution = new AttributionEncoder();
     private final RequestKeyEncoder requestKey = new RequestKeyEncoder();
@@ -69,6 +70,7 @@ final class Conversation implements ClusterTransport.Receiver
         this.listener = context.listener();
         this.resendIntervalNs = context.resendIntervalNs();
         this.nextCorrelationId = context.firstCorrelationId();
+        this.cancelsOnDisconnect = context.cancelOnDisconnect();
         this.pending = new PendingCommands(context.maxInFlight(), context.orderWindow());
     }
 
@@ -76,6 +78,11 @@ final class Conversation implements ClusterTransport.Receiver
     {
         this.transport = clusterTransport;
         this.router = replyRouter;
+    }
+
+    boolean cancelsOnDisconnect()
+    {
+        return cancelsOnDisconnect;
     }
 
     /** The buffer into which the next command is encoded. */

@@ -220,6 +220,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         private ExchangeListener listener;
         private long replyTimeoutNs = TimeUnit.SECONDS.toNanos(5);
         private long firstCorrelationId = 1;
+        private boolean cancelOnDisconnect;
         private long resendIntervalNs = TimeUnit.SECONDS.toNanos(1);
         private long connectTimeoutNs = TimeUnit.SECONDS.toNanos(10);
         private long sessionTimeoutNs = TimeUnit.SECONDS.toNanos(5);
@@ -317,6 +318,21 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         long resendIntervalNs()
         {
             return resendIntervalNs;
+        }
+
+        /**
+         * Has each order and quote cancelled when the session that placed it ends. Other orders of the account stay.
+         * Below feature level 8 such orders are rejected with UNKNOWN_MESSAGE. Default: false.
+         */
+        public Context cancelOnDisconnect(final boolean cancelOnDisconnect)
+        {
+            this.cancelOnDisconnect = cancelOnDisconnect;
+            return this;
+        }
+
+        boolean cancelOnDisconnect()
+        {
+            return cancelOnDisconnect;
         }
 
         /**

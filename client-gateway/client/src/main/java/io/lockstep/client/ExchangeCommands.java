@@ -10,6 +10,8 @@ import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CancelOrderListEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalEncoder;
 import io.lockstep.sbe.client.DepositEncoder;
+import io.lockstep.sbe.client.CancelConnectionOrdersEncoder;
+import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.HoldWithdrawalEncoder;
 import io.lockstep.sbe.client.MassCancelEncoder;
 import io.lockstep.sbe.client.MoveOrderEncoder;
@@ -58,6 +60,8 @@ public abstract class ExchangeCommands extends ControlCommands
     private final CompleteWithdrawalEncoder completeWithdrawal = new CompleteWithdrawalEncoder();
     private final AdjustBalanceEncoder adjustBalance = new AdjustBalanceEncoder();
     private final BalanceQueryEncoder balanceQuery = new BalanceQueryEncoder();
+    private final CancelConnectionOrdersEncoder cancelConnectionOrders = new CancelConnectionOrdersEncoder();
+    private final SetMakerProtectionEncoder setMakerProtection = new SetMakerProtectionEncoder();
     private final Conversation tracker;
     private final EpochNanoClock epochNanoClock;
     private final OrderEncoder orders;
@@ -410,6 +414,41 @@ public abstract class ExchangeCommands extends ControlCommands
             CancelAllAfterEncoder.TEMPLATE_ID,
             orders.cancelAllAfter(requestTimeNs(), accountId, instrumentId, countdownNs),
             Conversation.countdownsOf(accountId));
+    }
+
+    /**
+     * Cancels an account's orders that have this connection id among their {@link OrderRequest#field fields}. It is for
+     * a program that serves connections of its own. Needs feature level 8.
+     */
+    public final long cancelConnectionOrders(final long accountId, final long connectionId)
+    {
+        Arguments.id("accountId", accountId);
+        tracker.begin(cancelConnectionOrders)
+            .accountId(accountId)
+            .connectionId(connectionId)
+            .requestTimeNs(requestTimeNs());
+        return tracker.sendExclusive(cancelConnectionOrders, accountId);
+    }
+
+    /**
+     * Sets or resets maker protection. If the account's quotes and post-only orders in the instrument trade more than
+     * the quantity within the interval, they are cancelled, and new ones are rejected until the next call. Needs
+     * feature level 8.
+     *
+     * @param maxQuantity a mantissa; 0 removes the protection.
+     */
+    public final long setMakerProtection(
+        final long accountId, final int instrumentId, final long maxQuantity, final long intervalNs)
+    {
+        Arguments.id("accountId", accountId);
+        Arguments.id("instrumentId", instrumentId);
+        tracker.begin(setMakerProtection)
+            .accountId(accountId)
+            .maxQuantity(maxQuantity)
+            .intervalNs(intervalNs)
+            .requestTimeNs(requestTimeNs())
+            .instrumentId(instrumentId);
+        return tracker.sendExclusive(setMakerProtection, accountId);
     }
 
     /**

@@ -333,8 +333,9 @@ final class OrderEncoder
         Arguments.id("accountId", request.accountId);
         Arguments.id("instrumentId", request.instrumentId);
 
+        final int optionsLength = options.ofQuotes();
         final ReplaceQuotesEncoder.LevelsEncoder levels =
-            replaceQuotes.wrapAndApplyHeader(target.buffer(), target.offset(), header)
+            replaceQuotes.wrapAndApplyHeader(target.buffer(), target.offset() + optionsLength, header)
                 .correlationId(target.correlationId())
                 .accountId(request.accountId)
                 .requestTimeNs(requestTimeNs)
@@ -344,7 +345,7 @@ final class OrderEncoder
         {
             levels.next().price(request.prices[i]).quantity(request.quantities[i]).side(request.sides[i]);
         }
-        return MessageHeaderEncoder.ENCODED_LENGTH + replaceQuotes.encodedLength();
+        return optionsLength + MessageHeaderEncoder.ENCODED_LENGTH + replaceQuotes.encodedLength();
     }
 
     int massCancel(final long requestTimeNs, final long accountId, final int instrumentId, final Side side)

@@ -5,6 +5,7 @@ import io.lockstep.sbe.client.OrderFieldsCommandEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.PegPriceType;
+import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 
@@ -16,10 +17,12 @@ final class OrderEnvelopeEncoder
 {
     private static final int MAX_PEG_OFFSET = 100;
     private static final OrderRequest NONE = new OrderRequest();
+    private static final OrderRequest QUOTE = new OrderRequest();
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderOptionsEncoder envelope = new OrderOptionsEncoder();
     private final OrderFieldsCommandEncoder fieldsEnvelope = new OrderFieldsCommandEncoder();
+    private final OrderFieldValues fields = new OrderFieldValues();
     private final Conversation target;
 
     OrderEnvelopeEncoder(final Conversation target)
@@ -31,6 +34,11 @@ final class OrderEnvelopeEncoder
     int ofOrder(final OrderRequest order, final CharSequence cancelId)
     {
         return encode(order, NONE, NONE, cancelId);
+    }
+
+    int ofQuotes()
+    {
+        return encode(QUOTE, NONE, NONE, null);
     }
 
     int ofCancel(final CharSequence cancelId)
@@ -47,7 +55,8 @@ final class OrderEnvelopeEncoder
         final OrderRequest first, final OrderRequest second, final OrderRequest third, final CharSequence cancelId)
     {
         final boolean hasCancelId = null != cancelId && 0 != cancelId.length();
-        if (!hasCancelId && first.fields.isEmpty() && second.fields.isEmpty() && third.fields.isEmpty())
+        final boolean isBound = target.cancelsOnDisconnect() && NONE != first;
+        if (!isBound && !hasCancelId && first.fields.isEmpty() && second.fields.isEmpty() && third.fields.isEmpty())
         {
             return 0;
         }
@@ -55,7 +64,7 @@ final class OrderEnvelopeEncoder
         {
             Arguments.requestId("cancelClientOrderId", cancelId);
         }
-        if (!check(first).fitsShortForm() | !check(second).fitsShortForm() | !check(third).fitsShortForm())
+        if (!check(first).fitsShortForm() | !check(second).fitsShortForm() | !check(third).fitsShortForm() | isBound)
         {
             final int count = NONE != third ? 3 : NONE != second ? 2 : 1;
             final OrderFieldsCommandEncoder.OrdersEncoder orders = fieldsEnvelope
@@ -65,7 +74,9 @@ final class OrderEnvelopeEncoder
                 .ordersCount(count);
             for (int i = 0; i < count; i++)
             {
-                OrderFieldsCodec.put(orders.next().fields(), (0 == i ? first : 1 == i ? second : third).fields);
+                fields.clear().set(OrderField.CONNECTION_ID, isBound ? 0 : OrderField.CONNECTION_ID.absentValue)
+                    .addAll((0 == i ? first : 1 == i ? second : third).fields);
+                OrderFieldsCodec.put(orders.next().fields(), fields);
             }
             return MessageHeaderEncoder.ENCODED_LENGTH + fieldsEnvelope.encodedLength();
         }

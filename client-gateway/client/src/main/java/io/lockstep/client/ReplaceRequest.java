@@ -4,6 +4,7 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
 
 /**
  * The order to cancel and its replacement, for {@link ExchangeClient#replaceOrder(ReplaceRequest)}. A request is
@@ -149,6 +150,17 @@ public final class ReplaceRequest
     public ReplaceRequest cancelClientOrderId(final CharSequence cancelClientOrderId)
     {
         this.cancelClientOrderId = cancelClientOrderId;
+        return this;
+    }
+
+    /**
+     * Makes the quantity the total of the old order's chain, from which the exchange subtracts all fills. The new order
+     * keeps the display quantity and the tags, and with GTD the expiry. Call it after {@link #order}. Needs feature
+     * level 8.
+     */
+    public ReplaceRequest continuesChain(final boolean continuesChain)
+    {
+        options.fields.set(OrderField.CHAIN_ORDER_ID, continuesChain ? 0 : OrderField.CHAIN_ORDER_ID.absentValue);
         return this;
     }
 }

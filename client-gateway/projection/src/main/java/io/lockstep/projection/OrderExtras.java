@@ -46,7 +46,7 @@ public record OrderExtras(
         return null != whole ? whole : new OrderFieldValues().unpack(strategyId, packed);
     }
 
-    /** The fields as the APIs show them. Programs recognise an order of a chain by its tags, at every level. */
+    /** The fields as the APIs show them. An order of a chain without a chain order id has the reserved tags. */
     public OrderFieldValues shownFields()
     {
         final OrderFieldValues fields = fields();

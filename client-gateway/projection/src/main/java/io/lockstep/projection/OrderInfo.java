@@ -7,6 +7,8 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 /**
  * The state of an order, from a cluster reply or the event stream. Prices and quantities are mantissas at the
@@ -143,4 +145,12 @@ public interface OrderInfo
     long workingTimeNs();
 
     long updateTimeNs();
+
+    /** The id of the first order in this order's chain of replacements, which may be its own. */
+    default long chainOrderId()
+    {
+        final OrderFieldValues fields = extras().whole();
+        return null != fields && fields.has(OrderField.CHAIN_ORDER_ID) ?
+            fields.get(OrderField.CHAIN_ORDER_ID) : orderId();
+    }
 }

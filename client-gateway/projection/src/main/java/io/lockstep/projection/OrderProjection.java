@@ -357,7 +357,9 @@ public final class OrderProjection implements EventListener
 
     private void end(final OrderView order, final long displayedBefore, final EventHeaderDecoder header)
     {
-        if (OrderStatus.CANCELED == order.status() && cancelEventSeq == commandOf(header))
+        // A replacement's trades may pull another account's quotes, which must not get its id.
+        if (OrderStatus.CANCELED == order.status() && cancelEventSeq == commandOf(header) &&
+            CloseReason.MAKER_PROTECTION != order.closeReason())
         {
             order.cancelClientOrderId(cancelId);
         }

@@ -1,6 +1,6 @@
 package io.lockstep.projection;
 
-import io.lockstep.sbe.FillLimit;
+import io.lockstep.sbe.CloseReasons;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -339,7 +339,7 @@ public final class OrderView implements OrderInfo
     {
         cumQuantity = closed.cumQuantity();
         cumQuoteAmount = closed.cumQuoteAmount();
-        close(closed.orderStatus(), FillLimit.exactReason(closed));
+        close(closed.orderStatus(), CloseReasons.exact(closed));
     }
 
     void close(final OrderStatus finalStatus, final CloseReason reason)

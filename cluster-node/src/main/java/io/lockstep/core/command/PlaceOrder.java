@@ -60,4 +60,10 @@ public final class PlaceOrder
     {
         return null == options ? 0 : (int)options.get(OrderField.PEG_OFFSET);
     }
+
+    /** Whether this replacement continues the chain of the old order. */
+    public boolean continuesChain()
+    {
+        return null != options && options.has(OrderField.CHAIN_ORDER_ID);
+    }
 }

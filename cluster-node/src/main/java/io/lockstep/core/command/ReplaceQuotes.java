@@ -2,6 +2,7 @@ package io.lockstep.core.command;
 
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Side;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.Arrays;
 
@@ -11,6 +12,8 @@ public final class ReplaceQuotes
     public final Level[] levels = new Level[ExchangeLimits.MAX_QUOTE_LEVELS];
     public long accountId;
     public int instrumentId;
+    /** The connection id of the new quotes, or null. */
+    public OrderFieldValues options;
     /** Time of the request by the client's clock. */
     public long requestTimeNs;
     /** As sent, so it may exceed the length of {@link #levels}. */

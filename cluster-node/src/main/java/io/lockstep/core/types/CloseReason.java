@@ -27,9 +27,12 @@ public enum CloseReason
     /** The size of a pending order or a pegged stop was outside the instrument's limits when it became known. */
     NOTIONAL(18),
     /** The order made as many fills as its instrument allows, and could have made another. */
-    FILL_LIMIT(19);
+    FILL_LIMIT(19),
+    /** A replacement asked for no more than its chain had filled. */
+    REDUCED_TO_FILLED(20),
+    MAKER_PROTECTION(21);
 
-    private static final CloseReason[] BY_CODE = new CloseReason[20];
+    private static final CloseReason[] BY_CODE = new CloseReason[22];
 
     static
     {
@@ -54,7 +57,13 @@ public enum CloseReason
     /** Returns the nearest reason that the programs of release 0.6.0 know. */
     public CloseReason released()
     {
-        return FILL_LIMIT == this ? IOC_REMAINDER : this;
+        return MAKER_PROTECTION == this ? MASS_CANCEL : reported();
+    }
+
+    /** Returns the reason for a report. Only an account that has asked for maker protection meets that reason. */
+    public CloseReason reported()
+    {
+        return FILL_LIMIT == this ? IOC_REMAINDER : REDUCED_TO_FILLED == this ? USER_REQUEST : this;
     }
 
     /** Whether the order's owner closed it, by a cancel, a mass cancel or a replace. */

@@ -34,6 +34,10 @@ public final class ExchangeLimits
     public static final int MAX_COUNTDOWNS = 1_000_000;
     /** Longest countdown of a dead man's switch: one day. */
     public static final long MAX_COUNTDOWN_NS = 24L * 60 * 60 * 1_000_000_000L;
+    /** Maximum number of maker protections over all accounts and instruments. */
+    public static final int MAX_MAKER_PROTECTIONS = 1_000_000;
+    /** Longest interval of a maker protection: one day. */
+    public static final long MAX_PROTECTION_INTERVAL_NS = 24L * 60 * 60 * 1_000_000_000L;
     /** Smallest distance of a trailing stop, in basis points. */
     public static final int MIN_TRAILING_BPS = 10;
     /** Largest distance of a trailing stop, in basis points. */

@@ -64,7 +64,8 @@ public enum RejectCode
     TOO_MANY_QUOTE_LEVELS(104),
     DUPLICATE_QUOTE_LEVEL(105),
     CROSSED_QUOTES(106),
-    FILLED_QUANTITY_CHANGED(107);
+    FILLED_QUANTITY_CHANGED(107),
+    MAKER_PROTECTION_TRIPPED(108);
 
     private static final RejectCode[] BY_CODE = new RejectCode[128];
 

@@ -100,6 +100,8 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     private boolean isSending;
     private boolean isEncoding;
     private boolean isKeptBack;
+    /** Whether the next accepted order replaces the one that has just closed. */
+    private boolean isReplacing;
     private boolean isKeptBackTakerFill;
 
     public ExecutionReportPublisher(
@@ -236,13 +238,15 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     {
         // Only the first accepted order is the one that the command placed. Later ones are pending orders that its
         // trades have activated.
-        if (NO_ORDER == commandOrderId && isNewOrder(command.templateId))
+        final boolean isReplacement = isReplacing;
+        isReplacing = false;
+        if (isReplacement || (NO_ORDER == commandOrderId && isNewOrder(command.templateId)))
         {
             commandOrderId = order.orderId();
         }
         if (isEncoding)
         {
-            encode(order, accountSeq, ExecType.NEW, order.status());
+            encode(order, accountSeq, isReplacement ? ExecType.REPLACED : ExecType.NEW, order.status());
             report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
             route(order);
         }
@@ -258,7 +262,8 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         final long releasedAmount,
         final BalanceLeg after)
     {
-        if (CancelOrderListDecoder.TEMPLATE_ID == command.templateId ||
+        isReplacing = CloseReason.REPLACED == reason;
+        if (CancelOrderListDecoder.TEMPLATE_ID == command.templateId || CloseReason.REDUCED_TO_FILLED == reason ||
             (CancelOrderDecoder.TEMPLATE_ID == command.templateId && NO_ORDER == commandOrderId))
         {
             commandOrderId = order.orderId();
@@ -268,7 +273,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
             final ExecType execType = OrderStatus.CANCELED == status ? ExecType.CANCELED : ExecType.EXPIRED;
             encode(order, accountSeq, execType, status);
             report.leavesQuantity(0)
-                .closeReason(io.lockstep.sbe.common.CloseReason.get((short)reason.released().code()));
+                .closeReason(io.lockstep.sbe.common.CloseReason.get((short)reason.reported().code()));
             route(order);
             if (isKeptBack && keptBackOrderId == order.orderId())
             {

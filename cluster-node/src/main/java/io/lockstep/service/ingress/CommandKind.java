@@ -56,6 +56,10 @@ import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetFillLimitDecoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
+import io.lockstep.sbe.client.CancelConnectionOrdersDecoder;
+import io.lockstep.sbe.client.CancelConnectionOrdersEncoder;
+import io.lockstep.sbe.client.SetMakerProtectionDecoder;
+import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsDecoder;
@@ -183,6 +187,18 @@ public enum CommandKind
         .account(CancelAllAfterDecoder.accountIdEncodingOffset())
         .deduplicated(CHANGE, CancelAllAfterDecoder.requestTimeNsEncodingOffset(), ABSENT)
         .handler((in) -> in.answer(in.orders.cancelAllAfter()))),
+    CANCEL_CONNECTION_ORDERS(command(CancelConnectionOrdersDecoder::new, TRADER, GATEWAY).level(8)
+        .account(CancelConnectionOrdersDecoder.accountIdEncodingOffset())
+        .deduplicated(CHANGE, CancelConnectionOrdersDecoder.requestTimeNsEncodingOffset(), ABSENT)
+        .answered((core, message) -> core.cancelConnectionOrders(message.accountId(), message.connectionId()))
+        .sample((script) -> script.begin(new CancelConnectionOrdersEncoder()).accountId(CommandScript.MAKER))),
+    SET_MAKER_PROTECTION(command(SetMakerProtectionDecoder::new, TRADER, GATEWAY).level(8)
+        .account(SetMakerProtectionDecoder.accountIdEncodingOffset())
+        .deduplicated(CHANGE, SetMakerProtectionDecoder.requestTimeNsEncodingOffset(), ABSENT)
+        .answered((core, message) -> core.setMakerProtection(
+            message.accountId(), message.instrumentId(), message.maxQuantity(), message.intervalNs()))
+        .sample((script) ->
+            script.begin(new SetMakerProtectionEncoder()).accountId(CommandScript.MAKER).instrumentId(INSTRUMENT))),
     ORDER_QUERY(command(OrderQueryDecoder::new, TRADER, GATEWAY)
         .account(OrderQueryDecoder.accountIdEncodingOffset())
         .deduplicated(NONE)

@@ -54,7 +54,7 @@ public final class IngressAdapter
         this.events = events;
         this.reports = reports;
         this.replies = replies;
-        final QuoteIngress quotes = new QuoteIngress(core, events, replies);
+        final QuoteIngress quotes = new QuoteIngress(core, events, replies, messages.options());
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options(), quotes);
         this.prefetcher = new BatchPrefetcher(core, verdicts);
         this.proofs = new ProofVerifier(verdicts.proofCounters);
@@ -196,6 +196,7 @@ public final class IngressAdapter
         if (RejectCode.NONE == code && decoder.kind().hasOrderFields())
         {
             code = messages.options().wrap(decoder, buffer, core.featureLevel());
+            core.sessionId(command.session.id());
             command.templateId = decoder.templateId();
         }
         if (RejectCode.NONE != code)
@@ -283,14 +284,26 @@ public final class IngressAdapter
         replies.flush();
     }
 
-    /** Cancels the open orders of a trader whose last session has closed. */
-    public void onDisconnect(final Principal trader, final long logPosition, final long timestampNs)
+    /**
+     * Cancels the orders that end with a session. Without any, the core's time stays, as it does in released logs.
+     *
+     * @param trader if all its orders end, and otherwise null.
+     */
+    public void onDisconnect(
+        final long sessionId, final Principal trader, final long logPosition, final long timestampNs)
     {
-        beginWithoutMessage(logPosition);
-        advanceTime(timestampNs);
-        trader.forEachAccount(core::cancelOnDisconnect);
-        endCommand();
-        replies.flush();
+        if (core.closeSession(sessionId) || null != trader)
+        {
+            beginWithoutMessage(logPosition);
+            advanceTime(timestampNs);
+            core.cancelSessionOrders();
+            if (null != trader)
+            {
+                trader.forEachAccount(core::cancelOnDisconnect);
+            }
+            endCommand();
+            replies.flush();
+        }
     }
 
     private void beginWithoutMessage(final long logPosition)

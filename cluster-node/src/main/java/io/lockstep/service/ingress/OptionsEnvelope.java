@@ -17,6 +17,8 @@ import org.agrona.DirectBuffer;
 /** Decodes the current command's envelope OrderOptions or OrderFieldsCommand. The object is reused. */
 final class OptionsEnvelope
 {
+    private static final long SET_BY_EXCHANGE = OrderField.CHAIN_FILLED_AMOUNT.bit() | OrderField.SESSION_ID.bit();
+
     private final OrderOptionsDecoder envelope = new OrderOptionsDecoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
     private final OrderFieldValues[] orders = {new OrderFieldValues(), new OrderFieldValues(), new OrderFieldValues()};
@@ -42,7 +44,20 @@ final class OptionsEnvelope
         {
             orders[i].addImpliedChain().dropChainTags();
         }
-        return RejectCode.NONE != code || decoder.kind().takesOptions() ? code : RejectCode.MALFORMED_MESSAGE;
+        return RejectCode.NONE != code || suits(decoder.kind()) ? code : RejectCode.MALFORMED_MESSAGE;
+    }
+
+    private boolean suits(final CommandKind inner)
+    {
+        final long presence = orders[0].presence() | orders[1].presence() | orders[2].presence();
+        if (CommandKind.REPLACE_QUOTES == inner)
+        {
+            return OrderField.CONNECTION_ID.bit() == orders[0].presence();
+        }
+        final boolean continuesChain =
+            CommandKind.REPLACE_ORDER == inner && 0 == orders[0].get(OrderField.CHAIN_ORDER_ID);
+        return inner.takesOptions() &&
+            0 == (presence & (SET_BY_EXCHANGE | (continuesChain ? 0 : OrderField.CHAIN_ORDER_ID.bit())));
     }
 
     private RejectCode wrapFields(final CommandDecoder decoder, final DirectBuffer buffer, final int featureLevel)

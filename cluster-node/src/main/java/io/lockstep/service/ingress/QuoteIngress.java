@@ -19,9 +19,15 @@ final class QuoteIngress
     private final ExchangeStateMachine core;
     private final EventPublisher events;
     private final ResultPublisher replies;
+    private final OptionsEnvelope options;
 
-    QuoteIngress(final ExchangeStateMachine core, final EventPublisher events, final ResultPublisher replies)
+    QuoteIngress(
+        final ExchangeStateMachine core,
+        final EventPublisher events,
+        final ResultPublisher replies,
+        final OptionsEnvelope options)
     {
+        this.options = options;
         this.core = core;
         this.events = events;
         this.replies = replies;
@@ -55,6 +61,7 @@ final class QuoteIngress
         quotes.accountId = message.accountId();
         quotes.instrumentId = message.instrumentId();
         quotes.requestTimeNs = message.requestTimeNs();
+        quotes.options = options.ofOrder(0);
 
         final ReplaceQuotesDecoder.LevelsDecoder levels = message.levels();
         quotes.levelCount = levels.count();

@@ -28,6 +28,6 @@ public final class CommandContext
     /** Returns the close reason for a reply. A sender may not know the later reasons, unless it has asked for them. */
     public CloseReason shown(final CloseReason reason)
     {
-        return 0 == (replyOptions & ReplyOptions.EXACT_REASONS) ? reason.released() : reason;
+        return 0 == (replyOptions & ReplyOptions.EXACT_REASONS) ? reason.reported() : reason;
     }
 }

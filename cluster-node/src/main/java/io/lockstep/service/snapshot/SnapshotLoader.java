@@ -45,6 +45,7 @@ import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
+import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
@@ -106,6 +107,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final FillLimitRecordDecoder fillLimitRecord = new FillLimitRecordDecoder();
     /** The restorer reads them when the order's own record comes. */
     private final OrderFieldValues options = new OrderFieldValues();
+    private final MakerProtectionRecordDecoder protectionRecord = new MakerProtectionRecordDecoder();
     private final ApiKeyRecordDecoder apiKeyRecord = new ApiKeyRecordDecoder();
     private final ApiKeyState apiKey = new ApiKeyState();
     private final VerdictRecordDecoder verdictRecord = new VerdictRecordDecoder();
@@ -181,6 +183,7 @@ public final class SnapshotLoader implements FragmentHandler
             case ApprovalRecordDecoder.TEMPLATE_ID -> onApproval(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case FillLimitRecordDecoder.TEMPLATE_ID -> onFillLimit(buffer, body);
+            case MakerProtectionRecordDecoder.TEMPLATE_ID -> onMakerProtection(buffer, body);
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(buffer, body);
             case OrderExtrasRecordDecoder.TEMPLATE_ID -> onOrderExtras(buffer, body);
             case OrderFieldsRecordDecoder.TEMPLATE_ID -> Invariants.require(
@@ -476,6 +479,14 @@ public final class SnapshotLoader implements FragmentHandler
         approval.keyPersonId = record.keyPersonId();
         ApprovalCodec.get(record.approval(), approval);
         restore.approval(approval);
+    }
+
+    private void onMakerProtection(final DirectBuffer buffer, final int body)
+    {
+        protectionRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.makerProtection(
+            protectionRecord.accountId(), protectionRecord.instrumentId(), protectionRecord.maxQuantity(),
+            protectionRecord.intervalNs(), protectionRecord.intervalEndNs(), protectionRecord.leftQuantity());
     }
 
     private void onFillLimit(final DirectBuffer buffer, final int body)

@@ -3,6 +3,7 @@ package io.lockstep.service.snapshot;
 import io.aeron.logbuffer.BufferClaim;
 import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.MakerProtection;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
@@ -47,6 +48,7 @@ import io.lockstep.sbe.snapshot.FeeRecordEncoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordEncoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
+import io.lockstep.sbe.snapshot.MakerProtectionRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordEncoder;
@@ -100,6 +102,7 @@ public final class SnapshotTaker implements StateVisitor
     private final OrderFieldsRecordEncoder orderFieldsRecord = new OrderFieldsRecordEncoder();
     private final OrderLimitsRecordEncoder orderLimitsRecord = new OrderLimitsRecordEncoder();
     private final FillLimitRecordEncoder fillLimitRecord = new FillLimitRecordEncoder();
+    private final MakerProtectionRecordEncoder protectionRecord = new MakerProtectionRecordEncoder();
     private final ApiKeyRecordEncoder apiKeyRecord = new ApiKeyRecordEncoder();
     private final VarDataEncodingEncoder sealedHeader = new VarDataEncodingEncoder();
     private final VerdictRecordEncoder verdictRecord = new VerdictRecordEncoder();
@@ -512,6 +515,20 @@ public final class SnapshotTaker implements StateVisitor
             .personId(approval.personId)
             .keyPersonId(approval.keyPersonId);
         ApprovalCodec.put(record.approval(), approval);
+        claim.commit();
+    }
+
+    @Override
+    public void onMakerProtection(final MakerProtection protection)
+    {
+        claim(MakerProtectionRecordEncoder.BLOCK_LENGTH);
+        protectionRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .accountId(protection.accountId)
+            .maxQuantity(protection.maxQuantity)
+            .intervalNs(protection.intervalNs)
+            .intervalEndNs(protection.intervalEndNs)
+            .leftQuantity(protection.leftQuantity)
+            .instrumentId(protection.instrumentId);
         claim.commit();
     }
 

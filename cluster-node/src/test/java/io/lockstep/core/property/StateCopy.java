@@ -3,6 +3,7 @@ package io.lockstep.core.property;
 import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.MakerProtection;
 import io.lockstep.core.StateRestorer;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
@@ -194,6 +195,13 @@ public final class StateCopy implements StateVisitor
     public void onApproval(final Approval approval)
     {
         restore.approval(approval);
+    }
+
+    @Override
+    public void onMakerProtection(final MakerProtection protection)
+    {
+        restore.makerProtection(protection.accountId, protection.instrumentId, protection.maxQuantity,
+            protection.intervalNs, protection.intervalEndNs, protection.leftQuantity);
     }
 
     @Override

@@ -143,7 +143,7 @@ final class Combinations
     /** What may take another order's place. */
     static boolean isReplacementValid(final PlaceOrder order, final Side side)
     {
-        return isValid(order, side, false) && TimeInForce.GTD != order.timeInForce && !has(order.displayQuantity) &&
-            !order.isPegged();
+        return isValid(order, side, false) && !order.isPegged() &&
+            (order.continuesChain() || (TimeInForce.GTD != order.timeInForce && !has(order.displayQuantity)));
     }
 }

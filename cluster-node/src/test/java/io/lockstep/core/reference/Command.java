@@ -24,11 +24,13 @@ import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
+import io.lockstep.sbe.client.CancelConnectionOrdersEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.HaltTradingEncoder;
 import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
+import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
@@ -36,6 +38,7 @@ import io.lockstep.service.CommandWire;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -189,6 +192,28 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
             .core((core, c) -> core.setFillLimit(c.instrumentId, c.maxFills))
             .model((model, c) -> model.administer(Subject.instrument(c.instrumentId),
                 () -> model.counts.setFillLimit(c.instrumentId, c.maxFills)))),
+        MAKER_PROTECTION(form(NewProtection.class)
+            .parse("protect", (words) -> new NewProtection(Long.parseLong(words[1]), parseInt(words[2]),
+                Long.parseLong(words[3]), TimeUnit.SECONDS.toNanos(Long.parseLong(words[4]))))
+            .encode((wire, c) -> wire.end(wire.begin(new SetMakerProtectionEncoder()).accountId(c.accountId)
+                .instrumentId(c.instrumentId).maxQuantity(c.maxQuantity).intervalNs(c.intervalNs)
+                .requestTimeNs(wire.changeTimeNs())))
+            .core((core, c) -> core.setMakerProtection(c.accountId, c.instrumentId, c.maxQuantity, c.intervalNs))
+            .model(ReferenceExchange::setMakerProtection)),
+        CANCEL_CONNECTION(form(Connection.class)
+            .parse("disconnect", (words) -> new Connection(Long.parseLong(words[1]), Long.parseLong(words[2])))
+            .encode((wire, c) -> wire.end(wire.begin(new CancelConnectionOrdersEncoder()).accountId(c.accountId)
+                .connectionId(c.connectionId).requestTimeNs(wire.changeTimeNs())))
+            .core((core, c) -> core.cancelConnectionOrders(c.accountId, c.connectionId))
+            .model(ReferenceExchange::cancelConnectionOrders)),
+        CLOSE_SESSION(form(Long.class)
+            .print((sessionId) -> "close-session " + sessionId)
+            .core((core, sessionId) ->
+            {
+                core.closeSession(sessionId);
+                return core.cancelSessionOrders();
+            })
+            .model(ReferenceExchange::closeSession)),
         RESTART(pause("restart")),
         CLOSE(form(NewClosure.class)
             .core((core, c) -> core.closeExchange(c.reason, c.idFloor))
@@ -240,6 +265,14 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
     }
 
     record ListenKeyChange(ListenKeyAction action, ModelKey key)
+    {
+    }
+
+    public record NewProtection(long accountId, int instrumentId, long maxQuantity, long intervalNs)
+    {
+    }
+
+    public record Connection(long accountId, long connectionId)
     {
     }
 
@@ -308,12 +341,14 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
     public String sendTo(final CoreTarget core)
     {
         core.sender(sender);
+        core.machine.sessionId(sender.sessionId());
         return kind.form.sendTo(core, content);
     }
 
     Answer sendTo(final ReferenceExchange model)
     {
         model.closure.sender = sender;
+        model.orders.sessionId = sender.sessionId();
         return kind.form.sendTo(model, content);
     }
 

@@ -30,6 +30,10 @@ final class ControlGenerator
         {
             return workload.command(Command.Kind.RESTART, "");
         }
+        if (exchange.limits.featureLevel >= 8 && chance.oneIn(100))
+        {
+            return workload.command(Command.Kind.CLOSE_SESSION, sender.sessionId());
+        }
         if (chance.oneIn(isClosed ? 12 : 50))
         {
             return closure();

@@ -31,12 +31,10 @@ final class CoverageGoals
         RejectCode.FILLED_QUANTITY_CHANGED);
 
     /**
-     * Reasons that no OrderClosed has: NONE is of a fill, REPLACED is reported by OrderReplaced, DISCONNECT
-     * comes of a session's end, which is no command: io.lockstep.service.DisconnectTest. NOTIONAL is of a MARKET order
-     * that waited for another: io.lockstep.core.scenario.WorkingOrderScenarioTest.
+     * Reasons that no OrderClosed has: NONE is of a fill. NOTIONAL is of a MARKET order that waited for another:
+     * io.lockstep.core.scenario.WorkingOrderScenarioTest.
      */
-    static final Set<CloseReason> NOT_OF_ORDER_CLOSED =
-        EnumSet.of(CloseReason.NONE, CloseReason.REPLACED, CloseReason.DISCONNECT, CloseReason.NOTIONAL);
+    static final Set<CloseReason> NOT_OF_ORDER_CLOSED = EnumSet.of(CloseReason.NONE, CloseReason.NOTIONAL);
 
     /** Each command and the codes that docs/api/rejects.md has for it. */
     private static final String REFUSALS = """
@@ -87,6 +85,10 @@ final class CoverageGoals
         FEES INVALID_REFERENCE_DATA INVALID_COMBINATION UNKNOWN_INSTRUMENT
         ORDER_LIMITS INVALID_REFERENCE_DATA UNKNOWN_INSTRUMENT
         FILL_LIMIT INVALID_REFERENCE_DATA UNKNOWN_INSTRUMENT
+        MAKER_PROTECTION UNKNOWN_ACCOUNT UNKNOWN_INSTRUMENT INVALID_QUANTITY INVALID_EXPIRY
+        PLACE MAKER_PROTECTION_TRIPPED
+        QUOTES MAKER_PROTECTION_TRIPPED
+        CANCEL_CONNECTION UNKNOWN_ACCOUNT
         ORDER_RATES INVALID_REFERENCE_DATA UNKNOWN_ACCOUNT
         ASSET INVALID_REFERENCE_DATA ALREADY_EXISTS
         INSTRUMENT INVALID_REFERENCE_DATA UNKNOWN_ASSET ALREADY_EXISTS
@@ -240,6 +242,10 @@ final class CoverageGoals
                 case USER_REQUEST:
                 case MASS_CANCEL:
                 case COUNTDOWN:
+                case REPLACED:
+                case DISCONNECT:
+                case REDUCED_TO_FILLED:
+                case MAKER_PROTECTION:
                 case INSTRUMENT_STATUS:
                     goals.add("ORDER_CLOSED CANCELED " + reason);
                     break;

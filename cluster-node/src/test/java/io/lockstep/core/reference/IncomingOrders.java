@@ -121,6 +121,12 @@ final class IncomingOrders
 
     private void trade(final ModelOrder order)
     {
+        match(order);
+        settlement.pullTrippedQuotes();
+    }
+
+    private void match(final ModelOrder order)
+    {
         final ModelInstrument instrument = order.instrument;
         final long limitTicks = order.hasPrice() ? order.priceTicks : instrument.edgeTicks(order.side);
         final int maxFills = catalog.fillLimits.getOrDefault(

@@ -15,10 +15,12 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -75,6 +77,7 @@ final class ModelOrderHandler
             order(command, account, catalog.instrument(command.instrumentId), command.side, fields, nowNs);
         check(command, order);
         counts.check(List.of(order));
+        orders.protections.check(order);
         accept(order);
         return Answer.done();
     }
@@ -124,6 +127,13 @@ final class ModelOrderHandler
         }
         checkMayOrder(account, replacement.requestTimeNs, nowNs, 1);
         final ModelOrder replaced = openOrder(target);
+        if (replacement.continuesChain() && replacement.quantity > 0 &&
+            replacement.quantity <= replaced.chainFilledQuantity())
+        {
+            settlement.requestCancel(replaced, replacement.clientOrderId);
+            settlement.close(replaced, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
+            return Answer.done();
+        }
         Refused.when(
             OrderType.LIMIT != replacement.orderType && OrderType.LIMIT_MAKER != replacement.orderType,
             RejectCode.INVALID_COMBINATION);
@@ -132,19 +142,50 @@ final class ModelOrderHandler
             limits.featureLevel >= 7 && ModelOrder.isOfChain(replacement.options) &&
             replacement.options.get(OrderField.CHAIN_FILLED_QUANTITY) != replaced.chainFilledQuantity(),
             RejectCode.FILLED_QUANTITY_CHANGED);
-        final ModelOrder order =
-            order(replacement, account, replaced.instrument, replaced.side, fields, nowNs);
+        final PlaceOrder placed = replacement.continuesChain() ? restOfChain(replacement, replaced) : replacement;
+        final ModelOrder order = order(placed, account, replaced.instrument, replaced.side, fields, nowNs);
         Refused.when(
             !Combinations.takes(order.instrument.status, order.type, order.timeInForce),
             RejectCode.INSTRUMENT_NOT_TRADING);
         Refused.when(
-            !Combinations.isReplacementValid(replacement, replaced.side), RejectCode.INVALID_COMBINATION);
-        checkNumbers(replacement, order, replaced, nowNs);
+            !Combinations.isReplacementValid(placed, replaced.side), RejectCode.INVALID_COMBINATION);
+        checkNumbers(placed, order, replaced, nowNs);
+        orders.protections.check(order);
         settlement.requestCancel(replaced, target.cancelId);
         rates.add(target.accountId, nowNs);
         settlement.replace(order, replaced);
         incoming.arrive(order);
         return Answer.done();
+    }
+
+    private static PlaceOrder restOfChain(final PlaceOrder total, final ModelOrder old)
+    {
+        Refused.when(total.quantity <= 0, RejectCode.INVALID_QUANTITY);
+        final PlaceOrder rest = Mutations.copy(total);
+        rest.quantity -= old.chainFilledQuantity();
+        rest.quoteQuantity = NULL_VALUE;
+        rest.stopPrice = NULL_VALUE;
+        rest.expireTimeNs = TimeInForce.GTD == total.timeInForce ? old.expireTimeNs : NULL_VALUE;
+        final boolean rests = List.of(TimeInForce.GTC, TimeInForce.GTD).contains(total.timeInForce);
+        rest.displayQuantity =
+            old.isIceberg() && rests ? old.displayLots * old.instrument.definition.lotSize() : NULL_VALUE;
+        rest.options = new OrderFieldValues().set(total.options);
+        if (!total.options.has(OrderField.CONNECTION_ID))
+        {
+            rest.options.set(OrderField.SESSION_ID, old.options.get(OrderField.SESSION_ID));
+        }
+        Stream.of(OrderField.STRATEGY_ID, OrderField.STRATEGY_TYPE, OrderField.CONNECTION_ID)
+            .filter(field -> !total.options.has(field))
+            .forEach(field -> rest.options.set(field, old.options.get(field)));
+        rest.options.set(OrderField.CHAIN_FILLED_QUANTITY, old.chainFilledQuantity()).set(OrderField.CHAIN_ORDER_ID,
+            old.options.has(OrderField.CHAIN_ORDER_ID) ? old.options.get(OrderField.CHAIN_ORDER_ID) : old.orderId);
+        if (old.options.has(OrderField.CHAIN_FILLED_AMOUNT) || old.options.get(OrderField.CHAIN_FILLED_QUANTITY) <= 0)
+        {
+            final long amount = Math.max(0, old.options.get(OrderField.CHAIN_FILLED_AMOUNT)) + old.cumQuote;
+            Refused.when(amount < 0, RejectCode.AMOUNT_OVERFLOW);
+            rest.options.set(OrderField.CHAIN_FILLED_AMOUNT, amount);
+        }
+        return rest;
     }
 
     private static boolean isNamed(final ModelOrder order, final OrderReference name)

@@ -14,6 +14,9 @@ import java.util.TreeMap;
 /** The reference model's open and retained closed orders, by id. */
 final class ModelOrders
 {
+    final ModelProtections protections = new ModelProtections();
+    /** The session of the current command. */
+    long sessionId;
     final Map<Long, ModelOrder> open = new TreeMap<>();
     /** In the order in which they closed. */
     final Map<Long, ModelOrder> closed = new LinkedHashMap<>();

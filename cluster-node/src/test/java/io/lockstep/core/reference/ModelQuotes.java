@@ -12,6 +12,8 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -68,6 +70,7 @@ final class ModelQuotes
             Refused.when(
                 !Combinations.takes(instrument.status, typeIn(instrument), TimeInForce.GTC),
                 RejectCode.INSTRUMENT_NOT_TRADING);
+            orders.protections.check(command.accountId, command.instrumentId);
         }
 
         // The order at each level, kept or new, with the lots that it is to have open.
@@ -79,6 +82,7 @@ final class ModelQuotes
                 final ReplaceQuotes.Level level = command.levels[i];
                 Refused.when(null == level.side, RejectCode.INVALID_ENUM_VALUE);
                 final ModelOrder order = old.stream().filter(quote -> !wanted.containsKey(quote) && fits(quote, level))
+                    .filter(quote -> null == command.options || isOfConnection(quote, command.options))
                     .findFirst().orElseGet(() -> newOrder(command, level, account, instrument, nowNs));
                 wanted.keySet().forEach(earlier -> checkPair(earlier, order));
                 wanted.put(order, level.quantity / instrument.definition.lotSize());
@@ -90,6 +94,12 @@ final class ModelQuotes
         }
         checkTogether(old, wanted, nowNs);
         return apply(old, wanted, command.requestTimeNs);
+    }
+
+    private boolean isOfConnection(final ModelOrder quote, final OrderFieldValues options)
+    {
+        return orders.sessionId == quote.options.get(OrderField.SESSION_ID) &&
+            options.get(OrderField.CONNECTION_ID) == quote.options.get(OrderField.CONNECTION_ID);
     }
 
     private static OrderType typeIn(final ModelInstrument instrument)
@@ -120,6 +130,7 @@ final class ModelQuotes
         final long nowNs)
     {
         final PlaceOrder place = new PlaceOrder();
+        place.options = command.options;
         place.side = level.side;
         place.orderType = typeIn(instrument);
         place.timeInForce = TimeInForce.GTC;

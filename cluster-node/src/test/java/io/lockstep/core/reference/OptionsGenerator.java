@@ -22,6 +22,8 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 final class OptionsGenerator
 {
     private static final int UNKNOWN_CODE = 200;
+    private static final List<OrderField> SET_BY_EXCHANGE =
+        List.of(OrderField.CHAIN_ORDER_ID, OrderField.CHAIN_FILLED_AMOUNT, OrderField.SESSION_ID);
 
     private final Workload workload;
     private final Chance chance;
@@ -86,7 +88,7 @@ final class OptionsGenerator
         for (final OrderField field : OrderField.ALL)
         {
             if (field.featureLevel > 6 && field.featureLevel <= workload.exchange.limits.featureLevel &&
-                laterChance.oneIn(3))
+                !SET_BY_EXCHANGE.contains(field) && laterChance.oneIn(3))
             {
                 options.set(field, laterChance.between(0, Math.min(field.maxValue, 1_000_000)));
             }

@@ -64,7 +64,8 @@ final class OrderChecks
         if (NULL_VALUE != command.displayQuantity)
         {
             Refused.when(
-                command.displayQuantity < definition.minQuantity() || command.displayQuantity >= command.quantity ||
+                command.displayQuantity < definition.minQuantity() ||
+                (command.displayQuantity >= command.quantity && !command.continuesChain()) ||
                 BigInteger.valueOf(command.displayQuantity).multiply(BigInteger.valueOf(100))
                     .compareTo(BigInteger.valueOf(command.quantity)) < 0,
                 RejectCode.INVALID_QUANTITY);

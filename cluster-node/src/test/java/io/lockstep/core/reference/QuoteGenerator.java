@@ -4,6 +4,8 @@ import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Side;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.Arrays;
 import java.util.List;
@@ -55,7 +57,7 @@ final class QuoteGenerator
         return command;
     }
 
-    private Command quotes(final ModelInstrument instrument, final long accountId)
+    Command quotes(final ModelInstrument instrument, final long accountId)
     {
         final ReplaceQuotes command = empty(instrument, accountId);
         final List<ModelOrder> kept = workload.exchange.orders.open.values().stream()
@@ -76,6 +78,10 @@ final class QuoteGenerator
             {
                 add(command, instrument, side, ticks, workload.maker.lots(instrument));
             }
+        }
+        if (workload.exchange.limits.featureLevel >= 8 && chance.oneIn(3))
+        {
+            command.options = new OrderFieldValues().set(OrderField.CONNECTION_ID, chance.below(2));
         }
         if (chance.oneIn(4))
         {

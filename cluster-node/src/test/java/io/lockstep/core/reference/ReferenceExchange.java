@@ -20,9 +20,11 @@ import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.BalanceReason;
+import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.sbe.order.OrderField;
 
 import java.util.List;
 import java.util.function.Supplier;
@@ -258,6 +260,31 @@ public final class ReferenceExchange
             Subject.order(
                 command.accountId, Quantities.NULL_VALUE, command.instrumentId, Subject.nothing().requestId()),
             () -> countdowns.set(command, nowNs));
+    }
+
+    Answer cancelConnectionOrders(final Command.Connection command)
+    {
+        return answer(Subject.account(command.accountId()), () ->
+        {
+            final ModelAccount account = catalog.account(command.accountId());
+            return Answer.cancelled(desk.cancelAll(
+                order -> order.account == account && order.options.has(OrderField.CONNECTION_ID) &&
+                command.connectionId() == order.options.get(OrderField.CONNECTION_ID), CloseReason.DISCONNECT));
+        });
+    }
+
+    Answer closeSession(final long sessionId)
+    {
+        return Answer.cancelled(
+            desk.cancelAll(order -> sessionId == order.options.get(OrderField.SESSION_ID), CloseReason.DISCONNECT));
+    }
+
+    Answer setMakerProtection(final Command.NewProtection command)
+    {
+        return answer(
+            Subject.order(
+                command.accountId(), Quantities.NULL_VALUE, command.instrumentId(), Subject.nothing().requestId()),
+            () -> orders.protections.set(command, catalog));
     }
 
     Answer queryOrder(final OrderReference query)

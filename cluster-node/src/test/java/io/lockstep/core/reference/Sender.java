@@ -32,4 +32,10 @@ public record Sender(String name, Role role, boolean isCorrection)
     {
         return (isCorrection ? "restore:" : "ticket-of-") + name;
     }
+
+    /** Each role has one session. */
+    long sessionId()
+    {
+        return role.ordinal();
+    }
 }

@@ -4,6 +4,8 @@ import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,6 +40,10 @@ final class Settlement implements Matching.Effects
 
     private void add(final ModelOrder order)
     {
+        if (order.options.has(OrderField.CONNECTION_ID) && !order.options.has(OrderField.SESSION_ID))
+        {
+            order.options = new OrderFieldValues().set(order.options).set(OrderField.SESSION_ID, orders.sessionId);
+        }
         orders.add(order);
         if (!order.options.isEmpty())
         {
@@ -97,6 +103,12 @@ final class Settlement implements Matching.Effects
     /** The old order ends and the new one takes what it held: one change of the balance. */
     void replace(final ModelOrder order, final ModelOrder replaced)
     {
+        if (order.isIceberg() || NULL_VALUE != order.expireTimeNs)
+        {
+            close(replaced, OrderStatus.CANCELED, CloseReason.REPLACED);
+            accept(order);
+            return;
+        }
         orders.end(replaced, OrderStatus.CANCELED, CloseReason.REPLACED);
         add(order);
         final long more = order.hold - replaced.hold;
@@ -229,6 +241,7 @@ final class Settlement implements Matching.Effects
     @Override
     public void fill(final ModelOrder taker, final ModelOrder maker, final long lots)
     {
+        orders.protections.onFill(maker, lots, rates.timeNs);
         trade(taker, maker, maker.priceTicks, lots, false);
         queueReached(taker.instrument);
     }
@@ -382,5 +395,12 @@ final class Settlement implements Matching.Effects
                 order.instrument.due.add(order.list);
             }
         }
+    }
+
+    void pullTrippedQuotes()
+    {
+        orders.protections.due.forEach(protection ->
+            closeAll(orders.open.values().stream().filter(protection::covers).toList(), CloseReason.MAKER_PROTECTION));
+        orders.protections.due.clear();
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.MakerProtection;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
@@ -188,6 +189,15 @@ final class StateText implements StateVisitor
     }
 
     @Override
+    public void onMakerProtection(final MakerProtection protection)
+    {
+        add(new Line("MAKER_PROTECTION").with("account", protection.accountId)
+            .with("instrument", protection.instrumentId).with("max", protection.maxQuantity)
+            .with("interval", protection.intervalNs).with("end", protection.intervalEndNs)
+            .with("left", protection.leftQuantity));
+    }
+
+    @Override
     public void onFillLimit(final int instrumentId, final int maxFills)
     {
         add(new Line("FILL_LIMIT").with("instrument", instrumentId).with("is", maxFills));
@@ -251,6 +261,7 @@ final class StateText implements StateVisitor
             .with("account", list.account().accountId).with("type", list.type()).with("client", list.clientListId())));
         exchange.countdowns.inOrder().forEach(
             countdown -> onCountdown(countdown.accountId(), countdown.instrumentId(), countdown.deadlineNs()));
+        exchange.orders.protections.lines().forEach(this::add);
         showControl(exchange);
         exchange.counts.limits.forEach(this::onOrderLimits);
         exchange.catalog.fillLimits.forEach(this::onFillLimit);

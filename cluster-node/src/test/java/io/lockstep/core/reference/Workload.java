@@ -167,6 +167,10 @@ final class Workload
         {
             return plays.underAFillLimit(instrument());
         }
+        if (exchange.limits.featureLevel >= 8 && chance.oneIn(80))
+        {
+            return new FirmGenerator(this, quotes).next();
+        }
         return exchange.limits.isLevel6() && chance.oneIn(6) ? options.next() : chooseOfLevel5();
     }
 

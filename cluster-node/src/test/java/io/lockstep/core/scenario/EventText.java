@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * Writes each event as one line that a person can check against the rules. Balances read {@code available/held
@@ -272,11 +273,12 @@ public final class EventText extends NoEvents
     @Override
     public void onOrderOptionsSet(final Order order)
     {
-        final long strategyId = order.fields().get(OrderField.STRATEGY_ID);
-        final long chainFilled = order.fields().get(OrderField.CHAIN_FILLED_QUANTITY);
-        lines.add("OPTIONS #" + order.orderId() +
-            (Quantities.NULL_VALUE == strategyId ? "" : " strategy " + strategyId) +
-            (Quantities.NULL_VALUE == chainFilled ? "" : " chain " + chainFilled) +
+        final BiFunction<String, OrderField, String> text =
+            (label, field) -> order.fields().has(field) ? label + order.fields().get(field) : "";
+        lines.add("OPTIONS #" + order.orderId() + text.apply(" strategy ", OrderField.STRATEGY_ID) +
+            text.apply(" chain ", OrderField.CHAIN_FILLED_QUANTITY) +
+            text.apply(" for ", OrderField.CHAIN_FILLED_AMOUNT) + text.apply(" since #", OrderField.CHAIN_ORDER_ID) +
+            text.apply(" connection ", OrderField.CONNECTION_ID) +
             (PegPriceType.NONE == order.pegPriceType() ? "" : " " + order.pegPriceType() + " " + order.pegOffset()));
     }
 

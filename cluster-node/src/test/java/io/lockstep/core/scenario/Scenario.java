@@ -39,6 +39,7 @@ import io.lockstep.sbe.order.OrderFieldValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -711,13 +712,15 @@ public final class Scenario
         return place;
     }
 
-    /** strategy:ID, chain:FILLED, primary-peg:OFFSET or market-peg:OFFSET. */
+    /** strategy:ID, chain:FILLED, chain-order:0, connection:ID, primary-peg:OFFSET or market-peg:OFFSET. */
     private static void option(final PlaceOrder place, final String name, final long value)
     {
         place.options = null == place.options ? new OrderFieldValues() : place.options;
-        if ("strategy".equals(name) || "chain".equals(name))
+        final OrderField field = Map.of("strategy", OrderField.STRATEGY_ID, "chain", OrderField.CHAIN_FILLED_QUANTITY,
+            "chain-order", OrderField.CHAIN_ORDER_ID, "connection", OrderField.CONNECTION_ID).get(name);
+        if (null != field)
         {
-            place.options.set("chain".equals(name) ? OrderField.CHAIN_FILLED_QUANTITY : OrderField.STRATEGY_ID, value);
+            place.options.set(field, value);
             return;
         }
         place.options.set(OrderField.PEG_PRICE_TYPE, PegPriceType.valueOf(name.toUpperCase().replace('-', '_')).code())

@@ -21,7 +21,15 @@ public enum OrderField
     PEG_OFFSET(6, OrderFieldsDecoder.pegOffsetEncodingOffset(), OrderFieldsDecoder.pegOffsetEncodingLength(),
         null, null, 0, null),
     CHAIN_FILLED_QUANTITY(8, OrderFieldsDecoder.chainFilledQuantityEncodingOffset(),
-        OrderFieldsDecoder.chainFilledQuantityEncodingLength(), null, null, 0, "chain_filled_quantity");
+        OrderFieldsDecoder.chainFilledQuantityEncodingLength(), null, null, 0, "chain_filled_quantity"),
+    CHAIN_ORDER_ID(8, OrderFieldsDecoder.chainOrderIdEncodingOffset(),
+        OrderFieldsDecoder.chainOrderIdEncodingLength(), null, null, 0, "chain_order_id"),
+    CHAIN_FILLED_AMOUNT(8, OrderFieldsDecoder.chainFilledAmountEncodingOffset(),
+        OrderFieldsDecoder.chainFilledAmountEncodingLength(), null, null, 0, "chain_filled_amount"),
+    CONNECTION_ID(8, OrderFieldsDecoder.connectionIdEncodingOffset(),
+        OrderFieldsDecoder.connectionIdEncodingLength(), null, null, 0, null),
+    SESSION_ID(8, OrderFieldsDecoder.sessionIdEncodingOffset(),
+        OrderFieldsDecoder.sessionIdEncodingLength(), null, null, 0, null);
 
     /** All rows, by ordinal. Index it on the service thread, because an iterator allocates. */
     public static final List<OrderField> ALL = List.of(values());

@@ -77,6 +77,18 @@ public final class OrderFieldValues
         return this;
     }
 
+    /** Sets the fields that another order has, and keeps the rest. */
+    public OrderFieldValues addAll(final OrderFieldValues other)
+    {
+        for (long rest = other.presence; 0 != rest; rest &= rest - 1)
+        {
+            final int ordinal = Long.numberOfTrailingZeros(rest);
+            values[ordinal] = other.values[ordinal];
+        }
+        presence |= other.presence;
+        return this;
+    }
+
     /** Replaces all fields by those of the short form. */
     public OrderFieldValues setShortForm(
         final long strategyId, final int strategyType, final int pegPriceType, final int pegOffset)

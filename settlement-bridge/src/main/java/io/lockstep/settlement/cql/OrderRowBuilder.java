@@ -1,7 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import io.lockstep.client.OrderTypes;
-import io.lockstep.sbe.FillLimit;
+import io.lockstep.sbe.CloseReasons;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.PegPriceType;
@@ -239,7 +239,7 @@ final class OrderRowBuilder
             .set("instrument_id", order.instrumentId())
             .set("side", batch.word(order.side()));
         final Row current = order(order.orderId());
-        final CloseReason exactReason = FillLimit.exactReason(order);
+        final CloseReason exactReason = CloseReasons.exact(order);
         if (exactReason != order.closeReason())
         {
             current.set("exact_close_reason", batch.word(exactReason));

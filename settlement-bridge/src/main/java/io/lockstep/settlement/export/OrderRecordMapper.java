@@ -178,7 +178,8 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
     {
         return switch (reason)
         {
-            case USER_REQUEST, MASS_CANCEL, DISCONNECT, REPLACED, COUNTDOWN -> OrderEvent.CANCELLED;
+            case USER_REQUEST, MASS_CANCEL, DISCONNECT, REPLACED, COUNTDOWN, REDUCED_TO_FILLED, MAKER_PROTECTION ->
+                OrderEvent.CANCELLED;
             case GTD_EXPIRED, IOC_REMAINDER, FOK_NOT_FILLABLE, NO_LIQUIDITY, BUDGET_SPENT, ORDER_LIST ->
                 OrderEvent.EXPIRED;
             case SELF_TRADE, INSTRUMENT_STATUS, ACCOUNT_STATUS, PRICE_BAND, FILL_LIMIT -> OrderEvent.CANCELLED_BY_VENUE;

@@ -1,7 +1,7 @@
 package io.lockstep.settlement.sink;
 
 import io.lockstep.client.event.EventView;
-import io.lockstep.sbe.FillLimit;
+import io.lockstep.sbe.CloseReasons;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
@@ -52,7 +52,7 @@ public final class EventLogger
                     .addKeyValue("replacedOrderId", event.replaced().replacedOrderId()).log("order replaced");
             case OrderClosedDecoder.TEMPLATE_ID ->
                 order(line, event.closed().accountId(), event.closed().orderId(), event.closed().clientOrderId())
-                    .addKeyValue("reason", FillLimit.exactReason(event.closed())).log("order closed");
+                    .addKeyValue("reason", CloseReasons.exact(event.closed())).log("order closed");
             case TradeDecoder.TEMPLATE_ID -> line
                 .addKeyValue("tradeId", event.trade().tradeId())
                 .addKeyValue("buyerOrderId", event.trade().buyerOrderId())

@@ -127,6 +127,14 @@ final class ExpectedOrders
         {
             order(event.orderId()).set("chain_filled_quantity", fields.chainFilledQuantity());
         }
+        if (null != fields && fields.presence().chainOrderId())
+        {
+            order(event.orderId()).set("chain_order_id", fields.chainOrderId());
+        }
+        if (null != fields && fields.presence().chainFilledAmount())
+        {
+            order(event.orderId()).set("chain_filled_amount", fields.chainFilledAmount());
+        }
     }
 
     void pegged(final OrderPeggedDecoder event)

@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.replay;
 
 import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.MakerProtection;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
@@ -255,6 +256,11 @@ final class FinalStateCollector implements StateVisitor
 
     @Override
     public void onApproval(final Approval approval)
+    {
+    }
+
+    @Override
+    public void onMakerProtection(final MakerProtection protection)
     {
     }
 

@@ -5,6 +5,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.security.RecvWindowValidator;
+import io.lockstep.sbe.order.OrderField;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +34,7 @@ public final class Params
 
     private final List<Param> params = new ArrayList<>(16);
     private int queryCount;
+    private long connectionId = OrderField.CONNECTION_ID.absentValue;
 
     private static final class Param
     {
@@ -372,5 +374,16 @@ public final class Params
                 name, "must be at most " + Decimals.toText(Long.MAX_VALUE, scale) + ", not " + text);
         }
         return mantissa;
+    }
+
+    /** Binds the request's orders to a connection of this gateway. It is no parameter, so no client can set it. */
+    public void connectionId(final long id)
+    {
+        connectionId = id;
+    }
+
+    public long connectionId()
+    {
+        return connectionId;
     }
 }

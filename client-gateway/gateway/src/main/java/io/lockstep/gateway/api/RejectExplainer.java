@@ -45,6 +45,7 @@ final class RejectExplainer
     private static final Map<RejectCode, String> DETAILS = Map.of(
         RejectCode.EXCHANGE_CLOSED, "the exchange is closed; orders can be cancelled",
         RejectCode.FILLED_QUANTITY_CHANGED, "the order has traded while its replacement was under way",
+        RejectCode.MAKER_PROTECTION_TRIPPED, "reset it with POST /api/v3/makerProtection",
         RejectCode.UNKNOWN_APPROVAL, "approvalId: is unknown, decided or expired",
         RejectCode.SAME_PERSON, "this key made the request, issued the key that did, or waits for approval itself");
 

@@ -90,6 +90,7 @@ public final class RejectCodeMapper
 
         row(RejectCode.UNKNOWN_ORDER, 400, -2011, "Unknown order sent.");
         row(RejectCode.ORDER_ALREADY_CLOSED, 400, -2011, "Unknown order sent.");
+        row(RejectCode.MAKER_PROTECTION_TRIPPED, 400, -2010, "Maker protection has tripped.");
         row(RejectCode.FILLED_QUANTITY_CHANGED, 400, -2011, "Order was not canceled due to cancel restrictions.");
         row(RejectCode.AMEND_NOT_SMALLER, 400, -2038, "Order amend (quantity increase) is not supported.");
 

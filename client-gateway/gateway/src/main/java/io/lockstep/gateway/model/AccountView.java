@@ -99,6 +99,21 @@ public final class AccountView
         return orders.order(accountId, clientOrderId);
     }
 
+    /** Returns the latest retained order of the chain that has or had this order id, or null. */
+    public OrderInfo latestOfChain(final long orderId)
+    {
+        final OrderView named = own(orderId);
+        final OrderView latest = orders.chains.latest(null == named ? orderId : named.chainOrderId());
+        return null != latest && accountId == latest.accountId() ? latest : named;
+    }
+
+    /** Returns the latest retained order of the chain that has or had this client order id, or null. */
+    public OrderInfo latestOfChain(final String clientOrderId)
+    {
+        final OrderInfo named = order(clientOrderId);
+        return latestOfChain(null == named ? orders.chains.chainOf(accountId, clientOrderId) : named.orderId());
+    }
+
     /** Returns the order that the given order replaced; null if there is none or it was evicted. */
     public OrderInfo replacedBy(final long orderId)
     {

@@ -11,6 +11,7 @@ import io.lockstep.gateway.model.order.ClientOrderIdIndex;
 import io.lockstep.gateway.model.order.MassCancelCollector;
 import io.lockstep.gateway.model.order.OrderAmendment;
 import io.lockstep.gateway.model.order.OrderAmendments;
+import io.lockstep.gateway.model.order.OrderChainIndex;
 import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.gateway.model.order.OrderLists;
 import io.lockstep.projection.KeyedSet;
@@ -43,6 +44,7 @@ final class OrderStore implements OrderListener
 
     final OrderProjection projection = new OrderProjection(this);
     final OrderAmendments amendments = new OrderAmendments();
+    final OrderChainIndex chains = new OrderChainIndex();
     final OrderLists lists = new OrderLists(OrderLists.MAX_CLOSED_LISTS);
     final PreventedMatchRecorder preventedMatches;
 
@@ -93,13 +95,14 @@ final class OrderStore implements OrderListener
             closedOrders.entryCount() * HeapEstimator.CLOSED_ORDER_BYTES +
             accountTrades.entryCount() * HeapEstimator.ACCOUNT_TRADE_BYTES +
             accountMarketCount * HeapEstimator.ACCOUNT_MARKET_BYTES +
-            preventedMatches.pool.entryCount() * HeapEstimator.HISTORY_ENTRY_BYTES +
+            (preventedMatches.pool.entryCount() + 2L * chains.aliasCount()) * HeapEstimator.HISTORY_ENTRY_BYTES +
             amendments.count() * HeapEstimator.HISTORY_ENTRY_BYTES + lists.count() * HeapEstimator.ORDER_LIST_BYTES;
     }
 
     void rename(final OrderView order, final OrderRenamedDecoder event)
     {
         byClientOrderId.remove(order);
+        chains.addAlias(order, order.clientOrderId());
         projection.onOrderRenamed(event);
         byClientOrderId.put(order);
     }
@@ -141,6 +144,7 @@ final class OrderStore implements OrderListener
     {
         marketOf(order).openOrders.add(order);
         byClientOrderId.put(order);
+        chains.add(order);
         final OrderListView list = lists.accepted(order);
         if (null != list && list.isComplete())
         {
@@ -176,12 +180,17 @@ final class OrderStore implements OrderListener
         final AccountMarketView market = marketOf(order);
         market.openOrders.remove(order);
         closedById.add(order);
+        if (CloseReason.REDUCED_TO_FILLED == order.closeReason())
+        {
+            chains.addAlias(order, order.cancelClientOrderId());
+        }
         final OrderHistoryEntry evicted = market.add(closedOrders, order);
         if (null != evicted)
         {
             lastEvictedEventSeq = Math.max(lastEvictedEventSeq, evicted.eventSeq());
             closedById.remove(evicted.order());
             byClientOrderId.remove(evicted.order());
+            chains.evict(evicted.order());
             amendments.evict(evicted.orderId());
         }
         final OrderListView done = lists.ended(order.orderId(), state.clusterTimeNs);
@@ -254,6 +263,9 @@ final class OrderStore implements OrderListener
     void restore(final OrderView order)
     {
         byClientOrderId.restore(order);
+        chains.add(order);
+        amendments.of(order.orderId(), 0, Integer.MAX_VALUE)
+            .forEach((amendment) -> chains.addAlias(order, amendment.oldClientOrderId()));
         if (!order.isOpen())
         {
             closedById.add(order);

@@ -6,6 +6,7 @@ import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.CloseReasons;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
 import io.lockstep.sbe.client.ReplayEndEncoder;
@@ -91,7 +92,6 @@ final class ReplayEncoder
     private ExecutionReportEncoder begin(
         final OrderView order, final long accountSeq, final long eventSeq, final long timeNs)
     {
-        final CloseReason reason = order.closeReason();
         return report.wrapAndApplyHeader(buffer, ENTRY_OFFSET, header)
             .correlationId(NULL).eventSeq(eventSeq).accountSeq(accountSeq).clusterTimeNs(timeNs)
             .accountId(order.accountId()).orderId(order.orderId()).clientOrderId(order.clientOrderId())
@@ -101,7 +101,7 @@ final class ReplayEncoder
             .cumQuantity(order.cumQuantity()).cumQuoteAmount(order.cumQuoteAmount())
             .leavesQuantity(order.isOpen() ? order.progress().leavesQuantity() : 0)
             .orderStatus(order.status())
-            .closeReason(CloseReason.FILL_LIMIT == reason ? CloseReason.IOC_REMAINDER : reason)
+            .closeReason(CloseReasons.reported(order.closeReason()))
             .tradeId(NULL).lastPrice(NULL).lastQuantity(NULL).lastQuoteAmount(NULL)
             .feeAmount(NULL).feeAssetId(ExecutionReportEncoder.feeAssetIdNullValue())
             .isMaker(Bool.FALSE).lastOfCommand(Bool.FALSE).duplicate(Bool.FALSE);

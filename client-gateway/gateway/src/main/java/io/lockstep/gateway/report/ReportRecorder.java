@@ -103,7 +103,7 @@ public final class ReportRecorder implements EventRecorder
     {
         if (CloseReason.REPLACED == order.closeReason())
         {
-            // One report covers both orders.
+            // One report covers both orders, unless the old one has an event of its own.
             replacedClientOrderId = order.clientOrderId();
         }
         else if (isRecording)
@@ -113,6 +113,7 @@ public final class ReportRecorder implements EventRecorder
                 StoredReport.markCompleted(reports.array(), quoteFillOffset);
             }
             record(accountSeqs[0], order, change, null);
+            replacedClientOrderId = "";
         }
     }
 
@@ -151,7 +152,6 @@ public final class ReportRecorder implements EventRecorder
         }
         numberedCount = 0;
         recordedCount = 0;
-        replacedClientOrderId = "";
         if (!model.isAtCommandBoundary())
         {
             return;
@@ -166,9 +166,10 @@ public final class ReportRecorder implements EventRecorder
         }
         reports.clear();
         quoteFillOffset = NO_FILL;
+        replacedClientOrderId = "";
     }
 
-    /** The model is silent when a filled order releases the rest of its hold, but that event has a report. */
+    /** Records a close that is still without its report: of a replaced order, or of a filled one with a hold left. */
     private void recordRelease(final EventView event)
     {
         final OrderInfo order =
@@ -179,7 +180,8 @@ public final class ReportRecorder implements EventRecorder
         }
         else
         {
-            record(accountSeqs[0], order, OrderChange.COMPLETED, null);
+            final boolean isReplaced = CloseReason.REPLACED == order.closeReason();
+            record(accountSeqs[0], order, isReplaced ? OrderChange.ENDED : OrderChange.COMPLETED, null);
         }
     }
 

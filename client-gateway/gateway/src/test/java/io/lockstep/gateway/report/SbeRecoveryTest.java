@@ -3,6 +3,7 @@ package io.lockstep.gateway.report;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.NoOpListener;
 import io.lockstep.client.OrderRequest;
+import io.lockstep.client.QuoteRequest;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
@@ -24,9 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The Java client against a real node and gateway. {@code -Dreplay.orders=N} sets the size of the replay. */
 @Tag("system")
@@ -150,5 +153,30 @@ class SbeRecoveryTest extends NoOpListener
     public void onRecoveryFailed(final long accountId, final long lastAccountSeq, final ReplayStatus reason)
     {
         seen.add(reason.name());
+    }
+
+    @Test
+    void shouldCancelOnlyTheOrdersAndQuotesOfTheSessionThatEnds()
+    {
+        final OrderRequest order =
+            new OrderRequest().accountId(ALICE).instrumentId(1).side(Side.BUY).price(1_000).quantity(3_000_000);
+        final QuoteRequest quotes = new QuoteRequest().accountId(ALICE).instrumentId(1).bid(900, 1_000_000);
+        final Supplier<ExchangeClient> clients = () -> ExchangeClient.connect(
+            context(TestPrincipals.TRADER_1001).listener(new NoOpListener()).cancelOnDisconnect(true));
+        final Supplier<String> open = () -> exchange.ok(FixExchange.ALICE, "GET", "/api/v3/openOrders", "");
+        try (ExchangeClient backup = clients.get())
+        {
+            try (ExchangeClient primary = clients.get())
+            {
+                pollUntil(backup, () -> backup.newOrder(order.clientOrderId("kept")) >= 0);
+                pollUntil(backup, () -> 0 == backup.inFlight());
+                pollUntil(primary, () -> primary.newOrder(order.clientOrderId("gone")) >= 0);
+                pollUntil(primary, () -> primary.replaceQuotes(quotes) >= 0);
+                pollUntil(primary, () -> open.get().contains("q:") && open.get().contains("gone"));
+            }
+            pollUntil(backup, () -> !open.get().contains("q:"));
+            assertFalse(open.get().contains("gone"));
+            assertTrue(open.get().contains("kept"));
+        }
     }
 }

@@ -46,6 +46,11 @@ public final class CancelReplaceResource
      * feature level 7 on, the exchange rejects the replacement if it is another.
      */
     public static final String CHAIN_FILLED_QUANTITY = "chainFilledQty";
+    /**
+     * Only for FIX, from feature level 8 on: the quantity is the total of the chain. The value is GTD if the order
+     * keeps its expiry.
+     */
+    public static final String CONTINUES_CHAIN = "continuesChain";
 
     private static final int BAD_REQUEST = 400;
     private static final int REPLACE_FAILED = -2022;
@@ -123,6 +128,12 @@ public final class CancelReplaceResource
                 // Without tags every feature level accepts the field, and a gateway of 0.6.0 can continue the chain.
                 order.terms().strategyId(OrderRequest.NULL_VALUE).strategyType(0).field(
                     OrderField.CHAIN_FILLED_QUANTITY, params.mandatoryLong(CHAIN_FILLED_QUANTITY, 0, Long.MAX_VALUE));
+            }
+            if (call.takesResults() && params.has(CONTINUES_CHAIN))
+            {
+                final boolean isDated = TimeInForce.GTD.name().equals(params.mandatory(CONTINUES_CHAIN));
+                order.terms().field(OrderField.CHAIN_ORDER_ID, 0)
+                    .timeInForce(isDated ? TimeInForce.GTD : order.terms().timeInForce());
             }
         }
         final Replacement wanted = new Replacement(

@@ -13,6 +13,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.order.MassCancelCollector;
@@ -46,6 +47,7 @@ public final class OrderChangeResource
         EnumSet.of(CloseReason.MASS_CANCEL, CloseReason.ORDER_LIST);
     /** The header with the number of cancelled orders, which may exceed the number that the response lists. */
     private static final String CANCELLED_ORDERS = "X-Cancelled-Orders";
+    private static final long MAX_INTERVAL_MS = TimeUnit.DAYS.toMillis(1);
     private static final long MAX_COUNTDOWN_MS = TimeUnit.DAYS.toMillis(1);
     private static final int EVERYWHERE = 0;
 
@@ -65,6 +67,7 @@ public final class OrderChangeResource
         router.signed("PUT", "/api/v3/order/amend/keepPriority", Permission.TRADE, this::amend);
         router.signed("DELETE", "/api/v3/openOrders", Permission.TRADE, this::cancelAll);
         router.signed("POST", "/api/v3/countdownCancelAll", Permission.TRADE, this::cancelAllAfter);
+        router.signed("POST", "/api/v3/makerProtection", Permission.TRADE, this::setMakerProtection);
     }
 
     private CompletableFuture<Void> amend(final HttpCall call)
@@ -178,6 +181,26 @@ public final class OrderChangeResource
             }
             call.reply(json.field("countdownTime", Long.toString(countdownMs)).endObject());
         });
+    }
+
+    private CompletableFuture<Void> setMakerProtection(final HttpCall call)
+    {
+        final Instrument instrument = symbols.mandatoryInstrument(call);
+        call.params().mandatory("maxQty");
+        final long maxQuantity = call.params().optionalDecimal("maxQty", instrument.quantityScale(), 0);
+        final long intervalMs = 0 == maxQuantity ? call.params().optionalLong("interval", 0, MAX_INTERVAL_MS, 0) :
+            call.params().mandatoryLong("interval", 1, MAX_INTERVAL_MS);
+        call.params().requireAllRead();
+        final long accountId = call.accountId();
+        final long intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
+        final PlainCommand command = new PlainCommand("SetMakerProtection", accountId, false, (client) ->
+            client.setMakerProtection(accountId, instrument.instrumentId(), maxQuantity, intervalNs));
+        return cluster.execute(call, command).thenAccept((outcome) -> call.reply(
+            OrderJsonWriter.duplicate(new JsonWriter().beginObject(), outcome)
+                .field("symbol", instrument.compactSymbol())
+                .field("maxQty", Decimals.toText(maxQuantity, instrument.quantityScale()))
+                .field("interval", intervalMs)
+                .endObject()));
     }
 
     /** A result lists no orders, so it can cover all instruments. */

@@ -4,6 +4,7 @@ import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.sbe.order.OrderField;
 import io.netty.util.concurrent.EventExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,12 +16,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cancel on disconnect for one session. When the session ends, it cancels all orders of the account. In case the
- * gateway dies first, it keeps the account's dead man's switch armed. It bypasses the routes, because neither a rate
- * limit nor a revoked key may stop it. Confined to the session's event loop.
+ * Cancel on disconnect for one session. When the session ends, it cancels the connection's orders, or all of the
+ * account. If the gateway dies first, the former end with its cluster session, and the latter by the account's dead
+ * man's switch. It bypasses the routes, because neither a rate limit nor a revoked key may stop it. Confined to the
+ * session's event loop.
  */
 final class DisconnectGuard
 {
+    static final long NO_CONNECTION = OrderField.CONNECTION_ID.absentValue;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(DisconnectGuard.class);
     private static final long COUNTDOWN_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long RENEW_INTERVAL_MS = 2_000;
@@ -31,6 +35,7 @@ final class DisconnectGuard
     private final Map<Long, Integer> guardCounts;
     private final EventExecutor loop;
     private final long accountId;
+    private final long connectionId;
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private Future<?> renewals;
 
@@ -39,27 +44,42 @@ final class DisconnectGuard
         final AsyncClusterClient port,
         final ConcurrentMap<Long, Integer> guardCounts,
         final EventExecutor loop,
-        final long accountId)
+        final long accountId,
+        final long connectionId)
     {
+        this.connectionId = connectionId;
         this.port = port;
         this.guardCounts = guardCounts;
         this.loop = loop;
         this.accountId = accountId;
     }
 
-    /** Completes on any thread, with whether the switch is armed. */
-    CompletableFuture<Boolean> arm()
+    boolean isOfConnection()
     {
+        return NO_CONNECTION != connectionId;
+    }
+
+    /** Completes on any thread, with APPLIED if the session's orders will be protected. */
+    CompletableFuture<Outcome.Kind> arm()
+    {
+        if (isOfConnection())
+        {
+            // There are none yet, so this only proves the feature level.
+            return cancelOrders();
+        }
         guardCounts.merge(accountId, 1, Integer::sum);
         renewals = loop.scheduleWithFixedDelay(
             () -> countDown(COUNTDOWN_NS), RENEW_INTERVAL_MS, RENEW_INTERVAL_MS, TimeUnit.MILLISECONDS);
-        return countDown(COUNTDOWN_NS).thenApply((kind) -> Outcome.Kind.APPLIED == kind);
+        return countDown(COUNTDOWN_NS);
     }
 
     /** Cancels the orders, and then disarms the switch, unless another session of this gateway relies on it. */
     void fire()
     {
-        renewals.cancel(false);
+        if (null != renewals)
+        {
+            renewals.cancel(false);
+        }
         cancelUntilDone();
     }
 
@@ -91,6 +111,11 @@ final class DisconnectGuard
         {
             LOGGER.warn("the cluster has rejected the cancel on disconnect of account {}", accountId);
         }
+        if (isOfConnection())
+        {
+            released.complete(null);
+            return;
+        }
         guardCounts.compute(accountId, (id, count) ->
         {
             final CompletableFuture<?> disarmed =
@@ -103,7 +128,9 @@ final class DisconnectGuard
     /** One attempt. */
     CompletableFuture<Outcome.Kind> cancelOrders()
     {
-        return submit(new ClusterCommand.MassCancel(accountId, EVERYWHERE));
+        return submit(!isOfConnection() ? new ClusterCommand.MassCancel(accountId, EVERYWHERE) :
+            new ClusterCommand.PlainCommand("CancelConnectionOrders", accountId, false,
+                (client) -> client.cancelConnectionOrders(accountId, connectionId)));
     }
 
     private CompletableFuture<Outcome.Kind> countDown(final long countdownNs)

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.fix.order;
 
 import io.lockstep.gateway.cluster.Caller;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.fix.FixApplication;
 import io.lockstep.gateway.fix.FixMessage;
 import io.lockstep.gateway.fix.FixProfile;
@@ -13,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import static io.lockstep.gateway.fix.order.OrderTags.CANCEL_ON_DISCONNECT;
+import static io.lockstep.gateway.fix.order.OrderTags.CANCEL_OWN_ON_DISCONNECT;
 import static io.lockstep.gateway.fix.order.OrderTags.MESSAGE_HANDLING;
 import static io.lockstep.gateway.fix.order.OrderTags.ORIG_SENDING_TIME;
 import static io.lockstep.gateway.fix.order.OrderTags.POSS_DUP_FLAG;
@@ -53,7 +55,10 @@ final class OrderApplication implements FixApplication
         queue = new ReportQueue(session, shared.budget, hasOnlyAcks);
         replayFrom = hasOnlyAcks ? null : ReportReplayer.startOf(session);
         scheduler = new RequestScheduler(session::resume);
-        context = new OrderMessageHandler.Context(shared, session, queue, scheduler, new RejectWriter(session));
+        final long connectionId = session.logon().isSet(CANCEL_OWN_ON_DISCONNECT) ?
+            shared.connectionIds.incrementAndGet() : DisconnectGuard.NO_CONNECTION;
+        context = new OrderMessageHandler.Context(
+            shared, session, queue, scheduler, new RejectWriter(session), new ChainHints(), connectionId);
         lastSendingTimeUs = session.logon().sendingTimeUs();
     }
 
@@ -71,15 +76,18 @@ final class OrderApplication implements FixApplication
             shared.publisher.subscribe(accountId, queue);
             new ReportReplayer(shared, session, queue, replayFrom).start();
         }
-        if (session.logon().isSet(CANCEL_ON_DISCONNECT))
+        if (session.logon().isSet(CANCEL_ON_DISCONNECT) || session.logon().isSet(CANCEL_OWN_ON_DISCONNECT))
         {
             // No order is taken before it is protected.
-            guard = new DisconnectGuard(shared.port, shared.guardCounts, session.channel().eventLoop(), accountId);
-            scheduler.submit(true, () -> guard.arm().thenAccept((isArmed) -> queue.execute(() ->
+            guard = new DisconnectGuard(
+                shared.port, shared.guardCounts, session.channel().eventLoop(), accountId, context.connectionId());
+            scheduler.submit(true, () -> guard.arm().thenAccept((kind) -> queue.execute(() ->
             {
-                if (!isArmed)
+                if (Outcome.Kind.APPLIED != kind)
                 {
-                    session.logout("cancel on disconnect could not be armed; log on again");
+                    session.logout(Outcome.Kind.REJECTED == kind && guard.isOfConnection() ?
+                        "CancelOwnOnDisconnect (8015) needs the cluster at feature level 8" :
+                        "cancel on disconnect could not be armed; log on again");
                 }
                 scheduler.finish();
             })));

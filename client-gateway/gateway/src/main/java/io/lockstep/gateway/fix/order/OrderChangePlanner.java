@@ -1,7 +1,7 @@
 package io.lockstep.gateway.fix.order;
 
-import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Params;
+import io.lockstep.gateway.api.order.CancelReplaceResource;
 import io.lockstep.gateway.api.order.OrderParams;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
@@ -36,30 +36,35 @@ import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
  */
 final class OrderChangePlanner
 {
+    /** What the exchange does about a fill that overtakes a replacement. It depends on the feature level. */
+    enum RacingFill
+    {
+        MISSED, REJECTED, SUBTRACTED
+    }
+
     private OrderChangePlanner()
     {
+    }
+
+    static boolean isOpen(final OrderInfo order)
+    {
+        return null != order && CloseReason.NONE == order.closeReason() && OrderStatus.FILLED != order.status();
     }
 
     /**
      * Throws if the change is impossible.
      *
      * @param old null if there is no such order.
-     * @param isGuarded whether the exchange rejects a replacement that has missed a fill.
      */
     static Route routeOf(
-        final FixFields request,
-        final OrderIdentifier name,
-        final OrderInfo old,
-        final ReferenceData data,
-        final boolean isGuarded)
+        final FixFields request, final OrderInfo old, final ReferenceData data, final RacingFill racingFill)
     {
-        if (null == old || CloseReason.NONE != old.closeReason() || OrderStatus.FILLED == old.status())
+        if (!isOpen(old))
         {
             throw RejectCodeMapper.errorOf(
                 RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.CANCEL,
-                "no open order is known as " + name.clientOrderId());
+                "no open order is known as " + request.required(OrderTags.ORIG_CL_ORD_ID));
         }
-        name.requireNames(old, RejectCodeMapper.Request.CANCEL);
         final Instrument instrument = data.instrument(old.instrumentId());
         if (!instrument.equals(data.instrument(request.required(SYMBOL))) ||
             !old.side().name().equals(OrderTranslator.sideOf(request)))
@@ -74,38 +79,107 @@ final class OrderChangePlanner
         final int scale = instrument.quantityScale();
         if (quantity <= old.cumQuantity())
         {
-            throw unsupported("OrderQty (38) must exceed CumQty " + Decimals.toText(filled, scale) + ", not " +
-                request.required(ORDER_QTY));
+            if (RacingFill.SUBTRACTED != racingFill || 0 == filled)
+            {
+                throw unsupported("OrderQty (38) must exceed CumQty " + Decimals.toText(filled, scale) + ", not " +
+                    request.required(ORDER_QTY));
+            }
+            return cancelOfRest(request, old, instrument);
         }
         if (quantity < old.quantity() && keepsTerms(request, old, instrument))
         {
-            return OrderTranslator.amend(request, FixProfile.PLAIN, Decimals.toText(quantity, scale));
+            return OrderTranslator.amend(request, old, Decimals.toText(quantity, scale));
         }
-        if (old.isConditional() || !"2".equals(request.required(ORD_TYPE)) || request.has(EXPIRE_TIME) ||
-            request.has(MAX_FLOOR))
+
+        requireReplaceable(request, old, instrument, racingFill);
+        if (RacingFill.SUBTRACTED == racingFill)
         {
-            throw unsupported("a stop order, an iceberg or a GTD order can only get a smaller OrderQty (38)");
+            final Route route = replacement(request, old, request.required(ORDER_QTY));
+            route.params().add(CancelReplaceResource.CONTINUES_CHAIN, timeInForceOf(request, old));
+            return route;
         }
-        if (!isGuarded)
+        final Route route = replacement(request, old, Decimals.toText(quantity - old.cumQuantity(), scale));
+        route.params().add(CancelReplaceResource.CHAIN_FILLED_QUANTITY, Long.toString(filled));
+        return route;
+    }
+
+    private static void requireReplaceable(
+        final FixFields request, final OrderInfo old, final Instrument instrument, final RacingFill racingFill)
+    {
+        if (old.isConditional() || !"2".equals(request.required(ORD_TYPE)))
+        {
+            throw unsupported("a stop order can only get a smaller OrderQty (38), and a limit order stays one");
+        }
+        if (!keepsExpiryAndDisplay(request, old, instrument))
+        {
+            throw unsupported("ExpireTime (126) and MaxFloor (111) cannot change");
+        }
+        if (RacingFill.MISSED == racingFill)
         {
             throw unsupported("below feature level 7 an order can only get a smaller OrderQty (38)");
         }
-        return OrderTranslator.replace(request, old, Decimals.toText(quantity - old.cumQuantity(), scale), filled);
+        final String timeInForce = timeInForceOf(request, old);
+        if (RacingFill.REJECTED == racingFill &&
+            ("GTD".equals(timeInForce) || ("GTC".equals(timeInForce) && OrderInfo.NONE != old.displayQuantity())))
+        {
+            throw unsupported("below feature level 8 an iceberg or a GTD order can only get a smaller OrderQty (38)");
+        }
+    }
+
+    /** Nothing will be placed, so the terms only have to be well-formed. */
+    private static Route cancelOfRest(final FixFields request, final OrderInfo old, final Instrument instrument)
+    {
+        final Route route = OrderTranslator.replace(request, old, request.required(ORDER_QTY));
+        route.params().add("type", OrderType.LIMIT_MAKER.name());
+        route.params().add("price", Decimals.toText(old.price(), instrument.priceScale()));
+        route.params().add(CancelReplaceResource.CONTINUES_CHAIN, "GTC");
+        return route;
+    }
+
+    /** The exchange takes the expiry and the display quantity from the old order. */
+    private static Route replacement(final FixFields request, final OrderInfo old, final String quantity)
+    {
+        final Route route = OrderTranslator.replace(request, old, quantity);
+        final OrderType type = OrderTranslator.typeOf(request, FixProfile.PLAIN);
+        final String timeInForce = timeInForceOf(request, old).replace("GTD", "GTC");
+        route.params().add("type", type.name());
+        if (OrderType.LIMIT == type || !"GTC".equals(timeInForce))
+        {
+            route.params().add("timeInForce", timeInForce);
+        }
+        OrderTranslator.copy(request, PRICE, route.params(), "price");
+        OrderTranslator.copy(request, STOP_PX, route.params(), "stopPrice");
+        OrderTranslator.copy(request, CASH_ORDER_QTY, route.params(), "quoteOrderQty");
+        return route;
+    }
+
+    /** A request without the field keeps the order's. */
+    private static String timeInForceOf(final FixFields request, final OrderInfo old)
+    {
+        return request.has(OrderTags.TIME_IN_FORCE) ?
+            OrderTranslator.timeInForceOf(request, OrderType.LIMIT, FixProfile.PLAIN) : old.timeInForce().name();
     }
 
     private static boolean keepsTerms(final FixFields request, final OrderInfo old, final Instrument instrument)
     {
         final OrderType type = OrderTranslator.typeOf(request, FixProfile.PLAIN);
-        final String timeInForce = OrderTranslator.timeInForceOf(request, type, FixProfile.PLAIN);
-        final long expireTimeNs =
-            request.has(EXPIRE_TIME) ? TimeUnit.MICROSECONDS.toNanos(request.timeUs(EXPIRE_TIME)) : OrderInfo.NONE;
-        return type == old.orderType() && (null == timeInForce || timeInForce.equals(old.timeInForce().name())) &&
-            expireTimeNs == old.expireTimeNs() && !request.has(CASH_ORDER_QTY) &&
+        final boolean keepsTimeInForce = timeInForceOf(request, old).equals(old.timeInForce().name()) ||
+            (OrderInfo.NONE == old.price() && null == OrderTranslator.timeInForceOf(request, type, FixProfile.PLAIN));
+        return type == old.orderType() && keepsTimeInForce && !request.has(CASH_ORDER_QTY) &&
             (!request.has(SELF_TRADE_PREVENTION_MODE) ||
             request.required(SELF_TRADE_PREVENTION_MODE).equals(ReportWriter.selfTradeModeOf(old))) &&
             isEqual(request, PRICE, old.price(), instrument.priceScale()) &&
             isEqual(request, STOP_PX, old.stopPrice(), instrument.priceScale()) &&
-            isEqual(request, MAX_FLOOR, old.displayQuantity(), instrument.quantityScale());
+            keepsExpiryAndDisplay(request, old, instrument);
+    }
+
+    private static boolean keepsExpiryAndDisplay(
+        final FixFields request, final OrderInfo old, final Instrument instrument)
+    {
+        final boolean keepsExpiry = !request.has(EXPIRE_TIME) || ("GTD".equals(timeInForceOf(request, old)) &&
+            TimeUnit.MICROSECONDS.toNanos(request.timeUs(EXPIRE_TIME)) == old.expireTimeNs());
+        return keepsExpiry &&
+            (!request.has(MAX_FLOOR) || isEqual(request, MAX_FLOOR, old.displayQuantity(), instrument.quantityScale()));
     }
 
     private static boolean isEqual(final FixFields request, final int tag, final long mantissa, final int scale)

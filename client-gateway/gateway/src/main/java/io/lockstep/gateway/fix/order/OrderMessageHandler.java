@@ -3,6 +3,7 @@ package io.lockstep.gateway.fix.order;
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.OrderIdentifier;
+import io.lockstep.gateway.api.order.CancelReplaceResource;
 import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
@@ -11,6 +12,7 @@ import io.lockstep.gateway.fix.FixMessage;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.FixWriter;
+import io.lockstep.gateway.fix.order.OrderChangePlanner.RacingFill;
 import io.lockstep.gateway.fix.order.OrderTranslator.Route;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.limits.RateLimits;
@@ -18,6 +20,7 @@ import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
@@ -58,20 +61,39 @@ final class OrderMessageHandler
 {
     private static final int UNKNOWN_ORDER_CODE = -2013;
     private static final int RECV_WINDOW_SCALE = 3;
+    private static final int MAX_CHANGE_ATTEMPTS = 3;
 
     private final OrderSessions shared;
     private final FixSession session;
     private final ReportQueue queue;
     private final RequestScheduler scheduler;
     private final RejectWriter rejects;
+    private final ChainHints hints;
+    private final long connectionId;
     private final FixMessage message;
     private final boolean isPlain;
     /** The ClOrdID of the new order, once it is under way. Confined to the event loop. */
     private String placedId;
+    /** Each call needs an idempotency key of its own. Confined to the event loop. */
+    private int callCount;
+
+    /**
+     * @param order the latest of the chain that a request names, or null.
+     * @param isAmbiguous whether the request has two ids, and the client order id is not known to be of that chain.
+     */
+    private record Found(OrderInfo order, boolean isAmbiguous)
+    {
+    }
 
     /** What the handlers of one session share. */
     record Context(
-        OrderSessions shared, FixSession session, ReportQueue queue, RequestScheduler scheduler, RejectWriter rejects)
+        OrderSessions shared,
+        FixSession session,
+        ReportQueue queue,
+        RequestScheduler scheduler,
+        RejectWriter rejects,
+        ChainHints hints,
+        long connectionId)
     {
     }
 
@@ -82,6 +104,8 @@ final class OrderMessageHandler
         this.queue = context.queue();
         this.scheduler = context.scheduler();
         this.rejects = context.rejects();
+        this.hints = context.hints();
+        this.connectionId = context.connectionId();
         this.message = message;
         this.isPlain = FixProfile.PLAIN == session.profile();
     }
@@ -92,15 +116,14 @@ final class OrderMessageHandler
         return switch (message.type())
         {
             case "D" -> newOrder();
-            case "F" -> command(
-                OrderTranslator.cancel(message), Report.cancelKey(message.required(CL_ORD_ID)), this::rejectCancel);
+            case "F" -> cancel();
             case "q" -> massCancel();
             case "G" -> isPlain ? change() : null;
             case "H" -> isPlain ? status() : null;
             case "AF" -> isPlain ? massStatus() : null;
             case "XCN" -> isPlain ? null : cancelAndNew();
             case "XAK" -> isPlain ? null : command(
-                OrderTranslator.amend(message, session.profile(), message.optional(ORDER_QTY)), orderKey(),
+                OrderTranslator.amend(message, null, message.optional(ORDER_QTY)), orderKey(),
                 (error) -> answer(rejects.amend(message, error)));
             case "E" -> isPlain ? null : command(
                 OrderListTranslator.newList(message), Report.listKey(message.required(CL_LIST_ID)),
@@ -144,8 +167,8 @@ final class OrderMessageHandler
             if (isPlain && RejectCode.DUPLICATE_CLIENT_ORDER_ID == error.reject())
             {
                 lookUp(new OrderIdentifier(OrderInfo.NONE, message.required(CL_ORD_ID)), error, (first) -> answer(
-                    null == first ? rejects.order(message, error) :
-                    rejects.duplicate(message, error, first, shared.port.referenceData())));
+                    null == first.order() ? rejects.order(message, error) :
+                    rejects.duplicate(message, error, first.order(), shared.port.referenceData())));
             }
             else
             {
@@ -163,6 +186,15 @@ final class OrderMessageHandler
     /** A request whose success the event stream reports. */
     private Runnable command(final Route route, final String ackKey, final Consumer<ApiException> onReject)
     {
+        return command(route, ackKey, (result) -> {}, onReject);
+    }
+
+    private Runnable command(
+        final Route route,
+        final String ackKey,
+        final Consumer<CallResult> onSuccess,
+        final Consumer<ApiException> onReject)
+    {
         return () ->
         {
             queue.await(ackKey);
@@ -174,6 +206,7 @@ final class OrderMessageHandler
                     fail(failed.error(), onReject);
                     return;
                 }
+                onSuccess.accept(result);
                 finish();
             });
         };
@@ -198,23 +231,53 @@ final class OrderMessageHandler
         }
     }
 
-    private void rejectCancel(final ApiException error)
+    private Runnable cancel()
     {
-        if (isPlain)
+        final Route route = OrderTranslator.cancel(message);
+        final String ackKey = Report.cancelKey(message.required(CL_ORD_ID));
+        if (!isPlain)
         {
-            lookUp(oldOrder(), error, (order) -> answer(rejects.change(message, error, order)));
+            return command(route, ackKey, (error) -> answer(rejects.cancel(message, error)));
         }
-        else
-        {
-            answer(rejects.cancel(message, error));
-        }
+        final OrderIdentifier name = oldOrder();
+        final OrderIdentifier hint = new OrderIdentifier(hints.latestOf(name.orderId()), name.clientOrderId());
+        return command(hint.equals(name) ? route : OrderTranslator.cancel(message, hint), ackKey, (error) ->
+            lookUp(name, error, (found) ->
+            {
+                if (isOfOldOrder(error) && OrderChangePlanner.isOpen(found.order()) && !found.isAmbiguous() &&
+                    hasOtherIds(found.order(), hint))
+                {
+                    final OrderIdentifier latest = new OrderIdentifier(found.order().orderId(), null);
+                    queue.execute(command(OrderTranslator.cancel(message, latest), ackKey, this::rejectChange));
+                }
+                else
+                {
+                    answer(rejects.change(message, error, found.order()));
+                }
+            }));
+    }
+
+    /** An order with the very ids that were just rejected has been placed since, and is not meant. */
+    private static boolean hasOtherIds(final OrderInfo order, final OrderIdentifier name)
+    {
+        return !order.clientOrderId().equals(name.clientOrderId()) ||
+            (name.hasBoth() && order.orderId() != name.orderId());
+    }
+
+    private void rejectChange(final ApiException error)
+    {
+        lookUp(oldOrder(), error, (found) -> answer(rejects.change(message, error, found.order())));
     }
 
     private OrderIdentifier oldOrder()
     {
-        final String text = OrderTranslator.orderIdOf(message);
-        final long orderId = null == text ? OrderInfo.NONE : Math.max(0, Decimals.parse(text, 0));
-        return new OrderIdentifier(orderId, message.required(ORIG_CL_ORD_ID));
+        return nameOf(OrderTranslator.orderIdOf(message), message.required(ORIG_CL_ORD_ID));
+    }
+
+    private static OrderIdentifier nameOf(final String orderId, final String clientOrderId)
+    {
+        return new OrderIdentifier(
+            null == orderId ? OrderInfo.NONE : Math.max(0, Decimals.parse(orderId, 0)), clientOrderId);
     }
 
     private Runnable cancelAndNew()
@@ -272,21 +335,62 @@ final class OrderMessageHandler
         OrderTranslator.newOrder(message, session.profile());
         message.required(ORDER_QTY);
         final OrderIdentifier name = oldOrder();
-        return () -> lookUp(name, ApiErrors.busy("the read model is behind"), (old) -> queue.execute(() ->
+        return () -> change(name, MAX_CHANGE_ATTEMPTS);
+    }
+
+    private void change(final OrderIdentifier name, final int attemptCount)
+    {
+        lookUp(name, ApiErrors.busy("the read model is behind"), (found) -> queue.execute(() ->
         {
+            final OrderInfo old = found.order();
             final Route route;
             try
             {
-                route = OrderChangePlanner.routeOf(
-                    message, name, old, shared.port.referenceData(), shared.gate.isClusterAtLevel7());
+                if (found.isAmbiguous())
+                {
+                    name.requireNames(old, RejectCodeMapper.Request.CANCEL);
+                }
+                route = OrderChangePlanner.routeOf(message, old, shared.port.referenceData(), racingFillOf(old));
             }
             catch (final ApiException error)
             {
                 answer(rejects.change(message, error, old));
                 return;
             }
-            command(route, orderKey(), this::rejectCancel).run();
+            final boolean continuesChain = route.params().has(CancelReplaceResource.CONTINUES_CHAIN);
+            final Consumer<CallResult> onSuccess = (result) ->
+            {
+                if (continuesChain && result instanceof CallResult.Applied applied && null != applied.outcome().order())
+                {
+                    hints.put(old.chainOrderId(), applied.outcome().order().orderId());
+                }
+            };
+            command(route, orderKey(), onSuccess, (error) -> onChangeRejected(name, attemptCount, error)).run();
         }));
+    }
+
+    private RacingFill racingFillOf(final OrderInfo old)
+    {
+        return shared.mayBeAtLevel8() || (null != old && old.chainOrderId() != old.orderId()) ? RacingFill.SUBTRACTED :
+            shared.gate.isClusterAtLevel7() ? RacingFill.REJECTED : RacingFill.MISSED;
+    }
+
+    /** Plans again for a lower feature level, or after fills have overtaken an amendment. */
+    private void onChangeRejected(final OrderIdentifier name, final int attemptCount, final ApiException error)
+    {
+        final boolean isBelowLevel = RejectCode.UNKNOWN_MESSAGE == error.reject();
+        if (isBelowLevel)
+        {
+            shared.onBelowLevel8();
+        }
+        if (attemptCount > 1 && (isBelowLevel || RejectCode.AMEND_NOT_SMALLER == error.reject()))
+        {
+            change(name, attemptCount - 1);
+        }
+        else
+        {
+            rejectChange(error);
+        }
     }
 
     private Runnable massCancel()
@@ -313,10 +417,11 @@ final class OrderMessageHandler
     private Runnable status()
     {
         final String orderId = OrderTranslator.orderIdOf(message);
-        final Route route = OrderTranslator.query(
-            message.required(SYMBOL), orderId, null == orderId ? message.required(CL_ORD_ID) : null);
-        return () -> query(route, (order) -> answer((null == order ? rejects.noStatus(message) : statusOf(order))
-            .add(ORD_STATUS_REQ_ID, message.optional(ORD_STATUS_REQ_ID))));
+        final String clientOrderId = null == orderId ? message.required(CL_ORD_ID) : null;
+        message.required(SYMBOL);
+        return () -> query(orderId, clientOrderId, (order) ->
+            answer((null == order ? rejects.noStatus(message) : statusOf(order))
+                .add(ORD_STATUS_REQ_ID, message.optional(ORD_STATUS_REQ_ID))));
     }
 
     private FixWriter statusOf(final OrderInfo order)
@@ -324,24 +429,39 @@ final class OrderMessageHandler
         return new ReportWriter(session.profile()).state(order, shared.port.referenceData(), 'I', "0");
     }
 
-    /** The consumer gets null if there is no such order. */
-    private void query(final Route route, final Consumer<OrderInfo> consumer)
+    /** The consumer gets the latest order of the chain, or null if there is no such order. */
+    private void query(final String orderId, final String clientOrderId, final Consumer<OrderInfo> consumer)
     {
-        call(route, (result) ->
+        call(OrderTranslator.query(message.required(SYMBOL), orderId, clientOrderId), (result) ->
         {
-            if (!(result instanceof CallResult.Failed failed))
-            {
-                consumer.accept(((CallResult.Orders)result).orders().get(0));
-            }
-            else if (UNKNOWN_ORDER_CODE == failed.error().code())
-            {
-                consumer.accept(null);
-            }
-            else
+            if (result instanceof CallResult.Failed failed && UNKNOWN_ORDER_CODE != failed.error().code())
             {
                 rejectMessage(failed.error());
+                return;
             }
+            final OrderInfo named = result instanceof CallResult.Orders orders ? orders.orders().get(0) : null;
+            if (null != named && CloseReason.REPLACED != named.closeReason())
+            {
+                consumer.accept(named);
+                return;
+            }
+            final OrderIdentifier name =
+                null == named ? nameOf(orderId, clientOrderId) : new OrderIdentifier(named.chainOrderId(), null);
+            lookUp(name, ApiErrors.busy("the read model is behind"), (found) -> follow(named, found.order(), consumer));
         });
+    }
+
+    /** @param replaced the order that the request names, or null if no order has that id now. */
+    private void follow(final OrderInfo replaced, final OrderInfo latest, final Consumer<OrderInfo> consumer)
+    {
+        if (null == latest && null != replaced)
+        {
+            rejectMessage(RejectCodeMapper.errorOf(RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
+                "the order was replaced long ago; ask by the order id in the last ExecID (17) of its chain"));
+            return;
+        }
+        final int instrumentId = shared.port.referenceData().instrument(message.required(SYMBOL)).instrumentId();
+        consumer.accept(null != latest && instrumentId == latest.instrumentId() ? latest : null);
     }
 
     private Runnable massStatus()
@@ -396,15 +516,15 @@ final class OrderMessageHandler
     }
 
     /**
-     * Handles an order that may have been sent before. The exchange forgets ids, and an amendment replaces one, so an
-     * unknown id does not prove that the order is new.
+     * Handles an order that may have been sent before. The exchange forgets ids, so an unknown one does not prove that
+     * the order is new.
      *
      * @param ifUnknown places the order; null unless the message is known to be new.
      */
     void checkResent(final Runnable ifUnknown)
     {
         final String clientOrderId = message.required(CL_ORD_ID);
-        query(OrderTranslator.query(message.required(SYMBOL), null, clientOrderId), (order) ->
+        query(null, clientOrderId, (order) ->
         {
             if (null != order)
             {
@@ -423,8 +543,8 @@ final class OrderMessageHandler
         });
     }
 
-    /** Reads an order, or null, for a reply that must state its status. Without the model it rejects the message. */
-    private void lookUp(final OrderIdentifier name, final ApiException fallback, final Consumer<OrderInfo> consumer)
+    /** Reads an order for a reply that must state its status. Without the model it rejects the message. */
+    private void lookUp(final OrderIdentifier name, final ApiException fallback, final Consumer<Found> consumer)
     {
         final long accountId = session.key().accountId();
         shared.port.read(
@@ -432,7 +552,7 @@ final class OrderMessageHandler
             (model) ->
             {
                 final AccountView account = model.account(accountId);
-                queue.guard(() -> consumer.accept(null == account ? null : OrderView.snapshotOf(name.find(account))));
+                queue.guard(() -> consumer.accept(null == account ? new Found(null, false) : find(name, account)));
                 return null;
             },
             () ->
@@ -441,6 +561,13 @@ final class OrderMessageHandler
                 return null;
             },
             Runnable::run);
+    }
+
+    private static Found find(final OrderIdentifier name, final AccountView account)
+    {
+        final OrderInfo named = null == name.clientOrderId() ? null : account.latestOfChain(name.clientOrderId());
+        final OrderInfo order = OrderInfo.NONE == name.orderId() ? named : account.latestOfChain(name.orderId());
+        return new Found(OrderView.snapshotOf(order), name.hasBoth() && null != order && order != named);
     }
 
     private void call(final Route route, final Consumer<CallResult> consumer)
@@ -452,10 +579,11 @@ final class OrderMessageHandler
         }
         final long expiresAtUs = !message.has(RECV_WINDOW) ? Long.MAX_VALUE :
             message.sendingTimeUs() + Math.max(0, Decimals.parse(message.required(RECV_WINDOW), RECV_WINDOW_SCALE));
+        route.params().connectionId(connectionId);
         shared.gate.dispatch(
             new ApiRequestFilter.SessionRequest(
-                route.method(), route.path(), route.params(), session.key(), session.address(), rejects.idOf(message),
-                expiresAtUs, route.waivesDialect()),
+                route.method(), route.path(), route.params(), session.key(), session.address(),
+                rejects.idOf(message) + '-' + callCount++, expiresAtUs, route.waivesDialect()),
             (result) -> queue.guard(() ->
             {
                 consumer.accept(result);

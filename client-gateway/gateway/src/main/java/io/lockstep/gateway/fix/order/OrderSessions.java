@@ -9,16 +9,21 @@ import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.gateway.report.ReportStore;
 import io.lockstep.gateway.security.Permission;
 
+import java.security.SecureRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import static io.lockstep.gateway.fix.order.OrderTags.CANCEL_ON_DISCONNECT;
+import static io.lockstep.gateway.fix.order.OrderTags.CANCEL_OWN_ON_DISCONNECT;
 
 /** Creates the applications of order entry and drop copy sessions, and holds what they share. Thread-safe. */
 public final class OrderSessions
 {
     /** A queued report retains about 400 bytes, so the backlogs take about a tenth of the heap at most. */
     private static final long HEAP_BYTES_PER_MESSAGE = 4_096;
+    private static final long LEVEL_PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     final AsyncClusterClient port;
     final ApiRequestFilter gate;
@@ -28,6 +33,9 @@ public final class OrderSessions
     final boolean rejectsContradictions;
     final ReportQueue.Budget budget = new ReportQueue.Budget(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);
     final ConcurrentMap<Long, Integer> guardCounts = new ConcurrentHashMap<>();
+    /** The start is random, because an account may have connections at several gateways. */
+    final AtomicLong connectionIds = new AtomicLong(new SecureRandom().nextLong(Long.MAX_VALUE / 2));
+    private volatile long nextLevelProbeNs = System.nanoTime();
 
     /** @param publisher must observe the port's read model. */
     public OrderSessions(
@@ -53,6 +61,23 @@ public final class OrderSessions
             throw FixRejectException.invalid(
                 CANCEL_ON_DISCONNECT, "CancelOnDisconnect (8013) is only for order entry sessions");
         }
+        if (session.logon().isSet(CANCEL_OWN_ON_DISCONNECT) &&
+            (SessionKind.DROP_COPY == session.kind() || session.logon().isSet(CANCEL_ON_DISCONNECT)))
+        {
+            throw FixRejectException.invalid(CANCEL_OWN_ON_DISCONNECT,
+                "CancelOwnOnDisconnect (8015) is only for order entry sessions without CancelOnDisconnect (8013)");
+        }
         return new OrderApplication(this, session);
+    }
+
+    /** No event states the feature level, so only a reject tells. The level may be raised at any time. */
+    void onBelowLevel8()
+    {
+        nextLevelProbeNs = System.nanoTime() + LEVEL_PROBE_INTERVAL_NS;
+    }
+
+    boolean mayBeAtLevel8()
+    {
+        return System.nanoTime() - nextLevelProbeNs >= 0;
     }
 }

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.fix.order;
 
+import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Params;
-import io.lockstep.gateway.api.order.CancelReplaceResource;
 import io.lockstep.gateway.fix.FixFields;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixRejectException;
@@ -120,18 +120,26 @@ final class OrderTranslator
         return request.required(request.has(CANCEL_CL_ORD_ID) ? CANCEL_CL_ORD_ID : CL_ORD_ID);
     }
 
-    /**
-     * One atomic command, so that a rejected replacement leaves the order as it is.
-     *
-     * @param filledQuantity of the whole chain, as deducted from {@code quantity}.
-     */
-    static Route replace(
-        final FixFields request, final OrderInfo old, final String quantity, final long filledQuantity)
+    /** Cancels the order that the request's ids have been resolved to. */
+    static Route cancel(final FixFields cancel, final OrderIdentifier name)
     {
-        final Params params = orderParams(request, FixProfile.PLAIN, quantity);
+        final Params params = withSymbol(cancel);
+        copy(cancel, CL_ORD_ID, params, "newClientOrderId");
+        params.add("orderId", Long.toString(name.orderId()));
+        add(params, "origClientOrderId", name.clientOrderId());
+        return new Route("DELETE", ORDER, params);
+    }
+
+    /** One atomic command, so that a rejected replacement leaves the order as it is. The caller adds the terms. */
+    static Route replace(final FixFields request, final OrderInfo old, final String quantity)
+    {
+        final Params params = withSymbol(request);
+        params.add("side", sideOf(request));
+        params.add("quantity", quantity);
+        copy(request, CL_ORD_ID, params, "newClientOrderId");
         params.add("cancelOrderId", Long.toString(old.orderId()));
         params.add("cancelReplaceMode", "STOP_ON_FAILURE");
-        params.add(CancelReplaceResource.CHAIN_FILLED_QUANTITY, Long.toString(filledQuantity));
+        addSelfTradeMode(request, params);
         if (!request.has(SELF_TRADE_PREVENTION_MODE))
         {
             params.add("selfTradePreventionMode", old.selfTradePrevention().name());
@@ -139,13 +147,21 @@ final class OrderTranslator
         return new Route("POST", ORDER + "/cancelReplace", params, true);
     }
 
-    static Route amend(final FixFields request, final FixProfile profile, final String quantity)
+    /** @param old in the plain profile, the order that the request's ids have been resolved to; otherwise null. */
+    static Route amend(final FixFields request, final OrderInfo old, final String quantity)
     {
         final Params params = withSymbol(request);
-        addIds(request, params, "orderId", "origClientOrderId");
+        if (null == old)
+        {
+            addIds(request, params, "orderId", "origClientOrderId");
+        }
+        else
+        {
+            params.add("orderId", Long.toString(old.orderId()));
+        }
         copy(request, CL_ORD_ID, params, "newClientOrderId");
         add(params, "newQty", quantity);
-        return new Route("PUT", ORDER + "/amend/keepPriority", params, FixProfile.PLAIN == profile);
+        return new Route("PUT", ORDER + "/amend/keepPriority", params, null != old);
     }
 
     static Route query(final String symbol, final String orderId, final String clientOrderId)

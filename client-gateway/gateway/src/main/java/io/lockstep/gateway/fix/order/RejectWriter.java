@@ -128,7 +128,7 @@ final class RejectWriter
     {
         final char status = null == order ? '8' : reports.statusOf(order);
         final FixWriter message = session.message("9")
-            .add(ORDER_ID, null == order ? ReportWriter.NO_ORDER_ID : Long.toString(order.orderId()))
+            .add(ORDER_ID, null == order ? ReportWriter.NO_ORDER_ID : Long.toString(order.chainOrderId()))
             .add(ORD_STATUS, status)
             .add(CXL_REJ_RESPONSE_TO, "F".equals(request.type()) ? '1' : '2')
             .add(CXL_REJ_REASON, null == order ? 1 : ReportWriter.isClosed(status) ? 0 :

@@ -5,6 +5,7 @@ import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.projection.ReferenceData;
 
 /** An event of an account, which each of its sessions encodes for its own profile. Immutable. */
@@ -74,6 +75,7 @@ sealed interface Report
         public String ackKey()
         {
             return OrderChange.ACCEPTED == change || OrderChange.AMENDED == change ? orderKey(order.clientOrderId()) :
+                CloseReason.REDUCED_TO_FILLED == order.closeReason() ? orderKey(order.cancelClientOrderId()) :
                 order.cancelClientOrderId().isEmpty() ? null : cancelKey(order.cancelClientOrderId());
         }
 

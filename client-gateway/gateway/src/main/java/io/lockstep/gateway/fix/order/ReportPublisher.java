@@ -38,7 +38,6 @@ public final class ReportPublisher implements ModelObserver
     private final LongHashSet earlyEventSeqs = new LongHashSet();
     private ReadModel model;
     private String replacedClientOrderId;
-    private long replacedEventSeq;
 
     void subscribe(final long accountId, final ReportQueue queue)
     {
@@ -85,6 +84,9 @@ public final class ReportPublisher implements ModelObserver
     @Override
     public void onOrder(final OrderInfo order, final OrderChange change)
     {
+        // The next change after a replaced order's close is the acceptance of its replacement.
+        final String replacedId = replacedClientOrderId;
+        replacedClientOrderId = CloseReason.REPLACED == order.closeReason() ? order.clientOrderId() : null;
         if (earlyEventSeqs.remove(model.eventSeq()) || !isWanted(order.accountId()))
         {
             return;
@@ -97,13 +99,7 @@ public final class ReportPublisher implements ModelObserver
         final boolean isPrevention = OrderChange.DECREMENTED == change || CloseReason.SELF_TRADE == order.closeReason();
         add(new Report.OfOrder(
             OrderView.snapshotOf(order), change, null, isPrevention ? model.preventedMatchOf(order) : null,
-            replacedEventSeq == model.eventSeq() ? replacedClientOrderId : null, model.eventSeq(),
-            model.clusterTimeNs(), model.referenceData()));
-        if (CloseReason.REPLACED == order.closeReason())
-        {
-            replacedClientOrderId = order.clientOrderId();
-            replacedEventSeq = model.eventSeq();
-        }
+            replacedId, model.eventSeq(), model.clusterTimeNs(), model.referenceData()));
         if (OrderChange.AMENDED == change && OrderInfo.NO_LIST != order.orderListId())
         {
             addList(model.orderLists().find(order.accountId(), order.orderListId()), true);

@@ -11,6 +11,7 @@ import io.lockstep.gateway.report.ReportId;
 import io.lockstep.gateway.report.ReportPage;
 import io.lockstep.gateway.report.StoredReport;
 import io.lockstep.projection.OrderChange;
+import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
@@ -107,10 +108,11 @@ final class ReportReplayer
     private void send(final List<StoredReport> page)
     {
         attempts = 0;
-        // FIX folds the completion of an order by quote quantity into its last fill.
+        // FIX folds the completion of an order by quote quantity into its last fill, and reports a replacement once.
         final List<Supplier<FixWriter>> messages = page.stream()
             .filter((report) -> report.eventSeq() <= seamEventSeq)
             .filter((report) -> null != report.fill() || OrderChange.COMPLETED != report.change())
+            .filter((report) -> CloseReason.REPLACED != report.order().closeReason())
             .<Supplier<FixWriter>>map((report) -> () -> queue.encode(reportOf(report))).toList();
         final StoredReport last = page.isEmpty() ? null : page.get(page.size() - 1);
         sentEventSeq = null == last ? sentEventSeq : last.eventSeq();

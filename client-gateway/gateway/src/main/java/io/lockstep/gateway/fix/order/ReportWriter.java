@@ -177,7 +177,7 @@ final class ReportWriter
             case TRIGGERED -> isPlain ? 'D' : '0';
             case DECREMENTED -> isPlain ? 'D' : 'C';
             case AMENDED -> '5';
-            default -> status;
+            default -> isReducedToFilled(report.order()) ? '5' : status;
         };
     }
 
@@ -189,10 +189,17 @@ final class ReportWriter
             case PENDING_NEW -> 'A';
             case PARTIALLY_FILLED -> '1';
             case FILLED -> '2';
-            case CANCELED -> !isPlain && ExpiryReasonMapper.isExpired(order, true) ? 'C' : '4';
+            case CANCELED -> isReducedToFilled(order) ? '2' :
+                !isPlain && ExpiryReasonMapper.isExpired(order, true) ? 'C' : '4';
             case EXPIRED -> !isPlain || CloseReason.GTD_EXPIRED == order.closeReason() ? 'C' : '4';
             default -> 0 == earlierQuantityOf(order) ? '0' : '1';
         };
+    }
+
+    /** FIX 4.4 reports that as a change of OrderQty to CumQty, which fills the order. */
+    private boolean isReducedToFilled(final OrderInfo order)
+    {
+        return isPlain && CloseReason.REDUCED_TO_FILLED == order.closeReason();
     }
 
     /** The plain profile's OrderQty and CumQty include the fills of the orders that this one has replaced. */
@@ -224,14 +231,15 @@ final class ReportWriter
         final boolean isPegged = PegPriceType.NONE != order.extras().pegPriceType();
         final boolean hasLeaves = !isClosed(status) && OrderInfo.NONE != order.quantity();
         final long earlier = earlierQuantityOf(order);
-        message.add(ORDER_ID, order.orderId())
+        final long total = earlier + (isReducedToFilled(order) ? order.cumQuantity() : order.quantity());
+        message.add(ORDER_ID, isPlain ? order.chainOrderId() : order.orderId())
             .add(ORD_STATUS, status)
             .add(SYMBOL, instrument.compactSymbol())
             .add(SIDE, Side.BUY == order.side() ? '1' : '2')
             .add(ORD_TYPE, isPegged && !isPlain ? 'P' : typeOf(order.orderType()))
             .add(TIME_IN_FORCE, timeInForceOf(order.timeInForce()))
             .add(EXEC_INST, OrderType.LIMIT_MAKER == order.orderType() ? "6" : null)
-            .add(ORDER_QTY, decimal(isPlain ? earlier + order.quantity() : order.originalQuantity(), quantityScale))
+            .add(ORDER_QTY, decimal(isPlain ? total : order.originalQuantity(), quantityScale))
             .add(CASH_ORDER_QTY, decimal(order.quoteQuantity(), instrument.quote().scale()))
             .add(isPegged && !isPlain ? PEGGED_PRICE : PRICE, decimal(order.price(), instrument.priceScale()))
             .add(isPlain ? STOP_PX : TRIGGER_PRICE, decimal(order.stopPrice(), instrument.priceScale()))
@@ -252,9 +260,14 @@ final class ReportWriter
 
     private static String averagePrice(final OrderInfo order, final Instrument instrument)
     {
-        return 0 == order.cumQuantity() ? "0" : BigDecimal.valueOf(order.cumQuoteAmount(), instrument.quote().scale())
+        final OrderFieldValues fields = order.extras().fields();
+        final boolean hasEarlier = fields.has(OrderField.CHAIN_FILLED_AMOUNT);
+        final long quantity = order.cumQuantity() + (hasEarlier ? order.extras().earlierFilledQuantity() : 0);
+        final int scale = instrument.quote().scale();
+        return 0 == quantity ? "0" : BigDecimal.valueOf(order.cumQuoteAmount(), scale)
+            .add(BigDecimal.valueOf(hasEarlier ? fields.get(OrderField.CHAIN_FILLED_AMOUNT) : 0, scale))
             .divide(
-                BigDecimal.valueOf(order.cumQuantity(), instrument.quantityScale()),
+                BigDecimal.valueOf(quantity, instrument.quantityScale()),
                 instrument.priceScale() + AVERAGE_EXTRA_DECIMALS, RoundingMode.HALF_EVEN)
             .stripTrailingZeros().toPlainString();
     }

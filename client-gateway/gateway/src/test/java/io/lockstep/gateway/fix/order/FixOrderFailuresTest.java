@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import static io.lockstep.gateway.fix.FixExchange.ALICE;
 import static io.lockstep.gateway.fix.FixExchange.BOB;
@@ -126,6 +127,10 @@ class FixOrderFailuresTest
             client.send("G", "11=b|41=a|55=BTCUSDT|54=1|40=2|38=1|44=101");
             assertTrue(FixClient.get(client.next("9", "39=0"), 58).contains("feature level 7"));
             client.send("G", "11=b|41=a|55=BTCUSDT|54=1|40=2|38=0.5|44=100").next("8", "150=5", "151=0.500000");
+            try (RawFixClient guarded = exchange.connect(ORDER_ENTRY, PLAIN).logOn(ALICE, "8015=Y"))
+            {
+                assertTrue(guarded.awaitLogout().contains("feature level 8"));
+            }
         }
     }
 
@@ -148,8 +153,14 @@ class FixOrderFailuresTest
             seller.send("D", "11=t" + sell);
             client.next("8", "150=F", "14=4.000000");
             client.send("G", "11=c|41=b" + buy + 102).next("8", "150=5", "151=6.000000", "14=4.000000");
-            final String open = exchange.ok(BOB, "GET", "/api/v3/openOrders", "");
-            assertTrue(open.contains("\"strategyId\":4000000,\"strategyType\":-1000"), open);
+            final AtomicInteger count = new AtomicInteger();
+            Await.until("the gateway notices the level", () ->
+            {
+                final String old = 0 == count.get() ? "c" : "d" + count.get();
+                client.send("G", "11=d" + count.incrementAndGet() + "|41=" + old + buy + 102)
+                    .next("8", "150=5", "151=6.000000", "14=4.000000");
+                return !exchange.ok(BOB, "GET", "/api/v3/openOrders", "").contains("strategyType");
+            });
         }
     }
 

@@ -4,8 +4,8 @@ import io.lockstep.gateway.fix.FixClient;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.fix.FixKey;
 import io.lockstep.gateway.fix.RawFixClient;
-import io.lockstep.testing.Await;
 import io.lockstep.gateway.websocket.KeyGateway;
+import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +35,7 @@ import static io.lockstep.gateway.fix.RawFixClient.frame;
 import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
 import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -46,7 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("system")
 class FixOrdersTest
 {
-    private static final int ACCOUNTS = 19;
+    private static final int ACCOUNTS = 23;
     private static final String BUY = "55=BTCUSDT|54=1|60=20260101-00:00:00";
     private static final List<FixKey> HMAC_KEYS =
         IntStream.range(0, ACCOUNTS).mapToObj((i) -> FixKey.hmac("hmac" + i, 2000 + i, "READ,TRADE")).toList();
@@ -124,7 +124,7 @@ class FixOrdersTest
                 client.send("G", "11=b|41=a", BUY, "40=2|38=8|44=100");
                 reports.next("150=5", "11=b", "41=a", "37=" + id, "39=1", "38=8.000000", "14=3.000000");
                 client.send("G", "11=c|41=b|37=" + id, BUY, "40=2|38=9|44=101");
-                assertNotEquals(id, get(reports.next("150=5", "11=c", "41=b", "44=101.00", "151=6.000000"), 37));
+                reports.next("150=5", "11=c", "41=b", "44=101.00", "151=6.000000", "37=" + id);
                 client.send("F", "11=d|41=c", BUY);
                 reports.next("150=4", "39=4", "11=d", "41=c", "151=0.000000");
 
@@ -162,17 +162,15 @@ class FixOrdersTest
             bob("SELL", "3", "100");
             client.next("8", "150=F");
             client.send("G", "11=b|41=a", BUY, "40=2|38=10|44=101");
-            client.next("8", "150=5", "151=7.000000", "38=10.000000", "14=3.000000", "39=1", "6=0");
+            client.next("8", "150=5", "151=7.000000", "38=10.000000", "14=3.000000", "39=1", "6=100");
             bob("SELL", "2", "101");
-            client.next("8", "150=F", "151=5.000000", "14=5.000000", "6=101");
+            client.next("8", "150=F", "151=5.000000", "14=5.000000", "6=100.4");
         }
         // The chain is in the exchange's state, not in the session's.
         try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
         {
             client.send("G", "11=c|41=b", BUY, "40=2|38=10|44=102");
             client.next("8", "150=5", "151=5.000000", "38=10.000000", "14=5.000000");
-            client.send("G", "11=x|41=c", BUY, "40=2|38=5|44=102");
-            assertTrue(get(client.next("9", "39=1"), 58).contains("must exceed CumQty 5.000000"));
             client.send("G", "11=d|41=c", BUY, "40=2|38=7|44=102");
             client.next("8", "150=5", "151=2.000000", "38=7.000000", "14=5.000000");
             client.send("H", "11=d|55=BTCUSDT|54=1");
@@ -180,7 +178,7 @@ class FixOrdersTest
             client.send("G", "11=e|41=d", BUY, "40=2|38=8|44=102");
             client.next("8", "150=5", "151=3.000000", "38=8.000000");
             bob("SELL", "10", "102");
-            client.next("8", "150=F", "32=3.000000", "14=8.000000", "39=2");
+            client.next("8", "150=F", "32=3.000000", "14=8.000000", "39=2", "6=101");
         }
         assertTrue(exchange.signed(key, "POST", "/api/v3/order/cancelReplace",
             "symbol=BTCUSDT&type=LIMIT_MAKER&side=BUY&quantity=1&price=1&cancelReplaceMode=STOP_ON_FAILURE" +
@@ -188,7 +186,7 @@ class FixOrdersTest
     }
 
     @Test
-    void shouldNeverOverfillWhenReplacementsRaceWithFills()
+    void shouldSubtractTheFillsThatRaceWithAReplacement()
     {
         try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key);
             FixClient seller = exchange.logOn(ORDER_ENTRY, PLAIN, BOB))
@@ -196,7 +194,6 @@ class FixOrdersTest
             client.send("D", "11=o0", BUY, "40=2|38=500|44=100");
             client.next("8", "150=0");
             BigDecimal bought = BigDecimal.ZERO;
-            int current = 0;
             for (int round = 1; round <= 20; round++)
             {
                 for (int i = 0; i < 20; i++)
@@ -204,7 +201,8 @@ class FixOrdersTest
                     seller.send("D", "11=s" + round + '-' + i, "55=BTCUSDT|54=2|40=2|38=1|44=100|59=3");
                     if (i == round % 10)
                     {
-                        client.send("G", "11=o" + round + "|41=o" + current, BUY, "40=2|38=500|44=" + (100 + round));
+                        client.send(
+                            "G", "11=o" + round + "|41=o" + (round - 1), BUY, "40=2|38=500|44=" + (100 + round));
                     }
                 }
                 boolean isAnswered = false;
@@ -217,14 +215,8 @@ class FixOrdersTest
                         continue;
                     }
                     isAnswered = true;
-                    if ("9".equals(get(message, 35)))
-                    {
-                        assertText(FixClient.assertFields(message, "39=1", "434=2", "102=99"), "-2011");
-                        continue;
-                    }
                     final BigDecimal leaves = new BigDecimal("500.000000").subtract(bought);
                     FixClient.assertFields(message, "150=5", "151=" + leaves);
-                    current = round;
                 }
             }
             bob("SELL", "500", "100");
@@ -325,7 +317,7 @@ class FixOrdersTest
             client.next("8", "150=F");
             client.send("D", "11=a", BUY, "40=2|38=2|44=100");
             client.next("8", "150=8", "103=6", "39=1", "37=" + id);
-            client.send("G", "11=x|41=a", BUY, "40=2|38=1|44=100");
+            client.send("G", "11=x|41=a", BUY, "40=2|38=2|44=100|111=1");
             client.next("9", "39=1", "102=99", "37=" + id);
             client.send("G", "11=x|41=a", BUY, "40=2|38=900000|44=100");
             assertText(client.next("9", "39=1", "434=2"), "-1013");
@@ -353,8 +345,9 @@ class FixOrdersTest
             final String renamed = "11=b|55=BTCUSDT|54=1|40=2|38=2|44=100";
             client.send("D", renamed).next("8", "150=0");
             client.send("G", "11=c|41=b|55=BTCUSDT|54=1|40=2|38=1|44=100").next("8", "150=5");
-            assertText(client.send("D", "97=Y", renamed).next("j"), "-2013");
-            assertText(client.send("D", possDup, renamed).next("j"), "-2013");
+            client.send("D", "97=Y", renamed).next("8", "150=I", "11=c", "39=0");
+            assertText(client.send("D", "97=Y", renamed.replace("11=b", "11=z")).next("j"), "-2013");
+            assertText(client.send("D", possDup, renamed.replace("11=b", "11=z")).next("j"), "-2013");
 
             final String now = RawFixClient.time(Instant.now());
             client.write(RawFixClient.frame(
@@ -609,6 +602,117 @@ class FixOrdersTest
         try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN))
         {
             assertTrue(client.sendLogon(BLIND).awaitLogout().contains("READ"));
+        }
+    }
+
+    @Test
+    void shouldLeadFromEveryIdOfAChainToItsLiveOrder()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key);
+            FixClient other = exchange.logOn(ORDER_ENTRY, PLAIN, key, "25036=2"))
+        {
+            for (int round = 0; round < 6; round++)
+            {
+                client.send("D", "11=a" + round, BUY, "40=2|38=9|44=100");
+                final String id = "37=" + get(client.next("8", "150=0"), 37);
+                client.send("G", "11=b" + round + "|41=a" + round, BUY, "40=2|38=8|44=100");
+                client.send("G", "11=c" + round + "|41=b" + round, id, BUY, "40=2|38=8|44=99");
+                client.next("8", "150=5", id);
+                client.next("8", "150=5", id);
+                for (final String name : List.of("11=a" + round, "11=b" + round, "11=c" + round + '|' + id))
+                {
+                    client.send("H", name, "55=BTCUSDT|54=1");
+                    client.next("8", "150=I", "39=0", "11=c" + round, id);
+                }
+                client.send("F", "11=x|41=foreign", id, BUY);
+                client.next("9", "39=0", "102=99", id);
+
+                final String name = List.of("41=a", "41=b", id + "|41=c").get(round % 3) + round;
+                (round < 3 ? client : other).send("F", "11=d" + round, name, BUY);
+                client.next("8", "150=4", "11=d" + round, "41=c" + round, id);
+                client.send("F", "11=x", name, BUY);
+                client.next("9", "39=4", "102=0", id);
+            }
+            assertEquals("[]", exchange.ok(key, "GET", "/api/v3/openOrders", ""));
+        }
+    }
+
+    @Test
+    void shouldKeepDisplayAndExpiryAndCancelARestThatIsNotWanted()
+    {
+        final String expiry = "126=20990101-00:00:00.000";
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            final Reports reports = new Reports(client);
+            client.send("D", "11=a", BUY, "40=2|38=100|44=10|111=80|59=6", expiry);
+            final String id = "37=" + get(reports.next("150=0"), 37);
+            bob("SELL", "50", "10");
+            reports.next("150=F");
+            client.send("G", "11=b|41=a", BUY, "40=2|38=100|44=19");
+            reports.next("150=5", "11=b", "41=a", id, "111=80.000000", "59=6", expiry, "151=50.000000", "6=10");
+            client.send("G", "11=c|41=b", BUY, "40=2|38=200|44=20|111=80|59=6", expiry);
+            reports.next("150=5", "11=c", "41=b", id, "111=80.000000", expiry, "151=150.000000");
+            assertTrue(exchange.get("/api/v3/depth?symbol=BTCUSDT").contains("\"80.000000"));
+            assertFalse(exchange.ok(key, "GET", "/api/v3/openOrders", "").contains("strategy"));
+            bob("SELL", "50", "20");
+            reports.next("150=F", "14=100.000000", "6=15");
+
+            client.send("G", "11=d|41=c", BUY, "40=2|38=70|44=20");
+            reports.next("150=5", "39=2", "11=d", "41=c", id, "38=100.000000", "151=0.000000", "6=15");
+            client.send("H", "11=d|55=BTCUSDT|54=1");
+            client.next("8", "150=I", "39=2", id);
+            assertEquals("[]", exchange.ok(key, "GET", "/api/v3/openOrders", ""));
+            reports.assertBalances(exchange, key);
+            try (FixClient replayed = exchange.logOn(DROP_COPY, PLAIN, key, "8014=0-0"))
+            {
+                reports.assertCopiedTo(replayed);
+            }
+        }
+    }
+
+    @Test
+    void shouldCancelOnlyTheOrdersOfTheConnectionThatEnds() throws IOException
+    {
+        try (FixClient backup = exchange.logOn(ORDER_ENTRY, PLAIN, key, "8015=Y"))
+        {
+            backup.send("D", "11=kept", BUY, "40=2|38=1|44=90");
+            backup.next("8", "150=0");
+            try (RawFixClient primary = exchange.connect(ORDER_ENTRY, PLAIN).logOn(key, "8015=Y"))
+            {
+                primary.send("D", "11=a", BUY, "40=2|38=1|44=91").next("8", "150=0");
+                primary.send("G", "11=b|41=a", BUY, "40=2|38=1|44=92").next("8", "150=5");
+            }
+            backup.next("8", "11=a");
+            backup.next("8", "11=b");
+            backup.next("8", "11=b", "150=4", "58=DISCONNECT");
+            backup.send("AF", "584=s|585=7");
+            backup.next("8", "11=kept", "911=1");
+        }
+    }
+
+    @Test
+    void shouldPullPostOnlyOrdersBeyondTheMakersLimitUntilAReset()
+    {
+        final String protection = "symbol=BTCUSDT&maxQty=1&interval=86400000";
+        exchange.ok(key, "POST", "/api/v3/makerProtection", protection);
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            client.send("D", "11=a", BUY, "40=2|18=6|38=5|44=100");
+            client.next("8", "150=0");
+            bob("SELL", "1", "100");
+            client.next("8", "150=F");
+            final String sell = "symbol=BTCUSDT&type=LIMIT&timeInForce=GTC&side=SELL&quantity=1";
+            exchange.ok(BOB, "POST", "/api/v3/order", sell + "&price=200&newClientOrderId=far");
+            exchange.ok(BOB, "POST", "/api/v3/order/cancelReplace", sell +
+                "&price=100&cancelReplaceMode=STOP_ON_FAILURE&cancelOrigClientOrderId=far&cancelNewClientOrderId=bobs");
+            client.next("8", "150=F");
+            client.next("8", "150=4", "11=a", "58=MAKER_PROTECTION");
+            client.send("D", "11=b", BUY, "40=2|18=6|38=5|44=100");
+            assertText(client.next("8", "150=8"), "-2010 Maker protection has tripped. (reset it");
+
+            exchange.ok(key, "POST", "/api/v3/makerProtection", protection);
+            client.send("D", "11=b", BUY, "40=2|18=6|38=5|44=100");
+            client.next("8", "150=0");
         }
     }
 }

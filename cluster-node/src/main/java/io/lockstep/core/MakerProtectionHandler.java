@@ -1,0 +1,100 @@
+package io.lockstep.core;
+
+import io.lockstep.core.book.Order;
+import io.lockstep.core.types.CloseReason;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.ubs.Account;
+
+import java.util.ArrayDeque;
+
+/** Sets maker protections, counts the fills of protected quotes, and pulls the quotes of those that trip. */
+final class MakerProtectionHandler
+{
+    private final ArrayDeque<MakerProtection> tripped = new ArrayDeque<>();
+    private final ExchangeState state;
+    private final MakerProtectionTable protections;
+    private final MatchingEngine engine;
+    private final QuoteSet quotes;
+    private final Order order;
+
+    MakerProtectionHandler(final ExchangeState state, final MatchingEngine engine)
+    {
+        this.state = state;
+        this.engine = engine;
+        protections = state.protections;
+        quotes = new QuoteSet(state);
+        order = state.memory.newView();
+    }
+
+    RejectCode set(final long accountId, final int instrumentId, final long maxQuantity, final long intervalNs)
+    {
+        final Account account = state.ubs.account(accountId);
+        if (null == account)
+        {
+            return RejectCode.UNKNOWN_ACCOUNT;
+        }
+        if (null == state.referenceData.instrument(instrumentId))
+        {
+            return RejectCode.UNKNOWN_INSTRUMENT;
+        }
+        if (maxQuantity < 0)
+        {
+            return RejectCode.INVALID_QUANTITY;
+        }
+        if (0 == maxQuantity)
+        {
+            protections.remove(account.accountIndex(), instrumentId);
+            return RejectCode.NONE;
+        }
+        if (intervalNs <= 0 || intervalNs > ExchangeLimits.MAX_PROTECTION_INTERVAL_NS)
+        {
+            return RejectCode.INVALID_EXPIRY;
+        }
+        if (protections.size() >= ExchangeLimits.MAX_MAKER_PROTECTIONS &&
+            null == protections.find(account.accountIndex(), instrumentId))
+        {
+            return RejectCode.BUSY;
+        }
+        protections.set(account, instrumentId, maxQuantity, intervalNs);
+        return RejectCode.NONE;
+    }
+
+    void onFill(final Order maker, final long lots)
+    {
+        final MakerProtection protection = protections.find(maker.accountIndex(), maker.instrumentId());
+        if (null != protection && !protection.isTripped() && isProtected(maker))
+        {
+            protection.onFill(maker.instrument().quantity(lots), state.nowNs);
+            if (protection.isTripped())
+            {
+                tripped.addLast(protection);
+            }
+        }
+    }
+
+    /** A quote from an auction is a plain limit order. */
+    private boolean isProtected(final Order open)
+    {
+        return open.isMakerOnly() ? !open.isInList() : quotes.isQuoteOfAnyInstrument(open);
+    }
+
+    /** It waits for the end of the taker's matching, because a FOK or MARKET order has planned with these quotes. */
+    void pullTripped()
+    {
+        while (!tripped.isEmpty())
+        {
+            final MakerProtection protection = tripped.removeFirst();
+            int next = state.ubs.account(protection.accountId).firstOrder();
+            while (Order.NONE != next)
+            {
+                next = order.at(next).nextOfAccount();
+                if (order.instrumentId() == protection.instrumentId && isProtected(order))
+                {
+                    engine.cancel(order, OrderStatus.CANCELED, CloseReason.MAKER_PROTECTION);
+                }
+            }
+        }
+    }
+}
