@@ -8,11 +8,6 @@ import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
-import static io.lockstep.sbe.order.OrderField.CHAIN_FILLED_AMOUNT;
-import static io.lockstep.sbe.order.OrderField.CHAIN_FILLED_QUANTITY;
-import static io.lockstep.sbe.order.OrderField.CHAIN_ORDER_ID;
-import static io.lockstep.sbe.order.OrderField.PEG_OFFSET;
-import static io.lockstep.sbe.order.OrderField.PEG_PRICE_TYPE;
 
 /** Turns a replacement that states the total of its chain into the order for the unfilled rest. Reused. */
 final class ChainPlanner
@@ -35,17 +30,17 @@ final class ChainPlanner
     /** Whether a replacement was sized for another filled quantity than the chain has now. */
     static boolean hasMissedFill(final OrderFieldValues options, final Order old)
     {
-        if (null == options || !options.has(CHAIN_FILLED_QUANTITY))
+        if (null == options || !options.has(OrderField.CHAIN_FILLED_QUANTITY))
         {
             return false;
         }
-        final long stated = options.get(CHAIN_FILLED_QUANTITY);
+        final long stated = options.get(OrderField.CHAIN_FILLED_QUANTITY);
         return stated < earlierQuantity(old) || stated - earlierQuantity(old) != ownQuantity(old);
     }
 
     private static long earlierQuantity(final Order order)
     {
-        return Math.max(0, order.fields().get(CHAIN_FILLED_QUANTITY));
+        return Math.max(0, order.fields().get(OrderField.CHAIN_FILLED_QUANTITY));
     }
 
     private static long ownQuantity(final Order order)
@@ -66,19 +61,21 @@ final class ChainPlanner
         {
             return RejectCode.INVALID_QUANTITY;
         }
-        final long earlierAmount = 0 == earlierQuantity(old) ? 0 : old.fields().get(CHAIN_FILLED_AMOUNT);
+        final long earlierAmount = 0 == earlierQuantity(old) ? 0 : old.fields().get(OrderField.CHAIN_FILLED_AMOUNT);
         if (earlierAmount > Long.MAX_VALUE - old.cumQuoteAmount())
         {
             return RejectCode.AMOUNT_OVERFLOW;
         }
         final long filledQuantity = earlierQuantity(old) + ownQuantity(old);
-        final long chainOrderId = old.fields().get(CHAIN_ORDER_ID);
+        final long chainOrderId = old.fields().get(OrderField.CHAIN_ORDER_ID);
         // The amount stays unknown if the chain traded before a replacement that did not record it.
-        rest.options.set(old.fields()).dropChainTags().set(PEG_PRICE_TYPE, 0).set(PEG_OFFSET, 0)
+        rest.options.set(old.fields()).dropChainTags()
+            .set(OrderField.PEG_PRICE_TYPE, 0).set(OrderField.PEG_OFFSET, 0)
             .addAll(total.options)
-            .set(CHAIN_ORDER_ID, NULL_VALUE == chainOrderId ? old.orderId() : chainOrderId)
-            .set(CHAIN_FILLED_QUANTITY, filledQuantity)
-            .set(CHAIN_FILLED_AMOUNT, NULL_VALUE == earlierAmount ? NULL_VALUE : earlierAmount + old.cumQuoteAmount());
+            .set(OrderField.CHAIN_ORDER_ID, NULL_VALUE == chainOrderId ? old.orderId() : chainOrderId)
+            .set(OrderField.CHAIN_FILLED_QUANTITY, filledQuantity)
+            .set(OrderField.CHAIN_FILLED_AMOUNT,
+                NULL_VALUE == earlierAmount ? NULL_VALUE : earlierAmount + old.cumQuoteAmount());
         if (total.options.has(OrderField.CONNECTION_ID))
         {
             rest.options.set(OrderField.SESSION_ID, NULL_VALUE);

@@ -6,18 +6,19 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.ubs.Account;
-
-import java.util.ArrayDeque;
+import org.agrona.collections.IntArrayList;
 
 /** Sets maker protections, counts the fills of protected quotes, and pulls the quotes of those that trip. */
 final class MakerProtectionHandler
 {
-    private final ArrayDeque<MakerProtection> tripped = new ArrayDeque<>();
+    /** The accounts that the current taker has tripped, in its instrument. */
+    private final IntArrayList tripped = new IntArrayList();
     private final ExchangeState state;
     private final MakerProtectionTable protections;
     private final MatchingEngine engine;
     private final QuoteSet quotes;
     private final Order order;
+    private int trippedInstrumentId;
 
     MakerProtectionHandler(final ExchangeState state, final MatchingEngine engine)
     {
@@ -69,7 +70,8 @@ final class MakerProtectionHandler
             protection.onFill(maker.instrument().quantity(lots), state.nowNs);
             if (protection.isTripped())
             {
-                tripped.addLast(protection);
+                tripped.addInt(maker.accountIndex());
+                trippedInstrumentId = maker.instrumentId();
             }
         }
     }
@@ -85,12 +87,11 @@ final class MakerProtectionHandler
     {
         while (!tripped.isEmpty())
         {
-            final MakerProtection protection = tripped.removeFirst();
-            int next = state.ubs.account(protection.accountId).firstOrder();
+            int next = state.ubs.accountAt(tripped.removeAt(0)).firstOrder();
             while (Order.NONE != next)
             {
                 next = order.at(next).nextOfAccount();
-                if (order.instrumentId() == protection.instrumentId && isProtected(order))
+                if (order.instrumentId() == trippedInstrumentId && isProtected(order))
                 {
                     engine.cancel(order, OrderStatus.CANCELED, CloseReason.MAKER_PROTECTION);
                 }

@@ -5,7 +5,7 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.ubs.Account;
 import org.agrona.collections.Long2ObjectHashMap;
 
-import java.util.Comparator;
+import java.util.Arrays;
 
 /** The maker protections by account index and instrument. Only a new one allocates. */
 final class MakerProtectionTable
@@ -56,9 +56,12 @@ final class MakerProtectionTable
 
     void visit(final StateVisitor visitor)
     {
-        byKey.values().stream()
-            .sorted(Comparator.<MakerProtection>comparingLong((each) -> each.accountId)
-                .thenComparingInt((each) -> each.instrumentId))
-            .forEachOrdered(visitor::onMakerProtection);
+        final MakerProtection[] all = byKey.values().toArray(new MakerProtection[0]);
+        Arrays.sort(all, (a, b) -> a.accountId == b.accountId ?
+            Integer.compare(a.instrumentId, b.instrumentId) : Long.compare(a.accountId, b.accountId));
+        for (final MakerProtection protection : all)
+        {
+            visitor.onMakerProtection(protection);
+        }
     }
 }
