@@ -40,6 +40,7 @@ final class ApiKeyTable
     private final Name candidate = new Name();
     /** Offset 0 stands for no block. */
     private long blocksEnd = BLOCK_STEP;
+    private ApiKeyListener listener = (key) -> {};
 
     int size()
     {
@@ -150,6 +151,12 @@ final class ApiKeyTable
         records.putInt(record + PERMISSIONS, key.permissions);
         records.putInt(record + SEALED_LENGTH, key.sealedLength);
         write(record + ISSUED_BY, key.issuedBy);
+        listener.onApiKey(key);
+    }
+
+    void listener(final ApiKeyListener newListener)
+    {
+        listener = newListener;
     }
 
     private void free(final long record)

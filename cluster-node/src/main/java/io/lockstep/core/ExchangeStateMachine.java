@@ -528,6 +528,11 @@ public final class ExchangeStateMachine
         return beginChange(ApiKeyAction.IMPORT == action) ? apiKeys.put(action, key) : outcome;
     }
 
+    public void apiKeyListener(final ApiKeyListener listener)
+    {
+        state.apiKeys.listener(listener);
+    }
+
     /** Revokes an API key for good, even an unknown one. The command is a duplicate if the key is revoked. */
     public CommandOutcome revokeApiKey(final long digestHigh, final long digestLow)
     {

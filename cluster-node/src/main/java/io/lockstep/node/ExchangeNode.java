@@ -102,7 +102,7 @@ public final class ExchangeNode implements AutoCloseable
     {
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
-        final Principals principals = Principals.read(configuration.principalsFile());
+        final Principals principals = Principals.read(configuration.principalsFile()).with(status.issuedPrincipals());
         configuration.tuning().cpuPins().requireUsable();
         lock = new DataDirLock(configuration.dataDir());
         divergenceMonitor =

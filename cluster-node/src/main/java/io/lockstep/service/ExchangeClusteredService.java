@@ -66,7 +66,7 @@ public final class ExchangeClusteredService implements DeferringService
     private final RecordedEventChannel.Source recordings;
     private RecordedEventChannel recording;
     private Cluster cluster;
-    private SessionRevoker revoker = new SessionRevoker((principal) -> true);
+    private SessionRevoker revoker;
 
     /** @param status publishes the service's progress to other threads. */
     public ExchangeClusteredService(final ServiceStatus status)
@@ -83,7 +83,7 @@ public final class ExchangeClusteredService implements DeferringService
     {
         this(status, UnaryOperator.identity(),
             (cluster, eventPosition) -> new EventRecording(cluster, eventPosition, disk));
-        revoker = new SessionRevoker(isAdmitted);
+        revoker = new SessionRevoker(isAdmitted, status.issuedPrincipals());
         verdicts.commands.preTouch();
         verdicts.requests.preTouch();
     }
@@ -103,6 +103,7 @@ public final class ExchangeClusteredService implements DeferringService
         final CommandContext command = new CommandContext();
         this.status = status;
         this.recordings = recordings;
+        revoker = new SessionRevoker((principal) -> true, status.issuedPrincipals());
         egress = new Egress(status);
         proofOffers = new ProofOfferPublisher(sessions, egress);
         events = new EventPublisher(command, status);
@@ -123,12 +124,13 @@ public final class ExchangeClusteredService implements DeferringService
             egress.start(cluster);
             verdicts.logs().forEach(VerdictLog::allocate);
             cluster.forEachClientSession(sessions::open);
-            sessions.forEach(revoker::onOpen);
+            core.apiKeyListener(revoker::onApiKey);
             if (null != snapshotImage)
             {
                 new SnapshotLoader(core, events, verdicts).load(snapshotImage, cluster.idleStrategy());
                 status.onSnapshot(events.eventPosition());
             }
+            sessions.forEach(revoker::onOpen);
             recording = recordings.open(cluster, events.eventPosition());
             events.start(recording, recording.tail());
             status.onFeatureLevel(core.featureLevel());

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 public final class AuditChanges
 {
     /** The bits of an API key's permissions, from the lowest. */
-    private static final List<String> PERMISSIONS = List.of("READ", "TRADE", "CASHIER", "ADMIN", "SUPPORT");
+    private static final List<String> PERMISSIONS = List.of("READ", "TRADE", "CASHIER", "ADMIN", "SUPPORT", "SBE");
 
     private AuditChanges()
     {

@@ -26,7 +26,7 @@ public final class ApiKeyState
     public long listenOpenedTimeNs;
     /** 0 if the listen key is closed. */
     public long listenExpireTimeNs;
-    /** Bits that only gateways interpret. */
+    /** Bits that the gateways interpret, and the service that of SBE. */
     public int permissions;
     /** In bytes; 0 for a revoked key. */
     public int sealedLength;

@@ -132,7 +132,7 @@ public final class ChallengeAuthenticator implements Authenticator
     /** Returns the encoded principal, or null to reject the session. */
     private byte[] authenticate(final Pending pending, final byte[] response, final long nowMs)
     {
-        final Principals.Entry entry = pending.entry;
+        final Principals.Entry entry = null == pending.entry ? issuedEntry(pending, response) : pending.entry;
         final byte[] challenge = pending.nonce;
         final byte[] secret = null == entry ? NO_SECRET : entry.secret();
         final boolean hasProof = ProofLogon.isAccepted(secret, challenge, response);
@@ -140,6 +140,12 @@ public final class ChallengeAuthenticator implements Authenticator
         if (null == entry || !(hasProof || isPlain))
         {
             rejections.onRejected(null == featureLevel ? "archive" : "cluster", pending.name, null != entry, nowMs);
+            return null;
+        }
+        final String limit = principals.exceededLimit(entry.principal());
+        if (null != limit)
+        {
+            LOG.warn("rejected a logon of key:{}, because {}", entry.principal().id(), limit);
             return null;
         }
         if (hasProof)
@@ -154,6 +160,19 @@ public final class ChallengeAuthenticator implements Authenticator
             return null;
         }
         return ProofLogon.isOffer(challenge) ? encode(entry, new byte[0]) : entry.principal().encode();
+    }
+
+    /** Returns the entry whose secret has made the response, or null. */
+    private Principals.Entry issuedEntry(final Pending pending, final byte[] response)
+    {
+        if (null == featureLevel || !Feature.SECRET_IDS.isOn(featureLevel.getAsLong()))
+        {
+            return null;
+        }
+        return principals.issuedAs(pending.name).stream()
+            .filter((entry) -> ProofLogon.isAccepted(entry.secret(), pending.nonce, response) ||
+                MessageDigest.isEqual(ChallengeResponse.respond(entry.secret(), pending.nonce), response))
+            .findAny().orElse(null);
     }
 
     private byte[] encode(final Principals.Entry entry, final byte[] sessionKey)

@@ -2,8 +2,10 @@ package io.lockstep.node.security;
 
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.preflight.ProcessPlan;
+import io.lockstep.sbe.proof.ProofLogon;
 import io.lockstep.service.session.Principal;
 import io.lockstep.service.session.Role;
+import io.lockstep.service.status.IssuedPrincipals;
 import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.SettingsException;
@@ -11,12 +13,14 @@ import io.lockstep.settings.TextFile;
 import io.lockstep.util.Digests;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,6 +31,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The principals that may connect to the cluster and its archives, with their secrets. Immutable once read. */
 public final class Principals
@@ -35,6 +40,10 @@ public final class Principals
     public static final String NODE_PRINCIPAL_ID = "node";
 
     private static final int SECRET_LENGTH = 32;
+    private static final int KEY_DIGEST_LENGTH = 16;
+    private static final int MAX_SESSIONS_OF_ISSUED = 8;
+    /** The cluster's other sessions are left to the principals of the file, such as the gateways. */
+    private static final int MAX_ISSUED_SESSIONS = 80;
     private static final String SECRET_WORDING = "base64 of " + SECRET_LENGTH + " bytes";
     private static final Pattern NAME = Pattern.compile("(?i:principal)\\.(.+)\\.((?i)roles|accounts|secret|proof)");
     private static final Rule<byte[]> SECRET = Rule.of(SECRET_WORDING, Principals::secret);
@@ -47,6 +56,7 @@ public final class Principals
         Rule.matching("required or optional", Pattern.compile("(?i)required|optional"));
 
     private final Map<String, Entry> byId = new HashMap<>();
+    private IssuedPrincipals issued = new IssuedPrincipals();
 
     /** A principal and its 32-byte secret. If it requires proof of sender, it gets no cluster session without. */
     record Entry(Principal principal, byte[] secret, boolean requiresProof, String secretId)
@@ -242,10 +252,48 @@ public final class Principals
     /** Whether the client of an open session could log on again as it did, and would lose no right. */
     public boolean admits(final Principal ofSession)
     {
+        if (ofSession.isIssued())
+        {
+            return issuers().anyMatch((issuer) -> issuer.secretId().equals(ofSession.secretId()));
+        }
         final Entry entry = get(ofSession.id());
         return null != entry && entry.principal().covers(ofSession) &&
             (ofSession.secretId().isEmpty() || ofSession.secretId().equals(entry.secretId())) &&
             !(entry.requiresProof() && null == ofSession.sessionKey());
+    }
+
+    /** Returns a copy that also knows the principals of the replicated state. */
+    public Principals with(final IssuedPrincipals issuedPrincipals)
+    {
+        final Principals copy = new Principals();
+        copy.byId.putAll(byId);
+        copy.issued = issuedPrincipals;
+        return copy;
+    }
+
+    private Stream<Entry> issuers()
+    {
+        return byId.values().stream().filter((entry) -> entry.principal().has(Role.GATEWAY));
+    }
+
+    /** Returns an issued principal once for each gateway that may have issued it, with the id of that one's secret. */
+    List<Entry> issuedAs(final String apiKey)
+    {
+        final String digest = HexFormat.of().formatHex(
+            Digests.sha256().digest(apiKey.getBytes(StandardCharsets.US_ASCII)), 0, KEY_DIGEST_LENGTH);
+        final IssuedPrincipals.Grant grant = issued.find(digest);
+        return null == grant ? List.of() : issuers().map((issuer) -> new Entry(
+            Principal.issued(digest, grant.accountId(), grant.issuedTimeNs()),
+            ProofLogon.issuedSecret(issuer.secret(), apiKey, grant.issuedTimeNs()), true, issuer.secretId())).toList();
+    }
+
+    /** Returns the limit that one more session would exceed, or null. Logons that are under way do not count. */
+    String exceededLimit(final Principal principal)
+    {
+        final List<String> open = principal.isIssued() ? issued.sessionPrincipalIds() : List.of();
+        return open.size() >= MAX_ISSUED_SESSIONS ? "all SBE keys together have " + MAX_ISSUED_SESSIONS + " sessions" :
+            Collections.frequency(open, principal.id()) >= MAX_SESSIONS_OF_ISSUED ?
+                "it has " + MAX_SESSIONS_OF_ISSUED + " sessions" : null;
     }
 
     /** Returns null for an unknown id. */

@@ -46,7 +46,7 @@ final class RejectedLogonLog
         lineCount++;
         log.accept("rejected a logon to the " + service + " as '" + name + "': " + (isKnown ?
             "its secret is not the one in principals.file; correct the client's key file" :
-            "principals.file has no such principal; correct the client's key file, or add it and restart the nodes") +
+            "principals.file has no such principal, and it is no valid SBE key; correct the client's key file") +
             (0 == omittedCount ? "" : " (" + omittedCount + " rejections before this one were not logged)"));
         omittedCount = 0;
     }

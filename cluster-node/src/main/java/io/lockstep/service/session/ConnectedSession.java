@@ -12,7 +12,7 @@ import io.lockstep.sbe.client.Packing;
 public final class ConnectedSession
 {
     private final ClientSession clientSession;
-    private final Principal principal;
+    private Principal principal;
     /** Null until the session is first back pressured. */
     private ReplyBacklog backlog;
     /** Null until the session sends a batch. */
@@ -41,6 +41,11 @@ public final class ConnectedSession
     public Principal principal()
     {
         return principal;
+    }
+
+    void isGranted(final boolean isGranted)
+    {
+        principal = principal.granted(isGranted);
     }
 
     /** Whether each of its messages must carry a proof of sender. */

@@ -13,14 +13,15 @@ import io.lockstep.sbe.proof.SessionKey;
  * <p>
  * The log carries it as ASCII text {@code <id>;<ROLE,ROLE>;<account,first-last,…>}, so every node authorises the same
  * commands. A session with proof of sender appends {@code ;<session key in hex>}, so a replay of the log needs no
- * secret. The key is empty if the client declined the proof. From feature level 8 on, {@code ;<secret id>} follows.
- * Immutable.
+ * secret. The key is empty if the client declined the proof. From feature level 8 on, {@code ;<secret id>} follows, and
+ * for an issued principal {@code ;<time of issue>}. Immutable.
  */
 public final class Principal
 {
     public static final int SECRET_ID_LENGTH = 16;
+    private static final long NOT_ISSUED = -1;
     /** A principal without any rights. */
-    public static final Principal NOBODY = new Principal("", 0, new long[0], false, null, "");
+    public static final Principal NOBODY = new Principal("", 0, new long[0], false, null, "", NOT_ISSUED);
 
     /**
      * The most accounts that a principal with cancel-on-disconnect may have. Commands of all other sessions wait while
@@ -34,11 +35,13 @@ public final class Principal
     private final boolean wasOfferedProof;
     private final SessionKey sessionKey;
     private final String secretId;
+    private final long issuedTimeNs;
 
     private Principal(
         final String id, final int roles, final long[] accountRanges, final boolean wasOfferedProof,
-        final SessionKey sessionKey, final String secretId)
+        final SessionKey sessionKey, final String secretId, final long issuedTimeNs)
     {
+        this.issuedTimeNs = issuedTimeNs;
         this.secretId = secretId;
         this.wasOfferedProof = wasOfferedProof;
         this.sessionKey = sessionKey;
@@ -60,13 +63,15 @@ public final class Principal
         final String[] parts = new String(encodedPrincipal, StandardCharsets.US_ASCII).split(";", -1);
         try
         {
-            final String secretId = 5 == parts.length && SECRET_ID_LENGTH == parts[4].length() ? parts[4] : "";
+            final String secretId =
+                (5 == parts.length || 6 == parts.length) && SECRET_ID_LENGTH == parts[4].length() ? parts[4] : "";
             if ((4 == parts.length || !secretId.isEmpty()) &&
                 (parts[3].isEmpty() || 2 * SessionKey.LENGTH == parts[3].length()))
             {
                 final Principal bare = of(parts[0], parts[1], parts[2]);
                 return new Principal(bare.id, bare.roles, bare.accountRanges, true,
-                    parts[3].isEmpty() ? null : new SessionKey(HexFormat.of().parseHex(parts[3])), secretId);
+                    parts[3].isEmpty() ? null : new SessionKey(HexFormat.of().parseHex(parts[3])), secretId,
+                    6 == parts.length ? Long.parseLong(parts[5]) : NOT_ISSUED);
             }
             return 3 == parts.length ? of(parts[0], parts[1], parts[2]) : NOBODY;
         }
@@ -108,7 +113,7 @@ public final class Principal
             ranges.add(last);
         }
         final Principal principal =
-            new Principal(id, bits, ranges.stream().mapToLong(Long::longValue).toArray(), false, null, "");
+            new Principal(id, bits, ranges.stream().mapToLong(Long::longValue).toArray(), false, null, "", NOT_ISSUED);
         if (principal.has(Role.CANCEL_ON_DISCONNECT) &&
             !(principal.has(Role.TRADER) && principal.hasAtMost(MAX_ACCOUNTS_TO_CANCEL)))
         {
@@ -116,6 +121,31 @@ public final class Principal
                 "CANCEL_ON_DISCONNECT requires TRADER and at most " + MAX_ACCOUNTS_TO_CANCEL + " accounts");
         }
         return principal;
+    }
+
+    /** The trader that an API key with the permission SBE stands for. Its id is the key's digest. */
+    public static Principal issued(final String keyDigest, final long accountId, final long issuedTimeNs)
+    {
+        return new Principal(
+            keyDigest, Role.TRADER.bit, new long[]{accountId, accountId}, false, null, "", issuedTimeNs);
+    }
+
+    /** Whether it comes from an API key, and not from the principals file. */
+    public boolean isIssued()
+    {
+        return NOT_ISSUED != issuedTimeNs;
+    }
+
+    long issuedTimeNs()
+    {
+        return issuedTimeNs;
+    }
+
+    /** The same issued principal, with its one role or with none. */
+    Principal granted(final boolean isGranted)
+    {
+        return new Principal(
+            id, isGranted ? Role.TRADER.bit : 0, accountRanges, wasOfferedProof, sessionKey, secretId, issuedTimeNs);
     }
 
     private boolean hasAtMost(final long accounts)
@@ -168,8 +198,8 @@ public final class Principal
     /** As {@link #encode(byte[])}, with the id of the secret that the client has proved. It needs feature level 8. */
     public byte[] encode(final byte[] sessionKey, final String idOfSecret)
     {
-        return (new String(encode(sessionKey), StandardCharsets.US_ASCII) + ';' + idOfSecret)
-            .getBytes(StandardCharsets.US_ASCII);
+        return (new String(encode(sessionKey), StandardCharsets.US_ASCII) + ';' + idOfSecret +
+            (isIssued() ? ";" + issuedTimeNs : "")).getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Empty if the log does not say with which secret the session has logged on. */

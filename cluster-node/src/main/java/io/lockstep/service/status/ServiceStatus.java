@@ -26,6 +26,7 @@ public final class ServiceStatus
     private final AtomicLong differenceCount = new AtomicLong();
     private final AtomicLong failedSnapshotCount = new AtomicLong();
     private final ChainHashHistory chainMarks = new ChainHashHistory();
+    private final IssuedPrincipals issuedPrincipals = new IssuedPrincipals();
     private final ServiceCounters counters = new ServiceCounters();
     private final AtomicLong newestSnapshotEventPosition = new AtomicLong();
     private volatile ClosureReason closure = ClosureReason.NONE;
@@ -275,5 +276,10 @@ public final class ServiceStatus
     public long differenceCount()
     {
         return differenceCount.get();
+    }
+
+    public IssuedPrincipals issuedPrincipals()
+    {
+        return issuedPrincipals;
     }
 }

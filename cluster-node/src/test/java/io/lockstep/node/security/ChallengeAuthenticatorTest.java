@@ -2,9 +2,11 @@ package io.lockstep.node.security;
 
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.SessionProxy;
+import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.sbe.proof.ProofLogon;
 import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.service.session.Principal;
+import io.lockstep.service.status.IssuedPrincipals;
 import io.lockstep.settings.SettingsException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -130,6 +134,43 @@ class ChallengeAuthenticatorTest implements SessionProxy
 
         assertEquals(isAdmitted, withFirm(later.replace("NEW", "A".repeat(43) + '=')).admits(session));
         assertFalse(read("").admits(session));
+    }
+
+    @Test
+    void shouldAdmitAnIssuedKeyOnlyUnderAGatewaysSecretAndWithinItsLimits() throws IOException
+    {
+        final IssuedPrincipals issued = new IssuedPrincipals();
+        final ApiKeyState key = new ApiKeyState();
+        // The first half of SHA-256("abc").
+        key.reset(0xba7816bf8f01cfeaL, 0x414140de5dae2223L);
+        key.accountId = 7;
+        key.permissions = 32;
+        key.sealedLength = 1;
+        key.issuedTimeNs = 5;
+        issued.onApiKey(key);
+        final ChallengeResponse client = new ChallengeResponse("abc", ProofLogon.issuedSecret(secret(), "abc", 5));
+        authenticator = ChallengeAuthenticator.ofCluster(withFirm("roles=EVENT_READER").with(issued), () -> 8);
+        assertEquals("rejected", logOn(client.withProof(signer)));
+
+        principals = withFirm("roles=GATEWAY").with(issued);
+        authenticator = ChallengeAuthenticator.ofArchive(principals);
+        assertEquals("rejected", logOn(client));
+        authenticator = ChallengeAuthenticator.ofCluster(principals, () -> featureLevel);
+        assertEquals("rejected", logOn(client.withProof(signer)));
+        featureLevel = 8;
+        assertEquals("rejected", logOn(client));
+        final Principal session = Principal.decode(logOn(client.withProof(signer)).getBytes(StandardCharsets.US_ASCII));
+        assertTrue(session.isIssued() && session.tradesFor(7) && principals.admits(session));
+        assertFalse(withFirm("roles=GATEWAY secret=" + "A".repeat(43) + '=').admits(session));
+
+        Map.of(session.id(), 8, "other", 80).forEach((id, limit) ->
+        {
+            issued.sessionPrincipalIds(Collections.nCopies(limit - 1, id));
+            assertNotEquals("rejected", logOn(client.withProof(signer)));
+            issued.sessionPrincipalIds(Collections.nCopies(limit, id));
+            assertEquals("rejected", logOn(client.withProof(signer)));
+            assertNotEquals("rejected", logOn(proving("firm")));
+        });
     }
 
     private Principals withFirm(final String fields) throws IOException

@@ -1,11 +1,12 @@
 package io.lockstep.sbe.proof;
 
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The logon of a session with proof of sender. The leader offers it with a marker at the start of its challenge, and a
@@ -78,5 +79,15 @@ public final class ProofLogon
         {
             throw new IllegalStateException("the JVM does not support " + ALGORITHM, ex);
         }
+    }
+
+    /**
+     * The secret of a principal that a gateway has issued. That gateway and the nodes derive it from the gateway's own
+     * secret, so neither the log nor an event holds it. A rotation changes the time.
+     */
+    public static byte[] issuedSecret(final byte[] issuerSecret, final String principalId, final long issuedTimeNs)
+    {
+        return derive("lockstep issued principal", issuerSecret, principalId.getBytes(StandardCharsets.US_ASCII),
+            ByteBuffer.allocate(NONCE_LENGTH).putLong(issuedTimeNs).array());
     }
 }

@@ -264,4 +264,10 @@ public final class ApiKey
     {
         return credential.type();
     }
+
+    /** False for a public key. */
+    public boolean hasSecret()
+    {
+        return credential instanceof HmacSecret;
+    }
 }

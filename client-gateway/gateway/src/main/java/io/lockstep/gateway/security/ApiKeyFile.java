@@ -482,7 +482,7 @@ public final class ApiKeyFile
             final int count = permissions.size();
             for (final Permission permission : Permission.values())
             {
-                if (permission.name().equals(name.strip()))
+                if (Permission.SBE != permission && permission.name().equals(name.strip()))
                 {
                     permissions.add(permission);
                 }

@@ -3,19 +3,21 @@ package io.lockstep.gateway.security;
 import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
+import io.lockstep.sbe.proof.ProofLogon;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.List;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
 
 /**
  * Encrypts API keys with AES-256-GCM before they leave the gateway, and derives the values that all gateways must agree
@@ -42,6 +44,7 @@ public final class KeySealer
 
     private final SecureRandom random = new SecureRandom();
     private final List<SealingKey> keys = new ArrayList<>();
+    private final byte[] principalSecret;
 
     /** The keys that are derived from one secret, each for one purpose. */
     private record SealingKey(int id, SecretKeySpec cipherKey, byte[] listenKeys, byte[] apiKeys)
@@ -56,10 +59,11 @@ public final class KeySealer
         }
     }
 
-    /** @param secrets at least one. */
+    /** @param secrets at least one. The last is that of the gateway's principal. */
     public KeySealer(final List<byte[]> secrets)
     {
         secrets.forEach((secret) -> keys.add(SealingKey.of(secret)));
+        principalSecret = secrets.get(secrets.size() - 1);
     }
 
     /** The result may be longer than {@link #MAX_SEALED_LENGTH}, and the cluster cannot store it then. */
@@ -149,6 +153,12 @@ public final class KeySealer
         return HexFormat.of().formatHex(hmac(
             keys.get(0).apiKeys(),
             ByteBuffer.allocate(2 * Long.BYTES).putLong(requestHigh).putLong(requestLow).array()));
+    }
+
+    /** The secret with which a key with {@link Permission#SBE} logs on, in base64. */
+    public String sbeSecretOf(final String apiKey, final long issuedTimeNs)
+    {
+        return Base64.getEncoder().encodeToString(ProofLogon.issuedSecret(principalSecret, apiKey, issuedTimeNs));
     }
 
     /** Whether an API key has the form of those from {@link #apiKeyFor}. */

@@ -12,5 +12,7 @@ public enum Permission
     /** Create reference data, accounts and keys. */
     ADMIN,
     /** Read the back office: every account, the reference data and the audit trail. It changes nothing. */
-    SUPPORT
+    SUPPORT,
+    /** Trade the key's own account over SBE, at the nodes. Such a key has no other permission, and is in no file. */
+    SBE
 }

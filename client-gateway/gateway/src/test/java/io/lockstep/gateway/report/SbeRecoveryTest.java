@@ -62,7 +62,7 @@ class SbeRecoveryTest extends NoOpListener
             .keyFile(exchange.cluster.keyFile(principal)).listener(this);
     }
 
-    private static void pollUntil(final ExchangeClient client, final BooleanSupplier condition)
+    static void pollUntil(final ExchangeClient client, final BooleanSupplier condition)
     {
         while (!condition.getAsBoolean())
         {

@@ -91,7 +91,7 @@ public final class KeyGateway implements AutoCloseable
         return response.body();
     }
 
-    static String field(final String json, final String name)
+    public static String field(final String json, final String name)
     {
         final Matcher value = Pattern.compile('"' + name + "\":\"([^\"]*)\"").matcher(json);
         assertTrue(value.find(), name + " in " + json);

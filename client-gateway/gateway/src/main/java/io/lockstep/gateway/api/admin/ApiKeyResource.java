@@ -5,6 +5,7 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.keys.KeyDigest;
@@ -16,6 +17,7 @@ import io.lockstep.gateway.security.Credential;
 import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.sbe.order.OrderField;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -118,11 +120,44 @@ public final class ApiKeyResource
         }
         final String secret = null == publicKey ? ApiKey.randomText() : null;
         final Credential credential = credentialOf(secret, publicKey);
+        checked(new ApiKey(call.key().key(), credential, accountId, permissions, options));
         return requireAccount(call, accountId)
+            .thenCompose((ignore) ->
+                permissions.contains(Permission.SBE) ? requireLevel8(call, accountId) : completedFuture(null))
             .thenCompose((ignore) -> changer(call))
             .thenCompose((changer) ->
                 changer.create(call, (apiKey) -> new ApiKey(apiKey, credential, accountId, permissions, options)))
             .thenAccept((changed) -> answer(call, changed, secret));
+    }
+
+    /** The nodes enforce none of a key's options, so an SBE key must not seem to have them. */
+    private static ApiKey checked(final ApiKey key)
+    {
+        if (key.permits(Permission.SBE) && (key.permissions().size() > 1 || ApiKey.NO_ACCOUNT == key.accountId()))
+        {
+            throw ApiErrors.invalid("permissions", "SBE needs an account, and goes with no other permission");
+        }
+        if (key.permits(Permission.SBE) &&
+            !(key.isSameAs(key.with(KeyOptions.DEFAULT)) && key.hasSecret()))
+        {
+            throw ApiErrors.invalid(
+                "permissions", "a key with SBE takes none of publicKey, " + String.join(", ", OPTIONS));
+        }
+        return key;
+    }
+
+    /** No event states the feature level, so this sends a command of level 8 that finds no order. */
+    private CompletableFuture<Void> requireLevel8(final HttpCall call, final long accountId)
+    {
+        final ClusterCommand probe = new ClusterCommand.PlainCommand("ProbeLevel", accountId, false,
+            (client) -> client.cancelConnectionOrders(accountId, OrderField.CONNECTION_ID.absentValue));
+        return cluster.submit(call, probe).thenAccept((outcome) ->
+        {
+            if (ClusterFacade.isRejected(outcome))
+            {
+                throw ApiErrors.invalid("permissions", "SBE needs the cluster at feature level 8");
+            }
+        });
     }
 
     /** A key created before its account would belong to whichever customer later gets that id. */
@@ -158,7 +193,7 @@ public final class ApiKeyResource
         final String secret = null == publicKey ? ApiKey.randomText() : null;
         final Credential credential = credentialOf(secret, publicKey);
         return changer(call)
-            .thenCompose((changer) -> changer.change(call, apiKey, true, (old) -> old.with(credential)))
+            .thenCompose((changer) -> changer.change(call, apiKey, true, (old) -> checked(old.with(credential))))
             .thenAccept((changed) -> answer(call, changed, secret, true));
     }
 
@@ -173,7 +208,7 @@ public final class ApiKeyResource
         call.params().requireAllRead();
         return changer(call)
             .thenCompose((changer) ->
-                changer.change(call, apiKey, false, (old) -> old.with(update.apply(old.options()))))
+                changer.change(call, apiKey, false, (old) -> checked(old.with(update.apply(old.options())))))
             .thenAccept((changed) -> answer(call, changed, null));
     }
 
@@ -224,11 +259,12 @@ public final class ApiKeyResource
         final HttpCall call, final KeyChanger.Changed changed, final String secret, final boolean isRotation)
     {
         final JsonWriter json = begin(changed);
+        final ApiKey key = keys.find(changed.apiKey());
         if (!changed.isCopy() && null != secret)
         {
-            json.field("secret", secret);
+            json.field("secret", null == key || !key.permits(Permission.SBE) ?
+                secret : keys.sealer().sbeSecretOf(key.key(), changed.clusterTimeNs()));
         }
-        final ApiKey key = keys.find(changed.apiKey());
         if (isRotation && null != key && !key.digest().equals(call.key().digest()) &&
             STAFF.stream().anyMatch(key::permits))
         {
@@ -323,6 +359,6 @@ public final class ApiKeyResource
                 return permission;
             }
         }
-        throw ApiErrors.invalid("permissions", "must be of READ, TRADE, CASHIER, ADMIN, SUPPORT");
+        throw ApiErrors.invalid("permissions", "must be of READ, TRADE, CASHIER, ADMIN, SUPPORT, SBE");
     }
 }

@@ -169,7 +169,7 @@ final class ClusterKeyChanger implements KeyChanger
             throw errorOf(outcome.reject());
         }
         return cluster.readOrElse(
-            call, (model) -> new Changed(apiKey, outcome.isReplay() || outcome.isDuplicate()),
+            call, (model) -> new Changed(apiKey, outcome.isReplay() || outcome.isDuplicate(), outcome.clusterTimeNs()),
             ClusterFacade::outcomeUnknown);
     }
 

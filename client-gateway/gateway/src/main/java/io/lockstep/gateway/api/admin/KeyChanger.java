@@ -15,8 +15,12 @@ import java.util.function.UnaryOperator;
 interface KeyChanger
 {
     /** @param isCopy whether an earlier copy of the request made the change. */
-    record Changed(String apiKey, boolean isCopy)
+    record Changed(String apiKey, boolean isCopy, long clusterTimeNs)
     {
+        Changed(final String apiKey, final boolean isCopy)
+        {
+            this(apiKey, isCopy, 0);
+        }
     }
 
     /** @param maker builds the key, given its new identifier. */

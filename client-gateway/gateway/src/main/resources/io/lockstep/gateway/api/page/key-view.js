@@ -3,7 +3,7 @@
 import { ACCOUNT, link, panel, utc } from './office.js';
 
 const ROUTE = 'api-keys';
-const PERMISSIONS = ['READ', 'TRADE', 'SUPPORT', 'CASHIER', 'ADMIN'];
+const PERMISSIONS = ['READ', 'TRADE', 'SUPPORT', 'CASHIER', 'ADMIN', 'SBE'];
 const PUBLIC_KEY = { name: 'publicKey', label: 'Public key in PEM', ifEmpty: 'none: a secret is made' };
 
 const addressesOf = (key) => key.addresses.join() || 'ANY';
