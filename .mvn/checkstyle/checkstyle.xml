@@ -81,8 +81,8 @@
       <property name="ignoreComments" value="true"/>
     </module>
     <module name="RegexpSinglelineJava">
-      <property name="format" value="@Tag\((?!&quot;(system|alerts|long)&quot;)"/>
-      <property name="message" value="unknown tag: use system, or long for a suite that docs/internals/testing.md lists"/>
+      <property name="format" value="@Tag\((?!&quot;(system|slow|alerts|long)&quot;)"/>
+      <property name="message" value="unknown tag: use system, also with slow, or long for a suite that docs/internals/testing.md lists"/>
       <property name="ignoreComments" value="true"/>
     </module>
     <module name="RegexpSinglelineJava">

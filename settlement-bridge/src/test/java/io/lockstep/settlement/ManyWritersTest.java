@@ -35,6 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * with the reason, where Cassandra cannot start.
  */
 @Tag("system")
+@Tag("slow")
 @Timeout(900)
 class ManyWritersTest
 {

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs the benchmark too briefly to measure, so that a broken one fails the build. */
 @Tag("system")
+@Tag("slow")
 @Timeout(240)
 class ClusterBenchTest
 {

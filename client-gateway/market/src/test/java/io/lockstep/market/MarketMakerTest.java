@@ -34,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The live market against a real node and gateway, as its users see it. */
 @Tag("system")
+@Tag("slow")
 class MarketMakerTest
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

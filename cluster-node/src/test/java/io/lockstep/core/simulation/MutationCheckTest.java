@@ -60,6 +60,7 @@ class MutationCheckTest
 
     @Test
     @Tag("system")
+    @Tag("slow")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldCatchEveryPlantedBug()
     {

@@ -42,6 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Three real brokers. Broker 1 leads the topic that a test disturbs, and broker 2 leads the others. */
 @Tag("system")
+@Tag("slow")
 @Timeout(180)
 class ReplicatedKafkaTest
 {

@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Three real brokers and a real node. The answers are read with Kafka's default isolation. */
 @Tag("system")
+@Tag("slow")
 @Timeout(300)
 class ReplicatedAnswersTest
 {

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs real programs under {@code lockstep run}. */
 @Tag("system")
+@Tag("slow")
 class SandboxTest
 {
     /** Ends a test's script before it names a host, should the sandbox ever have a way out. */

@@ -44,6 +44,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 /** An operator restores one backup twice with the launcher's commands: as for one machine, then as for several. */
 @Tag("system")
+@Tag("slow")
 class RestoreTest
 {
     private static final List<String> NODES = List.of("node0", "node1", "node2");
