@@ -300,6 +300,13 @@ final class OrderCommandHandler
         {
             return answerResend(known, command.target.orderId, replacement);
         }
+        if (replacement.continuesChain() && hasTarget && ChainPlanner.isFilled(replacement.quantity, target))
+        {
+            // This is a cancel, so neither a closure nor an order rate may stop it.
+            events.onCancelRequested(target, replacement.clientOrderId);
+            engine.cancel(target, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
+            return outcome;
+        }
         code = checkOwner(replacement, draft);
         if (RejectCode.NONE != code)
         {
@@ -308,12 +315,6 @@ final class OrderCommandHandler
         if (!hasTarget)
         {
             return reject(whyNotOpen(command.target), command.target.orderId, replacement);
-        }
-        if (replacement.continuesChain() && ChainPlanner.isFilled(replacement.quantity, target))
-        {
-            events.onCancelRequested(target, replacement.clientOrderId);
-            engine.cancel(target, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
-            return outcome;
         }
 
         final PlaceOrder placed = replacement.continuesChain() ? chains.rest() : replacement;

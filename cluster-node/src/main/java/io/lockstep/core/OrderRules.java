@@ -87,6 +87,10 @@ final class OrderRules
             return RejectCode.TOO_MANY_OPEN_ORDERS;
         }
         code = checkAmounts(draft);
+        if (RejectCode.BELOW_MIN_NOTIONAL == code && 0 != command.creditedQuantity())
+        {
+            code = checkSmallRest(command, draft);
+        }
         if (RejectCode.NONE != code)
         {
             return code;
@@ -100,6 +104,17 @@ final class OrderRules
             ubs.balance(draft.accountIndex, instrument.payAssetId(draft.side)) : replaced.payHandle();
         final long spendable = ubs.available(draft.payHandle) + (null == replaced ? 0 : replaced.heldAmount());
         return spendable < draft.holdAmount ? RejectCode.INSUFFICIENT_BALANCE : RejectCode.NONE;
+    }
+
+    /** A fill that overtakes a replacement must not reject it, so the minimum applies to the chain's total. */
+    private RejectCode checkSmallRest(final PlaceOrder command, final OrderDraft draft)
+    {
+        final Instrument instrument = draft.instrument;
+        final long totalLots = draft.quantityLots + command.creditedQuantity() / instrument.lotSize();
+        final long total = Quantities.multiply(draft.priceTicks, totalLots, instrument.quotePerTickLot());
+        draft.holdAmount = holdAmount(draft, notional(draft));
+        return total >= 0 && total < instrument.definition().minNotional() ? RejectCode.BELOW_MIN_NOTIONAL :
+            draft.holdAmount < 0 ? RejectCode.AMOUNT_OVERFLOW : RejectCode.NONE;
     }
 
     /** Checks the price, quantity and notional value of a quote. Sets the draft's prices, quantities and hold. */
@@ -258,7 +273,7 @@ final class OrderRules
         final long quantity = command.quantity;
         if (NULL_VALUE != quantity)
         {
-            if (quantity < definition.minQuantity() || quantity > definition.maxQuantity())
+            if (quantity + command.creditedQuantity() < definition.minQuantity() || quantity > definition.maxQuantity())
             {
                 return RejectCode.INVALID_QUANTITY;
             }

@@ -68,7 +68,7 @@ class RestoreClosureTest
         "NEW_.*", "CANCEL_.*", "AMEND_.*", "REPLACE_.*", "MOVE_ORDER", "MASS_CANCEL", ".*_QUERY", "GENESIS.*",
         "DEPOSIT", ".*WITHDRAW.*", "TRANSFER", "ADJUST_BALANCE", "DECIDE_APPROVAL", "CREATE_ACCOUNT",
         "HALT_TRADING", "CLOSE_EXCHANGE", "REVOKE_API_KEY", "CHANGE_LISTEN_KEY", "ORDER_OPTIONS", ".*_COMMAND",
-        ".*_REQUEST", "SETTLEMENT_ACK"})
+        ".*_REQUEST", "SETTLEMENT_ACK", "SET_MAKER_PROTECTION"})
     void shouldTakeAdministrationOnlyFromAnOperator(final CommandKind kind)
     {
         restore();

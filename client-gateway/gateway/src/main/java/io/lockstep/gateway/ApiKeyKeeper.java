@@ -101,7 +101,8 @@ final class ApiKeyKeeper implements AutoCloseable
         try
         {
             migrator.poll();
-            executor.schedule(this::migrate, null == store.whyStale() ? TICK_MS : START_TICK_MS, TimeUnit.MILLISECONDS);
+            final boolean hasStarted = store.isReplicated() && null == store.whyStale();
+            executor.schedule(this::migrate, hasStarted ? TICK_MS : START_TICK_MS, TimeUnit.MILLISECONDS);
         }
         catch (final KeysInDoubtException ex)
         {

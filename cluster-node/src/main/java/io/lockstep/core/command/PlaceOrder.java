@@ -66,4 +66,11 @@ public final class PlaceOrder
     {
         return null != options && options.has(OrderField.CHAIN_ORDER_ID);
     }
+
+    /** The fills of a chain that count towards the minimum size of its rest: only those that the core has recorded. */
+    public long creditedQuantity()
+    {
+        return null != options && options.has(OrderField.CHAIN_FILLED_AMOUNT) ?
+            options.get(OrderField.CHAIN_FILLED_QUANTITY) : 0;
+    }
 }

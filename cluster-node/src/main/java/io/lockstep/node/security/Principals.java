@@ -20,7 +20,6 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,9 +40,6 @@ public final class Principals
 
     private static final int SECRET_LENGTH = 32;
     private static final int KEY_DIGEST_LENGTH = 16;
-    private static final int MAX_SESSIONS_OF_ISSUED = 8;
-    /** The cluster's other sessions are left to the principals of the file, such as the gateways. */
-    private static final int MAX_ISSUED_SESSIONS = 80;
     private static final String SECRET_WORDING = "base64 of " + SECRET_LENGTH + " bytes";
     private static final Pattern NAME = Pattern.compile("(?i:principal)\\.(.+)\\.((?i)roles|accounts|secret|proof)");
     private static final Rule<byte[]> SECRET = Rule.of(SECRET_WORDING, Principals::secret);
@@ -290,10 +286,7 @@ public final class Principals
     /** Returns the limit that one more session would exceed, or null. Logons that are under way do not count. */
     String exceededLimit(final Principal principal)
     {
-        final List<String> open = principal.isIssued() ? issued.sessionPrincipalIds() : List.of();
-        return open.size() >= MAX_ISSUED_SESSIONS ? "all SBE keys together have " + MAX_ISSUED_SESSIONS + " sessions" :
-            Collections.frequency(open, principal.id()) >= MAX_SESSIONS_OF_ISSUED ?
-                "it has " + MAX_SESSIONS_OF_ISSUED + " sessions" : null;
+        return principal.isIssued() ? issued.exceededLimit(principal.id()) : null;
     }
 
     /** Returns null for an unknown id. */

@@ -38,8 +38,12 @@ public final class SessionRevoker
         }
         if (session.principal().isIssued())
         {
-            // The authenticator may have missed a revocation that precedes this session in the log.
+            // The authenticator may have missed a revocation or a logon that precedes this session in the log.
             checkGrant(session);
+            if (null != issued.exceededLimit(session.principal().id()))
+            {
+                revokedSessionIds.add(session.id());
+            }
             issuedSessions.add(session);
             publishSessions();
         }

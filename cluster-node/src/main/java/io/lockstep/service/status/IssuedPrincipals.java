@@ -2,6 +2,7 @@ package io.lockstep.service.status;
 
 import io.lockstep.core.types.ApiKeyState;
 
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class IssuedPrincipals
 {
     private static final int SBE_PERMISSION = 1 << 5;
+    private static final int MAX_SESSIONS_OF_ONE = 8;
+    /** The cluster's other sessions are left to the principals of the file, such as the gateways. */
+    private static final int MAX_SESSIONS_OF_ALL = 80;
 
     /** By the digest of the API key, in hex. */
     private final Map<String, Grant> grants = new ConcurrentSkipListMap<>();
@@ -48,12 +52,16 @@ public final class IssuedPrincipals
         return grants.get(keyDigest);
     }
 
-    /** One element for each open session of an issued principal. */
-    public List<String> sessionPrincipalIds()
+    /** Returns the limit that one more session would exceed, or null. */
+    public String exceededLimit(final String principalId)
     {
-        return sessionPrincipalIds;
+        final List<String> open = sessionPrincipalIds;
+        return open.size() >= MAX_SESSIONS_OF_ALL ? "all SBE keys together have " + MAX_SESSIONS_OF_ALL + " sessions" :
+            Collections.frequency(open, principalId) >= MAX_SESSIONS_OF_ONE ?
+                "it has " + MAX_SESSIONS_OF_ONE + " sessions" : null;
     }
 
+    /** One element for each open session of an issued principal. */
     public void sessionPrincipalIds(final List<String> ids)
     {
         sessionPrincipalIds = List.copyOf(ids);

@@ -244,4 +244,10 @@ final class ModelOrder
     {
         return Math.max(0, options.get(OrderField.CHAIN_FILLED_QUANTITY)) + cum * instrument.definition.lotSize();
     }
+
+    /** The fills of the chain's earlier orders, unless a client has stated them. */
+    long recordedChainQuantity()
+    {
+        return options.has(OrderField.CHAIN_FILLED_AMOUNT) ? options.get(OrderField.CHAIN_FILLED_QUANTITY) : 0;
+    }
 }

@@ -125,15 +125,18 @@ final class ModelOrderHandler
         {
             return Answer.duplicate(known);
         }
-        checkMayOrder(account, replacement.requestTimeNs, nowNs, 1);
-        final ModelOrder replaced = openOrder(target);
-        if (replacement.continuesChain() && replacement.quantity > 0 &&
-            replacement.quantity <= replaced.chainFilledQuantity())
+        final ModelOrder filled = orders.open.values().stream()
+            .filter(open -> open.account == account && isNamed(open, target) && replacement.continuesChain() &&
+                replacement.quantity > 0 && replacement.quantity <= open.chainFilledQuantity())
+            .findAny().orElse(null);
+        if (null != filled)
         {
-            settlement.requestCancel(replaced, replacement.clientOrderId);
-            settlement.close(replaced, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
+            settlement.requestCancel(filled, replacement.clientOrderId);
+            settlement.close(filled, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
             return Answer.done();
         }
+        checkMayOrder(account, replacement.requestTimeNs, nowNs, 1);
+        final ModelOrder replaced = openOrder(target);
         Refused.when(
             OrderType.LIMIT != replacement.orderType && OrderType.LIMIT_MAKER != replacement.orderType,
             RejectCode.INVALID_COMBINATION);

@@ -55,7 +55,8 @@ final class OrderChecks
         if (NULL_VALUE != command.quantity)
         {
             Refused.when(
-                command.quantity < definition.minQuantity() || command.quantity > definition.maxQuantity(),
+                command.quantity < definition.minQuantity() - order.recordedChainQuantity() ||
+                command.quantity > definition.maxQuantity(),
                 RejectCode.INVALID_QUANTITY);
             Refused.when(0 != command.quantity % definition.lotSize(), RejectCode.QUANTITY_NOT_ON_LOT);
             order.lots = command.quantity / definition.lotSize();
@@ -118,7 +119,9 @@ final class OrderChecks
 
         final BigInteger notional = notional(order, trial);
         Refused.when(!isLong(notional), RejectCode.AMOUNT_OVERFLOW);
-        Refused.when(notional.longValueExact() < definition.minNotional(), RejectCode.BELOW_MIN_NOTIONAL);
+        final BigInteger total = notional.add(
+            order.instrument.notional(order.priceTicks, order.recordedChainQuantity() / definition.lotSize()));
+        Refused.when(total.compareTo(BigInteger.valueOf(definition.minNotional())) < 0, RejectCode.BELOW_MIN_NOTIONAL);
         Refused.when(notional.longValueExact() > definition.maxNotional(), RejectCode.ABOVE_MAX_NOTIONAL);
         final BigInteger hold = hold(order, trial);
         Refused.when(!isLong(hold), RejectCode.AMOUNT_OVERFLOW);

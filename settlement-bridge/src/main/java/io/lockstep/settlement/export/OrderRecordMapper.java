@@ -14,7 +14,6 @@ import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderMovedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
-import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -136,8 +135,7 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
             case AMENDED -> OrderEvent.AMENDED;
             case DECREMENTED -> OrderEvent.DECREMENTED;
             case COMPLETED -> OrderEvent.BUDGET_SPENT;
-            case ENDED -> OrderReplacedDecoder.TEMPLATE_ID == event.templateId() ?
-                OrderEvent.REPLACED : endOf(view.closeReason());
+            case ENDED -> endOf(view.closeReason());
         };
         // An exhausted order already has its final record: its last fill.
         if (null != type && !order.isExhausted())
@@ -178,7 +176,8 @@ final class OrderRecordMapper implements RecordMapper, OrderListener
     {
         return switch (reason)
         {
-            case USER_REQUEST, MASS_CANCEL, DISCONNECT, REPLACED, COUNTDOWN, REDUCED_TO_FILLED, MAKER_PROTECTION ->
+            case REPLACED -> OrderEvent.REPLACED;
+            case USER_REQUEST, MASS_CANCEL, DISCONNECT, COUNTDOWN, REDUCED_TO_FILLED, MAKER_PROTECTION ->
                 OrderEvent.CANCELLED;
             case GTD_EXPIRED, IOC_REMAINDER, FOK_NOT_FILLABLE, NO_LIQUIDITY, BUDGET_SPENT, ORDER_LIST ->
                 OrderEvent.EXPIRED;

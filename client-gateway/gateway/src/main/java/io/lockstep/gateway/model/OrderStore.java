@@ -25,6 +25,7 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.sbe.order.OrderFieldValues;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,6 +55,7 @@ final class OrderStore implements OrderListener
     private final HistoryEvictor<OrderHistoryEntry> closedOrders;
     private final HistoryEvictor<AccountTrade> accountTrades;
     private long accountMarketCount;
+    private long fieldsBytes;
     private long lastEvictedEventSeq;
     /** The fill currently being applied. */
     private AccountTrade fill;
@@ -91,12 +93,18 @@ final class OrderStore implements OrderListener
 
     long heapBytes()
     {
-        return projection.size() * HeapEstimator.OPEN_ORDER_BYTES +
+        return fieldsBytes + projection.size() * HeapEstimator.OPEN_ORDER_BYTES +
             closedOrders.entryCount() * HeapEstimator.CLOSED_ORDER_BYTES +
             accountTrades.entryCount() * HeapEstimator.ACCOUNT_TRADE_BYTES +
             accountMarketCount * HeapEstimator.ACCOUNT_MARKET_BYTES +
             (preventedMatches.pool.entryCount() + 2L * chains.aliasCount()) * HeapEstimator.HISTORY_ENTRY_BYTES +
             amendments.count() * HeapEstimator.HISTORY_ENTRY_BYTES + lists.count() * HeapEstimator.ORDER_LIST_BYTES;
+    }
+
+    private static long fieldsBytesOf(final OrderView order)
+    {
+        final OrderFieldValues fields = order.extras().whole();
+        return null == fields || fields.isEmpty() ? 0 : HeapEstimator.ORDER_FIELDS_BYTES;
     }
 
     void rename(final OrderView order, final OrderRenamedDecoder event)
@@ -145,6 +153,7 @@ final class OrderStore implements OrderListener
         marketOf(order).openOrders.add(order);
         byClientOrderId.put(order);
         chains.add(order);
+        fieldsBytes += fieldsBytesOf(order);
         final OrderListView list = lists.accepted(order);
         if (null != list && list.isComplete())
         {
@@ -190,6 +199,7 @@ final class OrderStore implements OrderListener
             lastEvictedEventSeq = Math.max(lastEvictedEventSeq, evicted.eventSeq());
             closedById.remove(evicted.order());
             byClientOrderId.remove(evicted.order());
+            fieldsBytes -= fieldsBytesOf(evicted.order());
             chains.evict(evicted.order());
             amendments.evict(evicted.orderId());
         }
@@ -264,6 +274,7 @@ final class OrderStore implements OrderListener
     {
         byClientOrderId.restore(order);
         chains.add(order);
+        fieldsBytes += fieldsBytesOf(order);
         amendments.of(order.orderId(), 0, Integer.MAX_VALUE)
             .forEach((amendment) -> chains.addAlias(order, amendment.oldClientOrderId()));
         if (!order.isOpen())

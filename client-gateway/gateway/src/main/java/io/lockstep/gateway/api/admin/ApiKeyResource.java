@@ -5,7 +5,7 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
-import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.LevelProbe;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.keys.KeyDigest;
@@ -17,7 +17,6 @@ import io.lockstep.gateway.security.Credential;
 import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.Permission;
-import io.lockstep.sbe.order.OrderField;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -146,12 +145,9 @@ public final class ApiKeyResource
         return key;
     }
 
-    /** No event states the feature level, so this sends a command of level 8 that finds no order. */
     private CompletableFuture<Void> requireLevel8(final HttpCall call, final long accountId)
     {
-        final ClusterCommand probe = new ClusterCommand.PlainCommand("ProbeLevel", accountId, false,
-            (client) -> client.cancelConnectionOrders(accountId, OrderField.CONNECTION_ID.absentValue));
-        return cluster.submit(call, probe).thenAccept((outcome) ->
+        return cluster.submit(call, LevelProbe.command(accountId)).thenAccept((outcome) ->
         {
             if (ClusterFacade.isRejected(outcome))
             {

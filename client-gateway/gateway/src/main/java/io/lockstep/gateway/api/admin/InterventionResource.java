@@ -54,7 +54,7 @@ public final class InterventionResource
             throw ApiErrors.notFound("orderId", "no open order has the id " + orderId);
         }
         return new ClusterCommand.CancelOrder(
-            order.accountId(), order.instrumentId(), orderId, null, "staff-" + orderId);
+            order.accountId(), order.instrumentId(), orderId, null, staffCancelId(orderId));
     }
 
     private CompletableFuture<Void> completeWithdrawal(final HttpCall call)
@@ -79,5 +79,10 @@ public final class InterventionResource
                 .field("decision", decision)
                 .endObject())
             .thenAccept(call::reply);
+    }
+
+    public static String staffCancelId(final long orderId)
+    {
+        return "staff-" + orderId;
     }
 }

@@ -61,7 +61,6 @@ final class OrderMessageHandler
 {
     private static final int UNKNOWN_ORDER_CODE = -2013;
     private static final int RECV_WINDOW_SCALE = 3;
-    private static final int MAX_CHANGE_ATTEMPTS = 3;
 
     private final OrderSessions shared;
     private final FixSession session;
@@ -335,10 +334,16 @@ final class OrderMessageHandler
         OrderTranslator.newOrder(message, session.profile());
         message.required(ORDER_QTY);
         final OrderIdentifier name = oldOrder();
-        return () -> change(name, MAX_CHANGE_ATTEMPTS);
+        return () -> withLevel((isAtLevel8) -> change(name, isAtLevel8, true));
     }
 
-    private void change(final OrderIdentifier name, final int attemptCount)
+    private void withLevel(final Consumer<Boolean> consumer)
+    {
+        shared.level.mayBeAtLevel8(session.key().accountId())
+            .thenAccept((isAtLevel8) -> queue.guard(() -> consumer.accept(isAtLevel8)));
+    }
+
+    private void change(final OrderIdentifier name, final boolean isAtLevel8, final boolean mayRetry)
     {
         lookUp(name, ApiErrors.busy("the read model is behind"), (found) -> queue.execute(() ->
         {
@@ -350,7 +355,8 @@ final class OrderMessageHandler
                 {
                     name.requireNames(old, RejectCodeMapper.Request.CANCEL);
                 }
-                route = OrderChangePlanner.routeOf(message, old, shared.port.referenceData(), racingFillOf(old));
+                route = OrderChangePlanner.routeOf(
+                    message, old, shared.port.referenceData(), racingFillOf(old, isAtLevel8));
             }
             catch (final ApiException error)
             {
@@ -365,32 +371,25 @@ final class OrderMessageHandler
                     hints.put(old.chainOrderId(), applied.outcome().order().orderId());
                 }
             };
-            command(route, orderKey(), onSuccess, (error) -> onChangeRejected(name, attemptCount, error)).run();
+            command(route, orderKey(), onSuccess, (error) ->
+            {
+                if (mayRetry && RejectCode.AMEND_NOT_SMALLER == error.reject())
+                {
+                    // Fills have overtaken the amendment, so the rest is to be cancelled.
+                    change(name, isAtLevel8, false);
+                }
+                else
+                {
+                    rejectChange(error);
+                }
+            }).run();
         }));
     }
 
-    private RacingFill racingFillOf(final OrderInfo old)
+    private RacingFill racingFillOf(final OrderInfo old, final boolean isAtLevel8)
     {
-        return shared.mayBeAtLevel8() || (null != old && old.chainOrderId() != old.orderId()) ? RacingFill.SUBTRACTED :
+        return isAtLevel8 || (null != old && old.chainOrderId() != old.orderId()) ? RacingFill.SUBTRACTED :
             shared.gate.isClusterAtLevel7() ? RacingFill.REJECTED : RacingFill.MISSED;
-    }
-
-    /** Plans again for a lower feature level, or after fills have overtaken an amendment. */
-    private void onChangeRejected(final OrderIdentifier name, final int attemptCount, final ApiException error)
-    {
-        final boolean isBelowLevel = RejectCode.UNKNOWN_MESSAGE == error.reject();
-        if (isBelowLevel)
-        {
-            shared.onBelowLevel8();
-        }
-        if (attemptCount > 1 && (isBelowLevel || RejectCode.AMEND_NOT_SMALLER == error.reject()))
-        {
-            change(name, attemptCount - 1);
-        }
-        else
-        {
-            rejectChange(error);
-        }
     }
 
     private Runnable massCancel()
@@ -456,8 +455,18 @@ final class OrderMessageHandler
     {
         if (null == latest && null != replaced)
         {
-            rejectMessage(RejectCodeMapper.errorOf(RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
-                "the order was replaced long ago; ask by the order id in the last ExecID (17) of its chain"));
+            withLevel((isAtLevel8) ->
+            {
+                if (isAtLevel8)
+                {
+                    rejectMessage(RejectCodeMapper.errorOf(RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
+                        "the order was replaced long ago; ask by the order id in the last ExecID (17) of its chain"));
+                }
+                else
+                {
+                    consumer.accept(replaced);
+                }
+            });
             return;
         }
         final int instrumentId = shared.port.referenceData().instrument(message.required(SYMBOL)).instrumentId();

@@ -2,6 +2,7 @@ package io.lockstep.gateway.fix.order;
 
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.LevelProbe;
 import io.lockstep.gateway.fix.FixApplication;
 import io.lockstep.gateway.fix.FixRejectException;
 import io.lockstep.gateway.fix.FixSession;
@@ -12,7 +13,6 @@ import io.lockstep.gateway.security.Permission;
 import java.security.SecureRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import static io.lockstep.gateway.fix.order.OrderTags.CANCEL_ON_DISCONNECT;
@@ -23,7 +23,6 @@ public final class OrderSessions
 {
     /** A queued report retains about 400 bytes, so the backlogs take about a tenth of the heap at most. */
     private static final long HEAP_BYTES_PER_MESSAGE = 4_096;
-    private static final long LEVEL_PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     final AsyncClusterClient port;
     final ApiRequestFilter gate;
@@ -35,7 +34,7 @@ public final class OrderSessions
     final ConcurrentMap<Long, Integer> guardCounts = new ConcurrentHashMap<>();
     /** The start is random, because an account may have connections at several gateways. */
     final AtomicLong connectionIds = new AtomicLong(new SecureRandom().nextLong(Long.MAX_VALUE / 2));
-    private volatile long nextLevelProbeNs = System.nanoTime();
+    final LevelProbe level;
 
     /** @param publisher must observe the port's read model. */
     public OrderSessions(
@@ -48,6 +47,7 @@ public final class OrderSessions
         this.store = store;
         this.rejectsContradictions = rejectsContradictions;
         this.port = port;
+        this.level = new LevelProbe(port);
         this.gate = gate;
         this.publisher = publisher;
     }
@@ -68,16 +68,5 @@ public final class OrderSessions
                 "CancelOwnOnDisconnect (8015) is only for order entry sessions without CancelOnDisconnect (8013)");
         }
         return new OrderApplication(this, session);
-    }
-
-    /** No event states the feature level, so only a reject tells. The level may be raised at any time. */
-    void onBelowLevel8()
-    {
-        nextLevelProbeNs = System.nanoTime() + LEVEL_PROBE_INTERVAL_NS;
-    }
-
-    boolean mayBeAtLevel8()
-    {
-        return System.nanoTime() - nextLevelProbeNs >= 0;
     }
 }

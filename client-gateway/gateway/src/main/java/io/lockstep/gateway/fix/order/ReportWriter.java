@@ -1,6 +1,7 @@
 package io.lockstep.gateway.fix.order;
 
 import io.lockstep.client.OrderTypes;
+import io.lockstep.gateway.api.admin.InterventionResource;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixWriter;
 import io.lockstep.gateway.json.Decimals;
@@ -134,7 +135,10 @@ final class ReportWriter
         final Instrument instrument = report.data().instrument(order.instrumentId());
         final char status = OrderChange.COMPLETED == report.change() ? '2' : statusOf(order);
         final char execType = execTypeOf(report, status);
-        final String cancelId = order.cancelClientOrderId();
+        // FIX 4.4 reports an unsolicited cancel under the order's own ClOrdID.
+        final boolean isByStaff = isPlain && '4' == execType &&
+            InterventionResource.staffCancelId(order.orderId()).equals(order.cancelClientOrderId());
+        final String cancelId = isByStaff ? "" : order.cancelClientOrderId();
         final FixWriter message = new FixWriter(profile, "8")
             .add(EXEC_ID, report.execId())
             .add(EXEC_TYPE, execType)
@@ -148,7 +152,8 @@ final class ReportWriter
                 // A partial decline of OrderQty, or the exchange's own action.
                 message.add(EXEC_RESTATEMENT_REASON, OrderChange.DECREMENTED == report.change() ? 5 : 8);
             }
-            message.add(TEXT, OrderChange.ENDED == report.change() ? order.closeReason().name() : null);
+            message.add(
+                TEXT, isByStaff ? "STAFF" : OrderChange.ENDED == report.change() ? order.closeReason().name() : null);
         }
         else
         {

@@ -143,6 +143,8 @@ class FixOrderFailuresTest
             RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(BOB);
             RawFixClient seller = exchange.connect(ORDER_ENTRY, PLAIN).logOn(ALICE))
         {
+            // A gateway learns of level 7 when the cluster first takes an API key.
+            exchange.admin("api-keys", "accountId=0&permissions=SUPPORT");
             client.send("D", "11=a" + buy + 100).next("8", "150=0");
             seller.send("D", "11=s" + sell);
             client.next("8", "150=F", "14=2.000000");

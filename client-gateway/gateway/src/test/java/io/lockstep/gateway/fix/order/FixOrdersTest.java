@@ -46,7 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("system")
 class FixOrdersTest
 {
-    private static final int ACCOUNTS = 23;
+    private static final int ACCOUNTS = 24;
     private static final String BUY = "55=BTCUSDT|54=1|60=20260101-00:00:00";
     private static final List<FixKey> HMAC_KEYS =
         IntStream.range(0, ACCOUNTS).mapToObj((i) -> FixKey.hmac("hmac" + i, 2000 + i, "READ,TRADE")).toList();
@@ -713,6 +713,17 @@ class FixOrdersTest
             exchange.ok(key, "POST", "/api/v3/makerProtection", protection);
             client.send("D", "11=b", BUY, "40=2|18=6|38=5|44=100");
             client.next("8", "150=0");
+        }
+    }
+
+    @Test
+    void shouldReportACancelByStaffUnderTheOrdersOwnId()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            client.send("D", "11=a", BUY, "40=2|38=5|44=100");
+            exchange.admin("order-cancellations", "orderId=" + get(client.next("8", "150=0"), 37));
+            client.next("8", "150=4", "11=a", "58=STAFF");
         }
     }
 }
