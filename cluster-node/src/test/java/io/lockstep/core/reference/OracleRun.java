@@ -137,6 +137,8 @@ public final class OracleRun
         final Map<List<Long>, List<Long>> balances = new HashMap<>();
         reference.ledger.balances.forEach((accountId, legs) -> legs.forEach((assetId, leg) ->
             balances.put(List.of(accountId, (long)assetId), List.of(leg.available(), leg.held(), leg.version()))));
+        // A balance that was opened and never changed is in no event.
+        balances.values().removeIf(List.of(0L, 0L, 0L)::equals);
         return new Script(all, balances);
     }
 
