@@ -34,6 +34,7 @@ final class LeaderMover implements AutoCloseable
     private static final String FILE_PREFIX = "move-leader-to-";
     private static final String ACCEPTED = "accepted\n";
     private static final long POLL_INTERVAL_MS = 250;
+    private static final long MOVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final Thread thread = Threads.daemon("leader-mover", this::run);
     private final BlockingQueue<HttpExchange> notifications = new ArrayBlockingQueue<>(4);
@@ -82,11 +83,7 @@ final class LeaderMover implements AutoCloseable
         {
             try
             {
-                final HttpExchange exchange = notifications.poll(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
-                if (null != exchange)
-                {
-                    onNotification(exchange);
-                }
+                serveNotification();
                 for (int target = 0; target < configuration.members().size(); target++)
                 {
                     if (takeFile(target))
@@ -106,12 +103,21 @@ final class LeaderMover implements AutoCloseable
         }
     }
 
+    private void serveNotification() throws IOException, InterruptedException
+    {
+        final HttpExchange exchange = notifications.poll(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        if (null != exchange)
+        {
+            onNotification(exchange);
+        }
+    }
+
     private boolean takeFile(final int target)
     {
         return configuration.dataDir().resolve(FILE_PREFIX + target).toFile().delete();
     }
 
-    private void move(final int target) throws InterruptedException
+    private void move(final int target) throws IOException, InterruptedException
     {
         final long termId = termId();
         final ConsensusInternals.Leader followed = consensus.followedLeader();
@@ -125,23 +131,34 @@ final class LeaderMover implements AutoCloseable
         request = Map.of(termId, (long)target);
         try
         {
-            final int count = configuration.members().size();
-            for (int i = 1; i <= count; i++)
+            // A busy peer or a lost packet must not end the move. Each round renews the nodes' preferences.
+            final long deadlineNs = System.nanoTime() + MOVE_TIMEOUT_NS;
+            while (!askAll(termId, leader, target) && termId == termId() && System.nanoTime() - deadlineNs < 0)
             {
-                // The leader comes last.
-                final int node = (leader + i) % count;
-                if (!(node == configuration.nodeId() ? accept(termId, target) : notifyPeer(node)))
-                {
-                    NodeLog.LOG.warn("node {} did not confirm the move of the leader to node {}; it is down, " +
-                        "in an election, taking a snapshot, or of an older release", node, target);
-                    return;
-                }
+                serveNotification();
             }
         }
         finally
         {
             request = Map.of();
         }
+    }
+
+    /** Asks the leader last. */
+    private boolean askAll(final long termId, final int leader, final int target) throws InterruptedException
+    {
+        final int count = configuration.members().size();
+        for (int i = 1; i <= count; i++)
+        {
+            final int node = (leader + i) % count;
+            if (!(node == configuration.nodeId() ? accept(termId, target) : notifyPeer(node)))
+            {
+                NodeLog.LOG.warn("node {} did not confirm the move of the leader to node {}; it is down, busy, " +
+                    "in an election, taking a snapshot, or of an older release", node, target);
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean notifyPeer(final int node)

@@ -2,6 +2,7 @@ package io.lockstep.system;
 
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.node.ExchangeNode;
+import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.PeerHttpClient;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.Side;
@@ -15,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -55,12 +58,34 @@ class LeaderMoveTest
                 assertEquals(termId, old.status().leadershipTermId());
 
                 final int target = (leader + 2) % NODES;
-                Files.createFile(cluster.dataDir((leader + asked) % NODES).resolve("move-leader-to-" + target));
+                final Path file = cluster.dataDir((leader + asked) % NODES).resolve("move-leader-to-" + target);
+                if (0 == asked)
+                {
+                    createWhileBusy(file, cluster.node(target));
+                }
+                else
+                {
+                    Files.createFile(file);
+                }
                 Await.until("a new term", () -> old.status().leadershipTermId() > termId);
                 cluster.awaitReady();
                 assertEquals(Cluster.Role.LEADER, cluster.node(target).role());
                 assertEquals(OrderStatus.NEW, TestClient.report(trading.query(1001, "before" + asked)).orderStatus());
             }
+        }
+    }
+
+    /** Half a request occupies the peer's status server, until a request that follows the move's has timed out. */
+    private static void createWhileBusy(final Path file, final ExchangeNode node) throws IOException
+    {
+        final NodeConfiguration.Member peer = node.configuration().self();
+        try (Socket socket = new Socket(peer.host(), node.httpPort()))
+        {
+            socket.getOutputStream().write('G');
+            Await.until("the peer is busy", () -> PeerHttpClient.get(peer, "/livez").isEmpty());
+            Files.createFile(file);
+            Await.until("the file is taken", () -> Files.notExists(file));
+            assertEquals("", PeerHttpClient.get(peer, "/livez") + PeerHttpClient.get(peer, "/livez"));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.json.Json;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.SettingsException;
+
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.AccessDeniedException;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Checks that the leader can be moved, asks for it with a file in one node's data directory, and waits for the next
@@ -23,6 +25,7 @@ import java.util.stream.IntStream;
 public final class LeaderMove
 {
     private static final int NONE = -1;
+    private static final int ATTEMPTS = 3;
     /** A node lags if it needs longer than this to apply what the leader has committed. Trading would wait for it. */
     private static final long CATCH_UP_MS = 1_000;
 
@@ -166,7 +169,10 @@ public final class LeaderMove
 
     private StatusPageClient.Answer get(final int node, final String path)
     {
-        return StatusPageClient.get(statusPorts.get(node).host(), statusPorts.get(node).port(), path);
+        // One timeout on a busy host does not show that the node is down.
+        return Stream.generate(() -> statusPorts.get(node)).limit(ATTEMPTS)
+            .map((port) -> StatusPageClient.get(port.host(), port.port(), path))
+            .filter((answer) -> 0 != answer.code()).findFirst().orElse(new StatusPageClient.Answer(0, ""));
     }
 
     private String name(final int node)
