@@ -22,6 +22,8 @@ public final class SerialFaultInjector implements FaultInjector
 {
     private static final long STARVATION_MS = 60_000;
     private static final int BUSY_LOOPS = 2;
+    /** All hosts share the cores, so a node may lag, or starve in its first second as the leader. */
+    private static final int MOVE_ATTEMPTS = 3;
 
     private final Topology topology;
     private final Workload workload;
@@ -136,10 +138,23 @@ public final class SerialFaultInjector implements FaultInjector
     {
         final int leader = topology.leader();
         final int next = (leader + 1 + random.nextInt(2)) % Topology.NODES.size();
-        installed.lockstep(Instance.node(leader), "node move-leader --to " + next);
-        if (next != topology.leader())
+        for (int attempt = 1; next != topology.leader(); attempt++)
         {
-            throw new CommandFailure("move-leader --to " + next + " succeeded, but the leader is " + topology.leader());
+            if (attempt > MOVE_ATTEMPTS)
+            {
+                throw new CommandFailure(
+                    "after " + MOVE_ATTEMPTS + " runs of move-leader --to " + next + ", node " + topology.leader() +
+                    " leads");
+            }
+            try
+            {
+                installed.lockstep(Instance.node(leader), "node move-leader --to " + next);
+            }
+            catch (final CommandFailure ex)
+            {
+                journal.progress().say("move " + attempt + " has failed: " + ex.getMessage());
+            }
+            recovery.awaitRecovery();
         }
     }
 
