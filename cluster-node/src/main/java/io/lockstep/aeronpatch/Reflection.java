@@ -32,6 +32,6 @@ final class Reflection
 
     static IllegalStateException unreachable(final ReflectiveOperationException ex)
     {
-        return new IllegalStateException("cannot reach into Aeron's consensus module: " + ex, ex);
+        return new IllegalStateException("cannot reach into Aeron: " + ex, ex);
     }
 }

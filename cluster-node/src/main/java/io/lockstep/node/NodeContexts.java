@@ -15,6 +15,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.CanvassPositionLimiter;
 import io.lockstep.aeronpatch.ConsensusThreadExecutor;
 import io.lockstep.aeronpatch.DatagramLengthFilter;
@@ -191,6 +192,8 @@ final class NodeContexts implements StorageContext
     Archive.Context archive()
     {
         final Archive.Context context = new Archive.Context();
+        final ArchiveRequestGuard guard =
+            new ArchiveRequestGuard(ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath());
         final Supplier<IdleStrategy> idleStrategy =
             () -> configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context));
         return context
@@ -205,9 +208,9 @@ final class NodeContexts implements StorageContext
                 .controlResponseChannel(replicationChannel())
                 .credentialsSupplier(principals.nodeCredentials()))
             .authenticatorSupplier(() -> ChallengeAuthenticator.ofArchive(principals))
-            .authorisationServiceSupplier(() -> ArchiveAuthorisation.INSTANCE)
+            .authorisationServiceSupplier(() -> guard)
             .threadingMode(isDedicated() ? ArchiveThreadingMode.DEDICATED : ArchiveThreadingMode.SHARED)
-            .threadFactory(watch.threadFactory("archive"))
+            .threadFactory(guard.installingBefore(watch.threadFactory("archive")))
             .recorderThreadFactory(watch.threadFactory("recorder"))
             .replayerThreadFactory(watch.threadFactory("replayer"))
             .idleStrategySupplier(idleStrategy)

@@ -32,6 +32,11 @@ public enum ArchiveAuthorisation implements AuthorisationService
             (principal.hasAny(Role.BRIDGE.bit | Role.GATEWAY.bit | Role.EVENT_READER.bit) && isReading(actionId));
     }
 
+    public static boolean isNode(final byte[] encodedPrincipal)
+    {
+        return Principal.decode(encodedPrincipal).has(Role.NODE);
+    }
+
     private static boolean isReading(final int actionId)
     {
         switch (actionId)

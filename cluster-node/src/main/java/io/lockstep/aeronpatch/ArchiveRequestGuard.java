@@ -1,0 +1,188 @@
+package io.lockstep.aeronpatch;
+
+import io.aeron.Aeron;
+import io.aeron.FragmentAssembler;
+import io.aeron.Image;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.codecs.AuthConnectRequestDecoder;
+import io.aeron.archive.codecs.BoundedReplayRequestDecoder;
+import io.aeron.archive.codecs.MessageHeaderDecoder;
+import io.aeron.archive.codecs.ReplayRequestDecoder;
+import io.aeron.archive.codecs.ReplayRequestEncoder;
+import io.aeron.archive.codecs.ReplayTokenRequestDecoder;
+import io.aeron.archive.codecs.StopReplayRequestDecoder;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
+import io.aeron.security.AuthorisationService;
+import io.lockstep.sbe.EventStream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Predicate;
+
+/**
+ * Authorises archive requests by their arguments and their sender, which Aeron's {@link AuthorisationService} does not
+ * see. It runs on the archive's conductor thread, in front of Aeron's handler.
+ * <ul>
+ * <li>A request must come from the image that opened its session, because session ids are consecutive.</li>
+ * <li>A reader replays only events and the core's part of a snapshot. The log and the snapshot's sessions have the keys
+ * for proof of sender.</li>
+ * <li>A reader stops only its own replays.</li>
+ * </ul>
+ */
+public final class ArchiveRequestGuard implements AuthorisationService
+{
+    private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int SNAPSHOT_STREAM_ID = ClusteredServiceContainer.Configuration.snapshotStreamId();
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final AuthorisationService byAction;
+    private final Predicate<byte[]> isNode;
+    private final Path archiveDir;
+    private Object conductor;
+    private FragmentHandler adapter;
+    private boolean areArgumentsAllowed;
+
+    /** @param isNode tests an encoded principal. All others are readers. */
+    public ArchiveRequestGuard(
+        final AuthorisationService byAction, final Predicate<byte[]> isNode, final Path archiveDir)
+    {
+        this.byAction = byAction;
+        this.isNode = isNode;
+        this.archiveDir = archiveDir;
+    }
+
+    /** Installs the guard before the conductor's thread starts. Without that, it rejects every request. */
+    public ThreadFactory installingBefore(final ThreadFactory factory)
+    {
+        return (task) ->
+        {
+            try
+            {
+                conductor = ((AgentRunner)task).agent();
+                adapter = (FragmentHandler)ofConductor("controlSessionAdapter");
+                Reflection.field(adapter.getClass(), "fragmentAssembler")
+                    .set(adapter, new FragmentAssembler(this::onRequest));
+                return factory.newThread(task);
+            }
+            catch (final ReflectiveOperationException ex)
+            {
+                throw Reflection.unreachable(ex);
+            }
+        };
+    }
+
+    @Override
+    public boolean isAuthorised(final int protocolId, final int actionId, final Object type, final byte[] principal)
+    {
+        return areArgumentsAllowed && byAction.isAuthorised(protocolId, actionId, type, principal);
+    }
+
+    /** Works on a copy, so that Aeron reads the very bytes that were checked. */
+    private void onRequest(final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    {
+        final UnsafeBuffer request = new UnsafeBuffer(new byte[length + BoundedReplayRequestDecoder.BLOCK_LENGTH]);
+        request.putBytes(0, buffer, offset, length);
+        try
+        {
+            areArgumentsAllowed = AuthConnectRequestDecoder.TEMPLATE_ID != header.wrap(request, 0).templateId() &&
+                check(request, (Image)frame.context());
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw Reflection.unreachable(ex);
+        }
+        adapter.onFragment(request, 0, length, frame);
+    }
+
+    private boolean check(final UnsafeBuffer request, final Image sender) throws ReflectiveOperationException
+    {
+        // Every request of a session begins with its id.
+        final Object info = ((Map<?, ?>)Reflection.read(adapter, "controlSessionByIdMap"))
+            .get(request.getLong(BODY, ByteOrder.LITTLE_ENDIAN));
+        if (null == info)
+        {
+            return false;
+        }
+        if (sender.correlationId() != ((Image)Reflection.read(info, "image")).correlationId())
+        {
+            // A reject would go to the session's owner, who may take it for a fatal error.
+            request.putLong(BODY, Aeron.NULL_VALUE);
+            return false;
+        }
+        final Object session = Reflection.read(info, "controlSession");
+        return isNode.test((byte[])Reflection.read(session, "encodedPrincipal")) || checkReader(request, session);
+    }
+
+    private boolean checkReader(final UnsafeBuffer request, final Object session) throws ReflectiveOperationException
+    {
+        // The four requests have their subject at the same offset.
+        final long id =
+            request.getLong(BODY + ReplayRequestDecoder.recordingIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+        return switch (header.templateId())
+        {
+            case StopReplayRequestDecoder.TEMPLATE_ID ->
+            {
+                final Object replay = ((Map<?, ?>)ofConductor("replaySessionByIdMap")).get(id);
+                yield null == replay || session == Reflection.read(replay, "controlSession");
+            }
+            case ReplayRequestDecoder.TEMPLATE_ID, BoundedReplayRequestDecoder.TEMPLATE_ID -> checkReplay(request, id);
+            // A replay with a token is not authorised again.
+            case ReplayTokenRequestDecoder.TEMPLATE_ID -> isOfStream(summaryOf(id), EventStream.STREAM_ID);
+            default -> true;
+        };
+    }
+
+    private boolean checkReplay(final UnsafeBuffer request, final long recordingId) throws ReflectiveOperationException
+    {
+        final Object summary = summaryOf(recordingId);
+        if (!isOfStream(summary, SNAPSHOT_STREAM_ID))
+        {
+            // Aeron has the better error for an unknown recording.
+            return null == summary || isOfStream(summary, EventStream.STREAM_ID);
+        }
+        final SegmentFiles files = new SegmentFiles(archiveDir, recordingId,
+            (Long)Reflection.read(summary, "startPosition"), (Integer)Reflection.read(summary, "segmentFileLength"),
+            (Integer)Reflection.read(summary, "termBufferLength"));
+        final ReplayRequestDecoder asked = new ReplayRequestDecoder().wrap(request, BODY, 0, 0);
+        final long from = AeronArchive.NULL_POSITION == asked.position() ? files.startPosition() : asked.position();
+        final long sessionsEnd = SnapshotSessionSkipper.endOfSessions(files);
+        if (from < 0 || AeronArchive.NULL_POSITION == sessionsEnd)
+        {
+            return false;
+        }
+        // Released readers ask for the whole recording, and ignore Aeron's records.
+        final long skipped = Math.max(0, sessionsEnd - from);
+        final long length = asked.length();
+        new ReplayRequestEncoder().wrap(request, BODY)
+            .position(from + skipped).length(length < 0 ? length : length - skipped);
+        return length < 0 || length > skipped;
+    }
+
+    private static boolean isOfStream(final Object summary, final int streamId) throws ReflectiveOperationException
+    {
+        return null != summary && streamId == (Integer)Reflection.read(summary, "streamId");
+    }
+
+    /** Null for an unknown recording. */
+    private Object summaryOf(final long recordingId) throws ReflectiveOperationException
+    {
+        final Object catalog = ofConductor("catalog");
+        final Object summary = ofConductor("recordingSummary");
+        final Class<?> type = catalog.getClass();
+        return !(Boolean)Reflection.method(type, "hasRecording", long.class).invoke(catalog, recordingId) ? null :
+            Reflection.method(type, "recordingSummary", long.class, summary.getClass())
+                .invoke(catalog, recordingId, summary);
+    }
+
+    private Object ofConductor(final String name) throws ReflectiveOperationException
+    {
+        return Reflection.field(conductor.getClass().getSuperclass(), name).get(conductor);
+    }
+}
