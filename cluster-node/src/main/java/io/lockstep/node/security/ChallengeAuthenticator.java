@@ -142,10 +142,11 @@ public final class ChallengeAuthenticator implements Authenticator
             rejections.onRejected(null == featureLevel ? "archive" : "cluster", pending.name, null != entry, nowMs);
             return null;
         }
-        final String limit = principals.exceededLimit(entry.principal());
+        final String limit = null == featureLevel ? null : principals.exceededLimit(entry.principal());
         if (null != limit)
         {
-            LOG.warn("rejected a logon of key:{}, because {}", entry.principal().id(), limit);
+            LOG.warn("rejected a logon of {}{}, because {}",
+                entry.principal().isIssued() ? "key:" : "", entry.principal().id(), limit);
             return null;
         }
         if (hasProof)

@@ -41,17 +41,20 @@ public final class Principals
     private static final int SECRET_LENGTH = 32;
     private static final int KEY_DIGEST_LENGTH = 16;
     private static final String SECRET_WORDING = "base64 of " + SECRET_LENGTH + " bytes";
-    private static final Pattern NAME = Pattern.compile("(?i:principal)\\.(.+)\\.((?i)roles|accounts|secret|proof)");
+    private static final Pattern NAME =
+        Pattern.compile("(?i:principal)\\.(.+)\\.((?i)roles|accounts|secret|proof|sessions)");
     private static final Rule<byte[]> SECRET = Rule.of(SECRET_WORDING, Principals::secret);
     private static final Rule<String> ROLES = Rule.of(
         "one or more of " + Arrays.stream(Role.values()).map(Role::name).collect(Collectors.joining(", ")),
         Principals::roles);
     private static final Rule<String> ACCOUNTS =
         Rule.matching("account ids and ranges, such as 7,10-12", Pattern.compile("[0-9, -]*"));
+    private static final Rule<Long> SESSIONS = Rule.number(1, 100, "");
     private static final Rule<String> PROOF =
         Rule.matching("required or optional", Pattern.compile("(?i)required|optional"));
 
     private final Map<String, Entry> byId = new HashMap<>();
+    private final Map<String, Long> maxSessionsById = new HashMap<>();
     private IssuedPrincipals issued = new IssuedPrincipals();
 
     /** A principal and its 32-byte secret. If it requires proof of sender, it gets no cluster session without. */
@@ -71,8 +74,8 @@ public final class Principals
 
     /**
      * Reads the principals file, which must not be readable by anyone but its owner. It holds the Java properties
-     * {@code principal.<id>.roles}, {@code .accounts} (for traders), {@code .secret} (32 bytes in base64) and
-     * {@code .proof} (required or optional).
+     * {@code principal.<id>.roles}, {@code .accounts} (for traders), {@code .secret} (32 bytes in base64),
+     * {@code .proof} (required or optional) and {@code .sessions} (the most at a time).
      *
      * @throws SettingsException if the file is invalid. The message never contains a secret.
      */
@@ -130,7 +133,7 @@ public final class Principals
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
             {
-                throw entry.error("unknown key; must be principal.<id>.roles, .accounts, .secret or .proof");
+                throw entry.error("unknown key; must be principal.<id>.roles, .accounts, .secret, .proof or .sessions");
             }
             fieldsById.computeIfAbsent(name.group(1), (id) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
@@ -185,6 +188,10 @@ public final class Principals
             throw proof.error("must be optional for the role NODE, whose backup queries have no proof of sender");
         }
         byId.put(id, new Entry(principal, secretBytes, requiresProof));
+        if (fields.containsKey("sessions"))
+        {
+            maxSessionsById.put(id, SESSIONS.read(fields.get("sessions")));
+        }
     }
 
     private static PropertiesParser.Entry required(
@@ -263,6 +270,7 @@ public final class Principals
     {
         final Principals copy = new Principals();
         copy.byId.putAll(byId);
+        copy.maxSessionsById.putAll(maxSessionsById);
         copy.issued = issuedPrincipals;
         return copy;
     }
@@ -286,7 +294,9 @@ public final class Principals
     /** Returns the limit that one more session would exceed, or null. Logons that are under way do not count. */
     String exceededLimit(final Principal principal)
     {
-        return principal.isIssued() ? issued.exceededLimit(principal.id()) : null;
+        final long maxSessions = maxSessionsById.getOrDefault(principal.id(), Long.MAX_VALUE);
+        return principal.isIssued() ? issued.exceededLimit(principal.id()) :
+            issued.sessionsFromFile(principal.id()) >= maxSessions ? "it has " + maxSessions + " sessions" : null;
     }
 
     /** Returns null for an unknown id. */

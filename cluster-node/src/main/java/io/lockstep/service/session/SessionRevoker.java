@@ -47,6 +47,10 @@ public final class SessionRevoker
             issuedSessions.add(session);
             publishSessions();
         }
+        else
+        {
+            issued.onOpenFromFile(session.id(), session.principal().id());
+        }
     }
 
     public void onApiKey(final ApiKeyState key)
@@ -71,6 +75,7 @@ public final class SessionRevoker
     public void onClose(final long clusterSessionId)
     {
         revokedSessionIds.remove(clusterSessionId);
+        issued.onClose(clusterSessionId);
         if (issuedSessions.removeIf((session) -> clusterSessionId == session.id()))
         {
             publishSessions();

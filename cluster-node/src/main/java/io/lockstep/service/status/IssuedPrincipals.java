@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The valid API keys with the permission SBE, each of which is a principal, and their open sessions. The service thread
+ * The valid API keys with the permission SBE, each of which is a principal, and all open sessions. The service thread
  * writes it without a lock, and the authenticator reads it.
  */
 public final class IssuedPrincipals
@@ -21,6 +21,7 @@ public final class IssuedPrincipals
 
     /** By the digest of the API key, in hex. */
     private final Map<String, Grant> grants = new ConcurrentSkipListMap<>();
+    private final Map<Long, String> filePrincipalIdsBySession = new ConcurrentSkipListMap<>();
     private volatile List<String> sessionPrincipalIds = List.of();
 
     public record Grant(long accountId, long issuedTimeNs)
@@ -65,5 +66,21 @@ public final class IssuedPrincipals
     public void sessionPrincipalIds(final List<String> ids)
     {
         sessionPrincipalIds = List.copyOf(ids);
+    }
+
+    /** Counts a session of a principal from the file, which may set a limit too. */
+    public void onOpenFromFile(final long sessionId, final String principalId)
+    {
+        filePrincipalIdsBySession.put(sessionId, principalId);
+    }
+
+    public void onClose(final long sessionId)
+    {
+        filePrincipalIdsBySession.remove(sessionId);
+    }
+
+    public int sessionsFromFile(final String principalId)
+    {
+        return Collections.frequency(filePrincipalIdsBySession.values(), principalId);
     }
 }

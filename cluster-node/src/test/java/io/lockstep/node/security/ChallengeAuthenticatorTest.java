@@ -5,7 +5,9 @@ import io.aeron.security.SessionProxy;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.sbe.proof.ProofLogon;
 import io.lockstep.sbe.proof.ProofSigner;
+import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.Principal;
+import io.lockstep.service.session.SessionRevoker;
 import io.lockstep.service.status.IssuedPrincipals;
 import io.lockstep.settings.SettingsException;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,6 +173,23 @@ class ChallengeAuthenticatorTest implements SessionProxy
             assertEquals("rejected", logOn(client.withProof(signer)));
             assertNotEquals("rejected", logOn(proving("firm")));
         });
+    }
+
+    @Test
+    void shouldLimitTheSessionsOfAPrincipalOfTheFile() throws IOException
+    {
+        final IssuedPrincipals open = new IssuedPrincipals();
+        final SessionRevoker sessions = new SessionRevoker((principal) -> true, open);
+        principals = withFirm("roles=ADMIN sessions=1").with(open);
+        authenticator = ChallengeAuthenticator.ofCluster(principals, () -> featureLevel);
+        final ConnectedSession first =
+            new ConnectedSession(null, Principal.decode(logOn(plain("firm")).getBytes(StandardCharsets.US_ASCII)));
+
+        sessions.onOpen(first);
+        assertEquals("rejected", logOn(plain("firm")));
+        assertNotEquals("rejected", logOn(plain("lax")));
+        sessions.onClose(first.id());
+        assertNotEquals("rejected", logOn(plain("firm")));
     }
 
     private Principals withFirm(final String fields) throws IOException
