@@ -35,6 +35,7 @@ gateway:
   memory: 2Gi
   sharedMemory: 256Mi
   cpu: 2
+  # Half of it keeps the reports for replays. Size it for a day; see docs/operating/gateway.md#reports-for-replays.
   disk: 1Gi
   storageClass: ""
   nodeSelector: {}
