@@ -302,10 +302,7 @@ final class OrderCommandHandler
         }
         if (replacement.continuesChain() && hasTarget && ChainPlanner.isFilled(replacement.quantity, target))
         {
-            // This is a cancel, so neither a closure nor an order rate may stop it.
-            events.onCancelRequested(target, replacement.clientOrderId);
-            engine.cancel(target, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
-            return outcome;
+            return cancelRest(command);
         }
         code = checkOwner(replacement, draft);
         if (RejectCode.NONE != code)
@@ -330,6 +327,20 @@ final class OrderCommandHandler
 
         replaceTarget(placed);
         execute();
+        return outcome;
+    }
+
+    /** This is a cancel, so neither a closure nor an order rate may stop it. */
+    private CommandOutcome cancelRest(final ReplaceOrder command)
+    {
+        // A late copy must not cancel a newer order that has reused the client order id.
+        if (NULL_VALUE == command.target.orderId &&
+            command.replacement.requestTimeNs <= target.owner().forgottenRequestTimeNs())
+        {
+            return reject(RejectCode.STALE_REQUEST, NULL_VALUE, command.replacement);
+        }
+        events.onCancelRequested(target, command.replacement.clientOrderId);
+        engine.cancel(target, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
         return outcome;
     }
 

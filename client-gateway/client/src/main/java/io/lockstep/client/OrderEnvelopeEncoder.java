@@ -3,7 +3,9 @@ package io.lockstep.client;
 import io.lockstep.sbe.client.OptionsOfOrderEncoder;
 import io.lockstep.sbe.client.OrderFieldsCommandEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
+import io.lockstep.sbe.common.GroupSizeEncodingEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.common.OrderFieldsEncoder;
 import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
@@ -22,6 +24,8 @@ final class OrderEnvelopeEncoder
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderOptionsEncoder envelope = new OrderOptionsEncoder();
     private final OrderFieldsCommandEncoder fieldsEnvelope = new OrderFieldsCommandEncoder();
+    private final GroupSizeEncodingEncoder group = new GroupSizeEncodingEncoder();
+    private final OrderFieldsEncoder entry = new OrderFieldsEncoder();
     private final OrderFieldValues fields = new OrderFieldValues();
     private final Conversation target;
 
@@ -66,19 +70,10 @@ final class OrderEnvelopeEncoder
         }
         if (!check(first).fitsShortForm() | !check(second).fitsShortForm() | !check(third).fitsShortForm() | isBound)
         {
-            final int count = NONE != third ? 3 : NONE != second ? 2 : 1;
-            final OrderFieldsCommandEncoder.OrdersEncoder orders = fieldsEnvelope
-                .wrapAndApplyHeader(target.buffer(), target.offset(), header)
+            fieldsEnvelope.wrapAndApplyHeader(target.buffer(), target.offset(), header)
                 .correlationId(target.correlationId())
-                .cancelClientOrderId(hasCancelId ? cancelId : "")
-                .ordersCount(count);
-            for (int i = 0; i < count; i++)
-            {
-                fields.clear().set(OrderField.CONNECTION_ID, isBound ? 0 : OrderField.CONNECTION_ID.absentValue)
-                    .addAll((0 == i ? first : 1 == i ? second : third).fields);
-                OrderFieldsCodec.put(orders.next().fields(), fields);
-            }
-            return MessageHeaderEncoder.ENCODED_LENGTH + fieldsEnvelope.encodedLength();
+                .cancelClientOrderId(hasCancelId ? cancelId : "");
+            return putEntries(first, second, third, isBound) - target.offset();
         }
 
         envelope.wrapAndApplyHeader(target.buffer(), target.offset(), header)
@@ -88,6 +83,35 @@ final class OrderEnvelopeEncoder
         put(envelope.second(), second);
         put(envelope.third(), third);
         return MessageHeaderEncoder.ENCODED_LENGTH + envelope.encodedLength();
+    }
+
+    /** Returns the end of the group. Its entries end after the last present field, so an absent memo costs nothing. */
+    private int putEntries(
+        final OrderRequest first, final OrderRequest second, final OrderRequest third, final boolean isBound)
+    {
+        final int count = NONE != third ? 3 : NONE != second ? 2 : 1;
+        final int length =
+            Math.max(entryLength(first, isBound), Math.max(entryLength(second, isBound), entryLength(third, isBound)));
+        final int entries = fieldsEnvelope.limit() + GroupSizeEncodingEncoder.ENCODED_LENGTH;
+        group.wrap(target.buffer(), fieldsEnvelope.limit()).blockLength(length).numInGroup(count);
+        target.buffer().setMemory(entries, count * length, (byte)0);
+        for (int i = 0; i < count; i++)
+        {
+            OrderFieldsCodec.putPresent(entry.wrap(target.buffer(), entries + i * length),
+                fieldsOf(0 == i ? first : 1 == i ? second : third, isBound));
+        }
+        return entries + count * length;
+    }
+
+    private int entryLength(final OrderRequest order, final boolean isBound)
+    {
+        return fieldsOf(order, isBound).isEmpty() ? 0 : OrderFieldsCodec.presentLength(fields);
+    }
+
+    private OrderFieldValues fieldsOf(final OrderRequest order, final boolean isBound)
+    {
+        return fields.clear().set(OrderField.CONNECTION_ID, isBound ? 0 : OrderField.CONNECTION_ID.absentValue)
+            .addAll(order.fields);
     }
 
     private static OrderFieldValues check(final OrderRequest order)

@@ -23,14 +23,15 @@ public final class BookAllocator
 
     static
     {
-        // Worst case: every order has an extension record. Every open order also has optional fields, and is alone in
-        // its price page.
+        // Worst case: every order has an extension record. Every open order also has optional fields and a memo, and
+        // is alone in its price page.
         final long openOrders = ExchangeLimits.MAX_OPEN_ORDERS + 1L;
         final long keptOrders = (long)ExchangeLimits.MAX_ACCOUNTS * ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT + 1;
         Invariants.require(
-            (openOrders + keptOrders) * 2 * ORDER_UNITS + openOrders * (ORDER_UNITS + PricePage.LEVELS) <
+            (openOrders + keptOrders) * 2 * ORDER_UNITS + openOrders * (2 * ORDER_UNITS + PricePage.LEVELS) <
             Integer.MAX_VALUE, "a record reference fits an int");
-        Invariants.require(OrderField.ALL.size() * Long.BYTES <= Order.LENGTH, "the optional fields fit one record");
+        Invariants.require(
+            OrderField.ALL.size() * Long.BYTES <= OrderExtensionCodec.MEMO_REF, "the optional fields fit one record");
     }
 
     private final OffHeapMemory memory = new OffHeapMemory(64 * 1024);
@@ -149,6 +150,10 @@ public final class BookAllocator
         {
             final int fields = draft.options.fitsShortForm() ? Order.NONE : takeRecord();
             OrderExtensionCodec.putFields(memory, offset(view.extension()), fields, draft.options);
+            if (0 != draft.options.memoSize())
+            {
+                OrderExtensionCodec.putMemo(memory, fields, takeRecord(), draft.options);
+            }
         }
         return view;
     }
@@ -204,6 +209,11 @@ public final class BookAllocator
             final int fields = OrderExtensionCodec.fieldsRef(memory, offset(extension));
             if (Order.NONE != fields)
             {
+                final int memo = OrderExtensionCodec.memoRef(memory, fields);
+                if (Order.NONE != memo)
+                {
+                    giveRecord(memo);
+                }
                 giveRecord(fields);
             }
             giveRecord(extension);

@@ -31,6 +31,8 @@ final class OrderExtensionCodec
     /** The rest of the short form, or {@link #IN_RECORD}. */
     static final int FIELDS_WORD = 112;
     static final int REACHED_TICKS = 120;
+    /** In the record of the optional fields: the reference to a fourth record, which has the memo. */
+    static final int MEMO_REF = 120;
 
     /** Optional fields that do not fit the short form take a third record. It has 8 bytes for each, by ordinal. */
     private static final long IN_RECORD = -1;
@@ -122,7 +124,28 @@ final class OrderExtensionCodec
         {
             fields.set(OrderField.ALL.get(i), memory.getLong(BookAllocator.offset(ref) + (long)i * Long.BYTES));
         }
+        for (int i = fields.memoSize() - 1; i >= 0; i--)
+        {
+            fields.memoByte(i, memory.getByte(BookAllocator.offset(memoRef(memory, ref)) + i));
+        }
         return fields;
+    }
+
+    static void putMemo(final OffHeapMemory memory, final int fieldsRef, final int ref, final OrderFieldValues fields)
+    {
+        memory.putInt(BookAllocator.offset(fieldsRef) + MEMO_REF, ref);
+        for (int i = fields.memoSize() - 1; i >= 0; i--)
+        {
+            memory.putByte(BookAllocator.offset(ref) + i, fields.memoByte(i));
+        }
+    }
+
+    /** Returns the reference to the memo's record, or 0. */
+    static int memoRef(final OffHeapMemory memory, final int fieldsRef)
+    {
+        final long offset = BookAllocator.offset(fieldsRef);
+        return 0 == memory.getLong(offset + (long)OrderField.MEMO_SIZE.ordinal() * Long.BYTES) ?
+            Order.NONE : memory.getInt(offset + MEMO_REF);
     }
 
     /** Returns the reference to the record of the optional fields, or 0. */

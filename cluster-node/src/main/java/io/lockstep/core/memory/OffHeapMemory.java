@@ -143,6 +143,18 @@ public final class OffHeapMemory
         UnsafeApi.putInt(address + offset, value);
     }
 
+    public byte getByte(final long offset)
+    {
+        check(offset, Byte.BYTES);
+        return UnsafeApi.getByte(address + offset);
+    }
+
+    public void putByte(final long offset, final byte value)
+    {
+        check(offset, Byte.BYTES);
+        UnsafeApi.putByte(address + offset, value);
+    }
+
     /**
      * Loads the cache lines of many records. The loop has no stores and few instructions, so the processor overlaps
      * as many misses as it can. An offset outside the block wraps around.

@@ -40,6 +40,10 @@ public final class Hashing64
             final OrderField field = OrderField.ALL.get(i);
             hash = fields.has(field) ? mix(hash ^ hash >>> Integer.SIZE, fields.get(field)) : hash;
         }
+        for (int i = fields.memoSize() - 1; i >= 0; i--)
+        {
+            hash = mix(hash ^ hash >>> Integer.SIZE, fields.memoByte(i));
+        }
         return hash;
     }
 }

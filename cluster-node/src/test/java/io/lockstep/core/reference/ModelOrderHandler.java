@@ -131,6 +131,8 @@ final class ModelOrderHandler
             .findAny().orElse(null);
         if (null != filled)
         {
+            Refused.when(NULL_VALUE == target.orderId && replacement.requestTimeNs <= account.forgottenRequestTimeNs,
+                RejectCode.STALE_REQUEST);
             settlement.requestCancel(filled, replacement.clientOrderId);
             settlement.close(filled, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
             return Answer.done();
@@ -180,6 +182,7 @@ final class ModelOrderHandler
         Stream.of(OrderField.STRATEGY_ID, OrderField.STRATEGY_TYPE, OrderField.CONNECTION_ID)
             .filter(field -> !total.options.has(field))
             .forEach(field -> rest.options.set(field, old.options.get(field)));
+        rest.options.memo((total.options.has(OrderField.MEMO_SIZE) ? total.options : old.options).memo());
         rest.options.set(OrderField.CHAIN_FILLED_QUANTITY, old.chainFilledQuantity()).set(OrderField.CHAIN_ORDER_ID,
             old.options.has(OrderField.CHAIN_ORDER_ID) ? old.options.get(OrderField.CHAIN_ORDER_ID) : old.orderId);
         if (old.options.has(OrderField.CHAIN_FILLED_AMOUNT) || old.options.get(OrderField.CHAIN_FILLED_QUANTITY) <= 0)

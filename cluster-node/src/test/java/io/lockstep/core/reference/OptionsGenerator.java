@@ -93,6 +93,10 @@ final class OptionsGenerator
                 options.set(field, laterChance.between(0, Math.min(field.maxValue, 1_000_000)));
             }
         }
+        for (int i = 0; i < options.memoSize(); i++)
+        {
+            options.memoByte(i, (byte)laterChance.below(256));
+        }
         order.options = options.isEmpty() ? null : options;
     }
 

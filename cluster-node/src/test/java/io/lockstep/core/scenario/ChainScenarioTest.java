@@ -44,4 +44,19 @@ class ChainScenarioTest
             => CANCELED #1 REDUCED_TO_FILLED leaves 1 release 5 (955/0 v4)
             """);
     }
+
+    /** A renaming makes the account forget a request, as the eviction of a verdict does. */
+    @Test
+    void shouldRejectALateCancelOfTheRestThatHasOnlyAClientOrderId()
+    {
+        nearlyFilled().run("""
+            place 7 x BUY LIMIT 2@1
+            => ACCEPTED #3 hold 2 of 2 (948/7 v4)
+            amend 7 x 1 as y
+            => RENAMED #3 from x to y
+            => REDUCED #3 USER_REQUEST by 1 leaves 1 release 1 (949/6 v5)
+            replace 7 a b LIMIT 9@4 chain-order:0 age 1
+            => REJECTED STALE_REQUEST
+            """);
+    }
 }

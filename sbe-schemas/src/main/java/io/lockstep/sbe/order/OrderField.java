@@ -29,7 +29,10 @@ public enum OrderField
     CONNECTION_ID(8, OrderFieldsDecoder.connectionIdEncodingOffset(),
         OrderFieldsDecoder.connectionIdEncodingLength(), null, null, 0, null),
     SESSION_ID(8, OrderFieldsDecoder.sessionIdEncodingOffset(),
-        OrderFieldsDecoder.sessionIdEncodingLength(), null, null, 0, null);
+        OrderFieldsDecoder.sessionIdEncodingLength(), null, null, 0, null),
+    /** So many bytes of {@link OrderFieldValues#memo()} follow it. */
+    MEMO_SIZE(8, OrderFieldsDecoder.memoSizeEncodingOffset(),
+        OrderFieldsDecoder.memoSizeEncodingLength(), null, null, 0, null);
 
     /** All rows, by ordinal. Index it on the service thread, because an iterator allocates. */
     public static final List<OrderField> ALL = List.of(values());
@@ -69,7 +72,8 @@ public enum OrderField
         this.offset = offset;
         this.lengthBytes = lengthBytes;
         this.absentValue = isLong() ? Long.MIN_VALUE : 0;
-        this.maxValue = isLong() ? Long.MAX_VALUE : Integer.BYTES == lengthBytes ? Integer.MAX_VALUE : 0xFF;
+        this.maxValue = isLong() ? Long.MAX_VALUE : Integer.BYTES == lengthBytes ? Integer.MAX_VALUE :
+            OrderFieldsDecoder.memoSizeEncodingOffset() == offset ? OrderFieldsDecoder.memoEncodingLength() : 0xFF;
         this.minValue = Byte.BYTES == lengthBytes ? 0 : -maxValue - 1;
         this.jsonName = jsonName;
         this.streamKey = streamKey;

@@ -1,6 +1,7 @@
 package io.lockstep.sbe.order;
 
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.StringJoiner;
 
 import static io.lockstep.sbe.order.OrderField.CHAIN_FILLED_QUANTITY;
@@ -10,7 +11,8 @@ import static io.lockstep.sbe.order.OrderField.STRATEGY_ID;
 import static io.lockstep.sbe.order.OrderField.STRATEGY_TYPE;
 
 /**
- * The optional fields of one order. Mutable and not thread-safe. Only {@link #toString} allocates.
+ * The optional fields of one order. Mutable and not thread-safe. Only {@link #toString}, {@link #memo()} and an
+ * object's first memo allocate.
  * <p>
  * Messages and records of feature level 6 have the <i>short form</i>: two tags and a peg. It states a chain's filled
  * quantity as the strategy id, marked by {@link #CHAIN_STRATEGY_TYPE}. Only this class knows that convention.
@@ -27,6 +29,8 @@ public final class OrderFieldValues
     /** By ordinal. An absent field has 0. */
     private final long[] values = new long[OrderField.ALL.size()];
     private long presence;
+    /** Null until a byte is set. Only the first {@link #memoSize()} count. */
+    private byte[] memo;
 
     public OrderFieldValues clear()
     {
@@ -74,7 +78,7 @@ public final class OrderFieldValues
     {
         System.arraycopy(other.values, 0, values, 0, values.length);
         presence = other.presence;
-        return this;
+        return copyMemo(other);
     }
 
     /** Sets the fields that another order has, and keeps the rest. */
@@ -86,7 +90,57 @@ public final class OrderFieldValues
             values[ordinal] = other.values[ordinal];
         }
         presence |= other.presence;
+        return copyMemo(other);
+    }
+
+    private OrderFieldValues copyMemo(final OrderFieldValues other)
+    {
+        for (int i = other.memoSize() - 1; i >= 0; i--)
+        {
+            memoByte(i, other.memoByte(i));
+        }
         return this;
+    }
+
+    public int memoSize()
+    {
+        return (int)values[OrderField.MEMO_SIZE.ordinal()];
+    }
+
+    public byte memoByte(final int index)
+    {
+        return null == memo ? 0 : memo[index];
+    }
+
+    /** Sets one byte of the memo, but not its size. */
+    public void memoByte(final int index, final byte value)
+    {
+        if (null == memo)
+        {
+            memo = new byte[(int)OrderField.MEMO_SIZE.maxValue];
+        }
+        memo[index] = value;
+    }
+
+    /** Returns a copy of the memo; empty if there is none. */
+    public byte[] memo()
+    {
+        return null == memo ? new byte[memoSize()] : Arrays.copyOf(memo, memoSize());
+    }
+
+    /** Sets the bytes that the exchange keeps with the order. An empty array removes them. */
+    public OrderFieldValues memo(final byte[] bytes)
+    {
+        if (bytes.length > OrderField.MEMO_SIZE.maxValue)
+        {
+            throw new IllegalArgumentException(
+                "memo must be at most " + OrderField.MEMO_SIZE.maxValue + " bytes: " + bytes.length);
+        }
+        for (int i = 0; i < bytes.length; i++)
+        {
+            memoByte(i, bytes[i]);
+        }
+        return set(OrderField.MEMO_SIZE, bytes.length);
     }
 
     /** Replaces all fields by those of the short form. */
@@ -162,7 +216,7 @@ public final class OrderFieldValues
     public boolean equals(final Object other)
     {
         return other instanceof OrderFieldValues that && presence == that.presence &&
-            Arrays.equals(values, that.values);
+            Arrays.equals(values, that.values) && (0 == memoSize() || Arrays.equals(memo(), that.memo()));
     }
 
     @Override
@@ -176,6 +230,6 @@ public final class OrderFieldValues
     {
         final StringJoiner text = new StringJoiner(",", "{", "}");
         OrderField.ALL.stream().filter(this::has).forEach((field) -> text.add(field + "=" + get(field)));
-        return text.toString();
+        return text + HexFormat.of().formatHex(memo());
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.sbe.order;
 import io.lockstep.sbe.common.OrderFieldsDecoder;
 import io.lockstep.sbe.common.OrderFieldsEncoder;
 import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -11,6 +12,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 /** Reads and writes the composite {@code OrderFields} by the table of {@link OrderField}. Allocates nothing. */
 public final class OrderFieldsCodec
 {
+    private static final int MEMO_OFFSET = OrderFieldsDecoder.memoEncodingOffset();
+
     private OrderFieldsCodec()
     {
     }
@@ -38,13 +41,18 @@ public final class OrderFieldsCodec
                 default -> buffer.putByte(at, (byte)fields.get(field));
             }
         }
+        for (int i = fields.memoSize() - 1; i >= 0; i--)
+        {
+            buffer.putByte(composite.offset() + MEMO_OFFSET + i, fields.memoByte(i));
+        }
     }
 
     /** Returns the composite's length through the last present field. There must be one. */
     public static int presentLength(final OrderFieldValues fields)
     {
         final OrderField last = OrderField.ALL.get(Long.SIZE - 1 - Long.numberOfLeadingZeros(fields.presence()));
-        return last.offset + last.lengthBytes;
+        final int memoEnd = 0 == fields.memoSize() ? 0 : BitUtil.align(MEMO_OFFSET + fields.memoSize(), Long.BYTES);
+        return Math.max(last.offset + last.lengthBytes, memoEnd);
     }
 
     /** Returns the presence bits of the composite at an offset, unknown ones included. */
@@ -57,7 +65,7 @@ public final class OrderFieldsCodec
      * Reads a composite of any release, and skips the fields that this one does not know.
      *
      * @param length of the composite as its writer knew it; at least that of the presence bits.
-     * @return false if a present field lies beyond that length.
+     * @return false if a present field lies beyond that length, or the memo is too long.
      */
     public static boolean get(
         final DirectBuffer buffer, final int offset, final int length, final OrderFieldValues fields)
@@ -75,6 +83,16 @@ public final class OrderFieldsCodec
                 }
                 fields.set(field, value(buffer, offset + field.offset, field.lengthBytes));
             }
+        }
+        if (0 != fields.memoSize() &&
+            fields.memoSize() > Math.min(length - MEMO_OFFSET, OrderField.MEMO_SIZE.maxValue))
+        {
+            fields.clear();
+            return false;
+        }
+        for (int i = fields.memoSize() - 1; i >= 0; i--)
+        {
+            fields.memoByte(i, buffer.getByte(offset + MEMO_OFFSET + i));
         }
         return true;
     }
