@@ -19,6 +19,8 @@ final class AccountCursor
     boolean needsProbe;
     /** Whether the next message may show that a restore has taken the account back. */
     boolean isNewSession;
+    /** A cluster session of the history to which {@link #accountSeq} belongs; 0 if none is known. */
+    long sessionId;
     /** A snapshot that waits for the reports up to {@link #snapshotSeq}; usually null. */
     List<DirectBuffer> snapshot;
     long snapshotSeq;

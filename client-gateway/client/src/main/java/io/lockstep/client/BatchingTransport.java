@@ -245,6 +245,11 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         return session.isConnected();
     }
 
+    public long sessionId()
+    {
+        return session.sessionId();
+    }
+
     public boolean hasProof()
     {
         return session.hasProof();

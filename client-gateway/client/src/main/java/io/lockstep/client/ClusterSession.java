@@ -111,6 +111,11 @@ final class ClusterSession implements ClusterTransport, EgressListener
         return null != cluster && cluster.ingressPublication().isConnected();
     }
 
+    public long sessionId()
+    {
+        return null == cluster ? 0 : cluster.clusterSessionId();
+    }
+
     public boolean hasProof()
     {
         return null != cluster && signer.hasKey();

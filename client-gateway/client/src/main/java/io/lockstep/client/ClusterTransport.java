@@ -48,6 +48,12 @@ interface ClusterTransport extends AutoCloseable
     /** Whether there is a session with a connected leader. */
     boolean isConnected();
 
+    /** The cluster's id of the session; 0 if there is none. */
+    default long sessionId()
+    {
+        return 0;
+    }
+
     /** Whether there is a session whose commands carry a proof of sender. */
     default boolean hasProof()
     {

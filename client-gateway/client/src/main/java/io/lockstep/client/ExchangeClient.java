@@ -162,6 +162,27 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         router.requestSnapshot(accountId);
     }
 
+    /**
+     * Asks for the id under which the order-by-order feed shows an order. {@link ExchangeListener#onPublicId} answers.
+     *
+     * @return false if 4,096 requests are waiting.
+     */
+    public boolean requestPublicId(final long accountId, final long orderId)
+    {
+        Arguments.range("accountId", accountId, 1, Long.MAX_VALUE);
+        Arguments.range("orderId", orderId, 1, Long.MAX_VALUE);
+        return router.requestPublicId(accountId, orderId);
+    }
+
+    /**
+     * Returns a value that ties the report or snapshot that is being delivered to the exchange's history. Persist it
+     * with that accountSeq, for {@link Context#followAccount(long, long, long)}. It changes with each session.
+     */
+    public long historyId()
+    {
+        return router.historyId();
+    }
+
     /** Returns the number of commands that await a response; at least 1 while replies wait for missed reports. */
     public int inFlight()
     {
@@ -212,6 +233,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     public static final class Context extends ConnectionContext<Context>
     {
         private final Map<Long, Long> followedAccounts = new LinkedHashMap<>();
+        private final Map<Long, Long> historyIds = new LinkedHashMap<>();
         private Consumer<ForwardedReportQueryDecoder> reportServer;
         private long recoveryTimeoutNs = TimeUnit.SECONDS.toNanos(60);
         private String ingressEndpoints;
@@ -486,6 +508,23 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             Arguments.range("lastAccountSeq", lastAccountSeq, FROM_SNAPSHOT, Long.MAX_VALUE);
             followedAccounts.put(accountId, lastAccountSeq);
             return this;
+        }
+
+        /**
+         * As {@link #followAccount(long, long)}, but it also notices a restore that has reused that number.
+         *
+         * @param historyId {@link ExchangeClient#historyId()} during the last report.
+         */
+        public Context followAccount(final long accountId, final long lastAccountSeq, final long historyId)
+        {
+            Arguments.range("historyId", historyId, 0, Long.MAX_VALUE);
+            followAccount(accountId, lastAccountSeq).historyIds.put(accountId, historyId);
+            return this;
+        }
+
+        Map<Long, Long> historyIds()
+        {
+            return historyIds;
         }
 
         Map<Long, Long> followedAccounts()

@@ -1,5 +1,6 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
@@ -107,6 +108,11 @@ public interface ExchangeListener
      * @param lastAccountSeq of the last report before the gap.
      */
     default void onRecoveryFailed(final long accountId, final long lastAccountSeq, final ReplayStatus reason)
+    {
+    }
+
+    /** Answers {@link ExchangeClient#requestPublicId}. Check the status first. */
+    default void onPublicId(final PublicIdReportDecoder report)
     {
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
@@ -23,6 +24,7 @@ final class ReplyDispatcher
     private final QuoteReportDecoder quotes = new QuoteReportDecoder();
     private final BalanceReportDecoder balances = new BalanceReportDecoder();
     private final StateHashReportDecoder stateHash = new StateHashReportDecoder();
+    private final PublicIdReportDecoder publicId = new PublicIdReportDecoder();
     private final ExchangeListener listener;
     private final ErrorHandler errorHandler;
 
@@ -48,6 +50,8 @@ final class ReplyDispatcher
                     listener.onQuoteReport(quotes.wrapAndApplyHeader(buffer, offset, header));
                 case BalanceReportDecoder.TEMPLATE_ID ->
                     listener.onBalanceReport(balances.wrapAndApplyHeader(buffer, offset, header));
+                case PublicIdReportDecoder.TEMPLATE_ID ->
+                    listener.onPublicId(publicId.wrapAndApplyHeader(buffer, offset, header));
                 default -> listener.onStateHashReport(stateHash.wrapAndApplyHeader(buffer, offset, header));
             }
         }

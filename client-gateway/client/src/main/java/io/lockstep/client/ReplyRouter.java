@@ -42,7 +42,22 @@ class ReplyRouter
 
     void requestSnapshot(final long accountId)
     {
-        throw new IllegalStateException("this client does not recover reports; see recoveryTimeoutNs");
+        throw withoutRecovery();
+    }
+
+    boolean requestPublicId(final long accountId, final long orderId)
+    {
+        throw withoutRecovery();
+    }
+
+    long historyId()
+    {
+        throw withoutRecovery();
+    }
+
+    private static IllegalStateException withoutRecovery()
+    {
+        return new IllegalStateException("this client does not recover reports; see recoveryTimeoutNs");
     }
 
     void close()

@@ -35,6 +35,11 @@ final class ReportQuerySender
         return transport.isConnected();
     }
 
+    long sessionId()
+    {
+        return transport.sessionId();
+    }
+
     /** Later queries go to the next gateway. */
     void changeServer()
     {

@@ -1,5 +1,6 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.AccountSeqReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
@@ -37,6 +38,8 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_PING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(8);
+    /** Sessions are numbered one by one, but a restore raises their ids to a floor that gains a million a second. */
+    private static final long RESTORE_SESSION_GAP = 5_000_000;
     private static final int PROBES_PER_POLL = 64;
     private static final DirectBuffer SESSION_END = new UnsafeBuffer(new byte[0]);
 
@@ -51,6 +54,8 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     private final ExchangeClient.Context context;
     private final ReportQuerySender sender;
     private final ReportFetcher fetcher;
+    private final PublicIdFetcher publicIds;
+    private long sessionId;
     private long heldBytes;
     private int unprobedCount;
     private int probeIndex;
@@ -69,12 +74,14 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         this.context = context;
         this.sender = sender;
         fetcher = new ReportFetcher(sender, this);
+        publicIds = new PublicIdFetcher(sender, dispatcher);
         pingAtNs = context.nanoClock().nanoTime();
         context.followedAccounts().forEach((accountId, accountSeq) ->
         {
             final AccountCursor account = cursorOf(accountId, accountSeq);
             account.isFollowed = true;
             account.isNewSession = true;
+            account.sessionId = accountSeq > 0 ? context.historyIds().getOrDefault(accountId, 0L) : 0;
             account.needsSnapshot = ExchangeClient.FROM_SNAPSHOT == accountSeq;
         });
     }
@@ -101,8 +108,31 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     }
 
     @Override
+    boolean requestPublicId(final long accountId, final long orderId)
+    {
+        return publicIds.request(accountId, orderId);
+    }
+
+    @Override
+    long historyId()
+    {
+        return sessionId;
+    }
+
+    private static boolean isRestoreBetween(final long earlierSessionId, final long laterSessionId)
+    {
+        return 0 != earlierSessionId && Math.abs(laterSessionId - earlierSessionId) >= RESTORE_SESSION_GAP;
+    }
+
+    @Override
     void onConnected()
     {
+        if (isRestoreBetween(sessionId, sender.sessionId()))
+        {
+            // The new history cannot fill the gaps of the lost one.
+            fetcher.finish(ReplayStatus.UNAVAILABLE);
+        }
+        sessionId = sender.sessionId();
         fetcher.retryAfter(0);
         for (int i = 0; i < accounts.size(); i++)
         {
@@ -138,6 +168,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     int poll(final long nowNs)
     {
         int workCount = unprobedCount > 0 && nowNs - probeAtNs >= 0 ? sendProbes(nowNs) : 0;
+        workCount += publicIds.poll(nowNs);
         if (fetcher.isActive())
         {
             workCount += fetcher.poll(nowNs);
@@ -189,9 +220,13 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         {
             reject.wrapAndApplyHeader(buffer, offset, header);
             // The feature level can rise, and a trader may have named one wrong account.
-            isOff |= RejectCode.UNKNOWN_MESSAGE != reject.code() && !accounts.get(0).isFollowed &&
-                ReportQuerySender.PING_ID == reject.correlationId();
+            isOff |= ReportQuerySender.PING_ID == reject.correlationId() &&
+                RejectCode.UNKNOWN_MESSAGE != reject.code() && !accounts.get(0).isFollowed;
             onUnsupported(reject.correlationId(), reject.accountId());
+        }
+        else if (PublicIdReportDecoder.TEMPLATE_ID == templateId)
+        {
+            publicIds.onReport(buffer, offset);
         }
         else if (AccountSeqReportDecoder.TEMPLATE_ID == templateId)
         {
@@ -218,6 +253,11 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     /** A node of an earlier release names no account in its reject. */
     private void onUnsupported(final long correlationId, final long accountId)
     {
+        if (PublicIdFetcher.isLookup(correlationId))
+        {
+            publicIds.fail(correlationId, ReplayStatus.NOT_SUPPORTED);
+            return;
+        }
         if (correlationId <= ReportQuerySender.FIRST_FETCH_ID)
         {
             fetcher.finish(ReplayStatus.NOT_SUPPORTED);
@@ -333,11 +373,12 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         {
             account.accountSeq = accountSeq;
         }
-        if (account.isNewSession && accountSeq < account.accountSeq)
+        if (account.isNewSession && (accountSeq < account.accountSeq || isRestoreBetween(account.sessionId, sessionId)))
         {
             giveUp(account, accountSeq, ReplayStatus.UNKNOWN_SEQUENCE);
         }
         account.isNewSession = false;
+        account.sessionId = sessionId;
         if (accountSeq <= account.accountSeq && !account.needsSnapshot)
         {
             return true;

@@ -9,6 +9,7 @@ import java.util.List;
 /** A transport that records sent messages, and delivers those that the test supplies. */
 final class FakeTransport implements ClusterTransport
 {
+    long sessionId = 1;
     int sentBeforeIdle = -1;
     final List<byte[]> sent = new ArrayList<>();
     boolean isRecording = true;
@@ -115,5 +116,10 @@ final class FakeTransport implements ClusterTransport
     {
         isClosed = true;
         isConnected = false;
+    }
+
+    public long sessionId()
+    {
+        return sessionId;
     }
 }

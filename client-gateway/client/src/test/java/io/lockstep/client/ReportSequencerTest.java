@@ -1,5 +1,6 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.IdFloor;
 import io.lockstep.sbe.client.AccountSeqReportEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
@@ -20,6 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +67,9 @@ class ReportSequencerTest extends NoOpListener
         -1 | at:4 e:4 COMPLETE:4 wait:1 COMPLETE:4    | [at] [snapshot] [snapshot] snapshot@4
         # A restore has taken the account back.
         9  | at:9 disconnect leader at:4 COMPLETE:4 5 | [at] [at] UNKNOWN_SEQUENCE@9 [snapshot] snapshot@4 5
+        9  | at:9 restore at:12 COMPLETE:12           | [at] [at] UNKNOWN_SEQUENCE@9 [snapshot] snapshot@12
+        9  | restore at:12 COMPLETE:12                | [at] [at] UNKNOWN_SEQUENCE@9 [snapshot] snapshot@12
+        2  | at:4 restore at:5                        | [at] [2-4] UNAVAILABLE@2 [at] UNKNOWN_SEQUENCE@4 [snapshot]
         # A program that names no account waits only if a gateway has reached it.
            | 3 at:3 pong leader at:4 5 e:4            | 3 [at] [3-4] 4 5
            | 3 at:3 5                                 | 3 UNAVAILABLE@3 5
@@ -75,7 +80,7 @@ class ReportSequencerTest extends NoOpListener
     {
         final ExchangeClient.Context context = new ExchangeClient.Context().listener(this).nanoClock(() -> nowNs)
             .recoveryTimeoutNs(TimeUnit.SECONDS.toNanos(2)).errorHandler((error) -> seen.add(error.toString()));
-        client = new ExchangeClient(null == lastSeq ? context : context.followAccount(ACCOUNT, lastSeq),
+        client = new ExchangeClient(null == lastSeq ? context : context.followAccount(ACCOUNT, lastSeq, 1),
             (receiver) -> transport = new FakeTransport(receiver));
         for (final String step : ("leader " + steps).split(" "))
         {
@@ -91,6 +96,12 @@ class ReportSequencerTest extends NoOpListener
         {
             case "leader" -> transport.connect(0);
             case "disconnect" -> transport.disconnect();
+            case "restore" ->
+            {
+                transport.disconnect();
+                transport.sessionId = IdFloor.at(Instant.parse("2026-06-01T00:00:00Z").toEpochMilli());
+                transport.connect(0);
+            }
             case "handover" -> transport.handOver();
             case "close" -> client.close();
             case "wait" -> LongStream.range(0, number).forEach((i) ->

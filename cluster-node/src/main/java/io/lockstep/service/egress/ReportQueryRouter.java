@@ -44,7 +44,7 @@ public final class ReportQueryRouter
     {
         final ConnectedSession session = command.session;
         final boolean isGateway = session.principal().has(Role.GATEWAY);
-        if (query.kindRaw() > ReportQueryKind.SERVE.value())
+        if (query.kindRaw() > ReportQueryKind.PUBLIC_ID.value())
         {
             return RejectCode.INVALID_ENUM_VALUE;
         }

@@ -101,9 +101,10 @@ final class BookUpdater
             }
             case FeedOrderAddedDecoder.TEMPLATE_ID ->
             {
-                added.wrapAndApplyHeader(buffer, offset, header);
-                book(added.instrumentId()).add(
+                final Book book = book(added.wrapAndApplyHeader(buffer, offset, header).instrumentId());
+                book.add(
                     added.publicOrderId(), added.side(), added.price(), added.quantity(), Bool.TRUE == added.atFront());
+                listener.onOrderAdded(book, added);
             }
             case FeedOrderReducedDecoder.TEMPLATE_ID ->
             {

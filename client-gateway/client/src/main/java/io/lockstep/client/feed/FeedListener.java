@@ -1,6 +1,7 @@
 package io.lockstep.client.feed;
 
 import io.lockstep.sbe.feed.FeedAuctionTradeDecoder;
+import io.lockstep.sbe.feed.FeedOrderAddedDecoder;
 import io.lockstep.sbe.feed.FeedOrderExecutedDecoder;
 
 /**
@@ -25,6 +26,11 @@ public interface FeedListener
      * snapshot skips are not reported.
      */
     default void onOrderExecuted(final Book book, final FeedOrderExecutedDecoder trade)
+    {
+    }
+
+    /** An order has joined a queue, or a snapshot lists it. The book already shows it. */
+    default void onOrderAdded(final Book book, final FeedOrderAddedDecoder order)
     {
     }
 

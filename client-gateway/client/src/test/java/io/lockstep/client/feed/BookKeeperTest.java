@@ -7,6 +7,7 @@ import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.feed.FeedAuctionTradeDecoder;
 import io.lockstep.sbe.feed.FeedAuctionTradeEncoder;
 import io.lockstep.sbe.feed.FeedInstrumentStatusEncoder;
+import io.lockstep.sbe.feed.FeedOrderAddedDecoder;
 import io.lockstep.sbe.feed.FeedOrderExecutedDecoder;
 import io.lockstep.sbe.feed.FeedPacketEncoder;
 import io.lockstep.sbe.feed.PacketKind;
@@ -410,5 +411,23 @@ class BookKeeperTest implements FeedListener
     public void onCommandEnd(final long sequence)
     {
         calls.add("end " + sequence);
+    }
+
+    @Test
+    void shouldReportAnAddedOrderOnceTheBookShowsIt()
+    {
+        keeper = new BookKeeper(new FeedListener()
+        {
+            @Override
+            public void onOrderAdded(final Book book, final FeedOrderAddedDecoder order)
+            {
+                calls.add("added " + book.order(order.publicOrderId()).quantity());
+            }
+        });
+        give(feed.add(BUY, 10, 1).command());
+        give(feed.snapshot());
+        give(feed.add(BUY, 11, 4).command());
+
+        assertCalls("added 1", "added 4");
     }
 }
