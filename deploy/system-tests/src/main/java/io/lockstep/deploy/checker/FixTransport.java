@@ -44,7 +44,7 @@ final class FixTransport implements Transport
     {
         if (null == orderEntry || !orderEntry.isOpen())
         {
-            orderEntry = new RecordedFixSession(accountId, false, history, null);
+            orderEntry = new RecordedFixSession(accountId, false, history, hasReplays ? orderEntry : null);
             orderEntry.logOn(orderEntryAddress, tls, key);
         }
         if (null == dropCopy || !dropCopy.isOpen())

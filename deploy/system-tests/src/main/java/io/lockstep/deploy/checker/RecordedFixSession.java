@@ -51,12 +51,22 @@ final class RecordedFixSession
     /** Blocks until the session is open or has ended. */
     void logOn(final InetSocketAddress address, final SSLContext tls, final ApiKey key)
     {
+        final boolean isResumed = !isDropCopy && null != lastExecId;
         connection.onClose((cause) -> history.guarded(() -> onClose(cause)).run());
         try
         {
             connection.logOn(address, tls, key, Transport.TIMEOUT_MS,
                 (replies) -> history.guarded(() -> replies.forEach(this::onReply)).run(),
                 Stream.ofNullable(lastExecId).map((id) -> "8014=" + id).toArray(String[]::new));
+            if (isResumed)
+            {
+                // A replayed report must not pass for the answer to a retry. The answer to this follows the replay.
+                connection.send("AF", "584=replayed", "585=7");
+                if (!Await.until(Transport.TIMEOUT_MS, () -> isLoggedOn || isBroken))
+                {
+                    end();
+                }
+            }
         }
         catch (final IOException ex)
         {
@@ -125,8 +135,8 @@ final class RecordedFixSession
                     stream.subscribedNs = System.nanoTime();
                     history.add(stream);
                 }
-                history.tally().add(RunCounters.Note.RESUMED_DROP_COPIES, null == lastExecId ? 0 : 1);
-                isLoggedOn = true;
+                history.tally().add(RunCounters.Note.RESUMED_FIX_SESSIONS, null == lastExecId ? 0 : 1);
+                isLoggedOn = isDropCopy || null == lastExecId;
             }
             case "5" -> end();
             case "8" -> onReport(reply);
@@ -140,6 +150,11 @@ final class RecordedFixSession
 
     private void onReport(final FixReply reply)
     {
+        if ("I".equals(reply.get(150)))
+        {
+            isLoggedOn = true;
+            return;
+        }
         if (!FixMapper.isReject(reply))
         {
             final StreamRecording.Report report = FixMapper.report(reply);

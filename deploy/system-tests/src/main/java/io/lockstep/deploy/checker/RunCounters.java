@@ -20,7 +20,7 @@ final class RunCounters
         FEED_BOOKS_CHECKED, FEED_DATAGRAMS_DROPPED, FEED_RECOVERIES,
         COPIES, RETRIES, SBE_RESENDS, SBE_BATCHES, REUSED_IDS, REQUESTS_UNDER_BINANCE_RULE,
         REJECTS, DUPLICATES, TURNED_AWAY, UNKNOWN_OUTCOMES, STREAM_MESSAGES, DROP_COPY_REPORTS, REVOKED_KEYS,
-        RESUMED_DROP_COPIES, FOLLOWED_FILLS, FOLLOWER_RESTARTS, FOLLOWER_PAUSES, FOLLOWER_SNAPSHOTS
+        RESUMED_FIX_SESSIONS, FOLLOWED_FILLS, FOLLOWER_RESTARTS, FOLLOWER_PAUSES, FOLLOWER_SNAPSHOTS
     }
 
     private record Route(RequestKind kind, Protocol protocol)
@@ -100,7 +100,7 @@ final class RunCounters
         return Stream.concat(missingRequests().stream(), Stream.of(Note.values())
             .filter((note) -> Note.UNKNOWN_OUTCOMES != note && Note.SBE_BATCHES != note)
             // These depend on the faults and on the release. The follower fails by itself if it sees too little.
-            .filter((note) -> note.compareTo(Note.RESUMED_DROP_COPIES) < 0)
+            .filter((note) -> note.compareTo(Note.RESUMED_FIX_SESSIONS) < 0)
             .filter((note) -> hasStalled || Note.SBE_RESENDS != note)
             .filter((note) -> 0 == sum(note)).map(RunCounters::name)).toList();
     }
