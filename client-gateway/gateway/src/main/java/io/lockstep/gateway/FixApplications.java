@@ -5,6 +5,7 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.fix.FixApplication;
 import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.gateway.fix.market.MarketDataApplication;
+import io.lockstep.gateway.fix.market.ReferenceDataWatcher;
 import io.lockstep.gateway.fix.order.OrderSessions;
 import io.lockstep.gateway.fix.order.ReportPublisher;
 import io.lockstep.gateway.report.ReportStore;
@@ -35,7 +36,9 @@ final class FixApplications
         applications.put(SessionKind.ORDER_ENTRY, orderSessions::create);
         applications.put(SessionKind.DROP_COPY, orderSessions::create);
 
-        applications.put(SessionKind.MARKET_DATA, (session) -> new MarketDataApplication(session, agent, hub));
+        final ReferenceDataWatcher data = new ReferenceDataWatcher();
+        agent.observe(data);
+        applications.put(SessionKind.MARKET_DATA, (session) -> new MarketDataApplication(session, agent, hub, data));
 
         return applications;
     }

@@ -37,6 +37,7 @@ record FixConfiguration(
         private final Setting<Path> certificateFile;
         private final Setting<Path> keyFile;
         private final Setting<Long> maxSessions;
+        private final Setting<Long> reservedSessions;
         private final Setting<Long> maxSessionsPerAccount;
         private final Setting<Long> maxMessages;
         private final Setting<Long> maxPendingBytes;
@@ -57,6 +58,8 @@ record FixConfiguration(
                 "PEM private key of that certificate, PKCS#8");
             maxSessions = keys.add("fix.max.sessions", Rule.number(1, 65_535, ""), "256",
                 "maximum FIX sessions; they also count towards http.max.connections");
+            reservedSessions = keys.add("fix.reserved.sessions", Rule.number(0, 65_535, ""), "256",
+                "FIX sessions beyond that maximum, each for an account's first session of a kind");
             maxSessionsPerAccount = keys.add("fix.max.sessions.per.account", Rule.number(1, 65_535, ""), "32",
                 "maximum FIX sessions of each kind per account");
             maxMessages = keys.add("fix.max.messages.per.10.seconds", Rule.number(0, Integer.MAX_VALUE, "messages"),
@@ -86,7 +89,8 @@ record FixConfiguration(
                 null == values.get(host) ? httpHosts : values.get(host), served,
                 hasOwnCertificate ? values.get(certificateFile) : httpCertificateFile,
                 hasOwnCertificate ? values.get(keyFile) : httpKeyFile,
-                new FixLimits(values.getInt(maxSessions), values.getInt(maxSessionsPerAccount),
+                new FixLimits(
+                    values.getInt(maxSessions), values.getInt(reservedSessions), values.getInt(maxSessionsPerAccount),
                     values.get(maxMessages), maxBodyBytes, values.getInt(maxPendingBytes)),
                 "reject".equals(values.get(contradictions)));
             // Refusing the Logon would be too late: the client has sent its password by then.

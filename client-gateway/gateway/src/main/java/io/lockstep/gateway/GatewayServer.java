@@ -4,10 +4,12 @@ import ch.qos.logback.classic.LoggerContext;
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.admin.OperationsResource;
+import io.lockstep.gateway.api.order.PublicIdLookup;
 import io.lockstep.gateway.badday.BadDayResource;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.fix.FixAcceptor;
+import io.lockstep.gateway.fix.LogonReplayGuard;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.report.ReplayServer;
 import io.lockstep.gateway.report.ReportRecorder;
@@ -100,7 +102,8 @@ public final class GatewayServer implements AutoCloseable
         final LongSupplier epochMicros = new SystemEpochMicroClock()::microTime;
         agent.observe(new StreamPublisher(hub, epochMicros));
         reports = new ReportStore(configuration.reports(), SystemEpochClock.INSTANCE);
-        replays = new ReplayServer(agent, reports, configuration.reports().reportsPerSecond());
+        final PublicIdLookup feeds = configuration.publicIdLookup();
+        replays = new ReplayServer(agent, reports, feeds, configuration.reports().reportsPerSecond());
         agent.observe(replays);
         historyExecutor.allowCoreThreadTimeOut(true);
         storedHistory = configuration.newHistoryStore();
@@ -110,11 +113,11 @@ public final class GatewayServer implements AutoCloseable
             final ListenKeyRegistry listenKeys = new ListenKeyRegistry(SystemEpochClock.INSTANCE, keys);
             final ApiRequestFilter gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
-                new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros,
-                configuration.publicIdLookup());
+                new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros, feeds);
             fixSessions = new FixAcceptor(
                 gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, fix, reports),
-                fix.limits(), fixTls, epochMicros, reports.isOpen() ? configuration.reports().dir() : null);
+                fix.limits(), fixTls, epochMicros, reports.isOpen() ? configuration.reports().dir() : null,
+                new LogonReplayGuard(agent));
             opened = new ClusterConnection(configuration.cluster(), agent, ReportRecorder.of(reports),
                 replays::onQuery, configuration::idleStrategy);
             replays.start(opened.aeronDirectoryName());

@@ -12,6 +12,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.fix.FixAcceptor;
 import io.lockstep.gateway.fix.FixLimits;
 import io.lockstep.gateway.fix.FixProfile;
+import io.lockstep.gateway.fix.LogonReplayGuard;
 import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.gateway.fix.order.OrderSessions;
 import io.lockstep.gateway.fix.order.ReportPublisher;
@@ -111,7 +112,8 @@ public final class GatewayWarmUp implements AsyncClusterClient
         {
             new FixAcceptor(
                 gate, Map.of(SessionKind.ORDER_ENTRY, new OrderSessions(this, gate, reports, null, false)::create),
-                new FixLimits(1, 1, 0, MAX_BODY_BYTES, MAX_PENDING_BYTES), null, () -> 0, null)
+                new FixLimits(1, 0, 1, 0, MAX_BODY_BYTES, MAX_PENDING_BYTES), null, () -> 0, null,
+                new LogonReplayGuard(null))
                 .accept(fix, SessionKind.ORDER_ENTRY, initializer.connections());
             sendFix("A", "98=0|108=60|553=" + key.key() + "|554=" + SECRET);
         }

@@ -153,4 +153,10 @@ public interface OrderInfo
         return null != fields && fields.has(OrderField.CHAIN_ORDER_ID) ?
             fields.get(OrderField.CHAIN_ORDER_ID) : orderId();
     }
+
+    /** True only during the event that cancels the order at a staff member's request. */
+    default boolean isCancelledByStaff()
+    {
+        return false;
+    }
 }

@@ -65,6 +65,7 @@ public final class OrderProjection implements EventListener
 
     /** The id of the latest cancel that had one, and the first event of its command. */
     private String cancelId;
+    private long attributedEventSeq = -1;
     private long cancelEventSeq = OrderInfo.NONE;
 
     /** The latest order that closed for a reason of its own. The other orders of its list close next. */
@@ -361,11 +362,13 @@ public final class OrderProjection implements EventListener
         if (OrderStatus.CANCELED == order.status() && cancelEventSeq == commandOf(header) &&
             CloseReason.MAKER_PROTECTION != order.closeReason())
         {
-            order.cancelClientOrderId(cancelId);
+            order.cancelledByStaff(attributedEventSeq == cancelEventSeq).cancelClientOrderId(cancelId);
         }
         update(order, displayedBefore, header);
         listener.onChanged(order, OrderStatus.FILLED == order.status() ? OrderChange.COMPLETED : OrderChange.ENDED);
-        order.cancelClientOrderId("");
+        // FIX knows the order by the id of the replacement that has ended its chain.
+        order.cancelledByStaff(false).cancelClientOrderId(
+            CloseReason.REDUCED_TO_FILLED == order.closeReason() ? order.cancelClientOrderId() : "");
     }
 
     private void update(final OrderView order, final long displayedBefore, final EventHeaderDecoder header)
@@ -467,6 +470,7 @@ public final class OrderProjection implements EventListener
     @Override
     public void onCommandAttributed(final CommandAttributedDecoder event)
     {
+        attributedEventSeq = commandOf(event.eventHeader());
     }
 
     @Override

@@ -71,6 +71,7 @@ public final class OrderView implements OrderInfo
         private int trailingDelta;
         private String oldClientOrderId = "";
         private String cancelClientOrderId = "";
+        private boolean isCancelledByStaff;
         private OrderExtras extras = OrderExtras.NONE;
     }
 
@@ -134,7 +135,23 @@ public final class OrderView implements OrderInfo
             return order;
         }
         final OrderView copy = new OrderView(view.terms(), view.progress(), view.extras());
-        return copy.withRequestIds(view.cancelClientOrderId(), view.oldClientOrderId());
+        return copy.withRequestIds(view.cancelClientOrderId(), view.oldClientOrderId())
+            .cancelledByStaff(view.isCancelledByStaff());
+    }
+
+    public OrderView cancelledByStaff(final boolean isByStaff)
+    {
+        if (isByStaff != isCancelledByStaff())
+        {
+            writableRare().isCancelledByStaff = isByStaff;
+        }
+        return this;
+    }
+
+    @Override
+    public boolean isCancelledByStaff()
+    {
+        return rare.isCancelledByStaff;
     }
 
     /** Gives a copy the ids that an order has only during the event that cancels or renames it. Either may be empty. */

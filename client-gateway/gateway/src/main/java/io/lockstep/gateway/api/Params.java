@@ -34,6 +34,8 @@ public final class Params
 
     private final List<Param> params = new ArrayList<>(16);
     private int queryCount;
+    private byte[] memo;
+    private boolean isCancel;
     private long connectionId = OrderField.CONNECTION_ID.absentValue;
 
     private static final class Param
@@ -380,6 +382,29 @@ public final class Params
     public void connectionId(final long id)
     {
         connectionId = id;
+    }
+
+    /** The bytes to keep with the request's orders. It is no parameter either. */
+    public void memo(final byte[] bytes)
+    {
+        memo = bytes;
+    }
+
+    /** Null if there is none. */
+    public byte[] memo()
+    {
+        return memo;
+    }
+
+    /** Exempts a replacement that only cancels from the limits on new orders. */
+    public void markAsCancel()
+    {
+        isCancel = true;
+    }
+
+    public boolean isCancel()
+    {
+        return isCancel;
     }
 
     public long connectionId()

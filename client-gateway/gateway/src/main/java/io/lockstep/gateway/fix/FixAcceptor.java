@@ -34,7 +34,8 @@ public final class FixAcceptor implements AutoCloseable
         final FixLimits limits,
         final SslContext tls,
         final LongSupplier epochMicros,
-        final Path dir)
+        final Path dir,
+        final LogonReplayGuard logons)
     {
         this.tls = tls;
         services = new SessionServices(
@@ -42,6 +43,7 @@ public final class FixAcceptor implements AutoCloseable
             Map.of(
                 FixProfile.BINANCE, new FixDictionary(FixProfile.BINANCE),
                 FixProfile.PLAIN, new FixDictionary(FixProfile.PLAIN)),
+            logons,
             new SessionRegistry(limits), null == dir ? null : new SessionDirectory(dir.resolve("fix"), limits),
             limits, new FixMetrics(limits.maxSessions()), epochMicros);
         gate.whenVoid(this::onVoid);

@@ -45,6 +45,11 @@ public interface FixApplication
     {
     }
 
+    /** Called before the client can see the end and log on again, possibly from within the application's own call. */
+    default void onEnding()
+    {
+    }
+
     /** Called once after {@link #onLogon()}, however the session ends. No message follows. */
     default void onClose()
     {

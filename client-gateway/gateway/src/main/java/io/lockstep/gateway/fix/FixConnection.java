@@ -4,6 +4,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.ConnectionLimiter;
 import io.lockstep.gateway.http.RequestBurstLimiter;
+import io.lockstep.gateway.security.ApiKey;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -43,6 +45,8 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
     private ChannelHandlerContext context;
     private Future<?> logonTimeout;
     private LoggedOnSession session;
+    /** Whether the Logon waits for the {@link LogonReplayGuard}. */
+    private boolean isClaiming;
     private boolean isRefused;
     private boolean isInputEnded;
     private boolean isServing;
@@ -65,7 +69,12 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
     protected void channelRead0(final ChannelHandlerContext handlerContext, final Frame frame)
     {
         (Frame.GARBLED == frame ? services.metrics().garbled : services.metrics().received).increment();
-        if (null == session && !isRefused)
+        if (isClaiming)
+        {
+            waiting.add(frame);
+            context.channel().config().setAutoRead(false);
+        }
+        else if (null == session && !isRefused)
         {
             logOn(frame);
         }
@@ -146,7 +155,7 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
     private void onInputEnd()
     {
         isInputEnded = true;
-        if (null == session)
+        if (null == session && !isClaiming)
         {
             context.close();
         }
@@ -204,34 +213,67 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
         final String compId = frame.find(Tags.SENDER_COMP_ID);
         final MessageSender sender =
             new MessageSender(channel, profile, null == compId || compId.isEmpty() ? "UNKNOWN" : compId, services);
-        final boolean continues =
-            FixProfile.PLAIN == profile && frame.seqNum() > 1 && !"Y".equals(frame.find(Tags.RESET_SEQ_NUM_FLAG));
-        try
+        refusingOnError(frame, profile, sender, () ->
         {
             services.gate().charge(address, LOGON_WEIGHT);
             connections.requireRoom(channel);
             final FixMessage logon = parseLogon(frame, profile);
-            final LoggedOnSession admitted = new LoggedOnSession(
-                channel, profile, kind, logon,
-                new LogonAuthenticator(services, profile, kind, address).authenticate(logon), sender, services,
-                serveTask);
-            admitted.admit();
-            session = admitted;
+            final LogonAuthenticator authenticator = new LogonAuthenticator(services, profile, kind, address);
+            final ApiKey key = authenticator.authenticate(logon);
+            final LoggedOnSession asked =
+                new LoggedOnSession(channel, profile, kind, logon, key, sender, services, serveTask);
+            final CompletableFuture<ApiException> claim = authenticator.claim(logon, key);
+            isClaiming = true;
+            claim.thenAcceptAsync(
+                (error) -> onClaimed(frame, sender, asked, error), claim.isDone() ? Runnable::run : context.executor())
+                .exceptionally((failure) ->
+                {
+                    exceptionCaught(context, failure);
+                    return null;
+                });
+        });
+    }
+
+    private void onClaimed(
+        final Frame logon, final MessageSender sender, final LoggedOnSession asked, final ApiException error)
+    {
+        isClaiming = false;
+        refusingOnError(logon, asked.profile(), sender, () ->
+        {
+            if (null != error)
+            {
+                throw error;
+            }
+            asked.admit();
+            session = asked;
+        });
+        if (null != session)
+        {
+            connections.beginAnswer(context.channel());
+            session.start();
+            serve();
+        }
+    }
+
+    private void refusingOnError(
+        final Frame frame, final FixProfile profile, final MessageSender sender, final Runnable step)
+    {
+        final boolean continues =
+            FixProfile.PLAIN == profile && frame.seqNum() > 1 && !"Y".equals(frame.find(Tags.RESET_SEQ_NUM_FLAG));
+        try
+        {
+            step.run();
         }
         catch (final FixRejectException ex)
         {
             refuse(sender, FixProfile.BINANCE == profile ? sender.rejectOf(frame.seqNum(), frame.type(), ex) : null,
                 ex.getMessage(), continues);
-            return;
         }
         catch (final ApiException ex)
         {
             refuse(sender, FixProfile.BINANCE == profile ? sender.rejectOf(frame.seqNum(), frame.type(), ex) : null,
                 MessageSender.textOf(ex), continues && SequenceNegotiator.RESET_REQUIRED != ex.code());
-            return;
         }
-        connections.beginAnswer(channel);
-        session.start();
     }
 
     private FixMessage parseLogon(final Frame frame, final FixProfile profile)

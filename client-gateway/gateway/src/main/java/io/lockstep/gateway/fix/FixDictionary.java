@@ -20,6 +20,8 @@ import java.util.Set;
 /** The messages and fields of a profile, read from the very document that clients download. Immutable. */
 final class FixDictionary
 {
+    private static final int LAST_STANDARD_TAG = 956;
+
     private final Map<String, Field> fieldsByName = new HashMap<>();
     private final Map<String, Element> components = new HashMap<>();
     private final Map<String, Layout> messages = new HashMap<>();
@@ -63,6 +65,12 @@ final class FixDictionary
     Layout header()
     {
         return header;
+    }
+
+    /** Whether FIX 4.4 or this profile has the tag in any message. */
+    boolean isDefined(final int tag)
+    {
+        return tag <= LAST_STANDARD_TAG || fieldsByName.values().stream().anyMatch((field) -> tag == field.tag());
     }
 
     /** Null if the profile has no such message. */

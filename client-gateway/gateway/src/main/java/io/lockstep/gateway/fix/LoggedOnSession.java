@@ -254,6 +254,7 @@ final class LoggedOnSession implements FixSession
             isOpen = false;
             timer.cancel(false);
             // Before the Logout, on which the client may log on again at once.
+            application.onEnding();
             sender.closeJournal(null != text);
             services.registry().remove(this);
             services.metrics().onEnd(kind, reason);

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.fix;
 
+import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
@@ -7,11 +8,14 @@ import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.KeyType;
 import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.gateway.security.SignedPayload;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
 
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Checks a Logon against its profile's rules, and proves its API key through the gate that HTTP uses. */
@@ -60,6 +64,28 @@ final class LogonAuthenticator
         }
     }
 
+    /** Completes on any thread, with the error of an authenticated Logon that may be a replay, or with null. */
+    CompletableFuture<ApiException> claim(final FixMessage logon, final ApiKey key)
+    {
+        if (!logon.has(Tags.RAW_DATA))
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        final RequestKey identity = RequestKey.of(
+            TimeUnit.MICROSECONDS.toNanos(logon.sendingTimeUs() - services.gate().interceptor().clockOffsetUs(key)),
+            ClientOrderIdReuse.AS_COMMAND, logon.required(Tags.USERNAME).getBytes(StandardCharsets.UTF_8),
+            signedBytes(logon));
+        return services.logons().claim(identity, key.accountId(), kind, address, services.epochMicros().getAsLong());
+    }
+
+    private static byte[] signedBytes(final FixMessage logon)
+    {
+        return String.join(
+            String.valueOf(FixWriter.SOH), logon.type(), logon.required(Tags.SENDER_COMP_ID),
+            logon.required(Tags.TARGET_COMP_ID), logon.required(Tags.MSG_SEQ_NUM), logon.required(Tags.SENDING_TIME))
+            .getBytes(StandardCharsets.UTF_8);
+    }
+
     private void checkHeader(final FixMessage logon)
     {
         if (!profile.compId().equals(logon.required(Tags.TARGET_COMP_ID)))
@@ -99,10 +125,7 @@ final class LogonAuthenticator
     private ApiKey prove(final FixMessage logon)
     {
         final String apiKey = logon.required(Tags.USERNAME);
-        final byte[] signed = String.join(
-            String.valueOf(FixWriter.SOH), logon.type(), logon.required(Tags.SENDER_COMP_ID),
-            logon.required(Tags.TARGET_COMP_ID), logon.required(Tags.MSG_SEQ_NUM), logon.required(Tags.SENDING_TIME))
-            .getBytes(StandardCharsets.UTF_8);
+        final byte[] signed = signedBytes(logon);
         final String signature = logon.has(Tags.RAW_DATA) ?
             logon.required(Tags.RAW_DATA) : signatureByPassword(signed, logon.required(Tags.PASSWORD));
         final ApiKey key = services.gate().prove(apiKey, new SignedPayload(signed, new byte[0], signature), address);

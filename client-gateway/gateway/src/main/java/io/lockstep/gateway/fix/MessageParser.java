@@ -32,11 +32,12 @@ final class MessageParser
             throw new FixRejectException(
                 SessionRejectReason.INVALID_MSG_TYPE, Tags.MSG_TYPE, "MsgType(35): there is no " + frame.type());
         }
-        return new MessageParser(frame).readMessage(dictionary.header(), body);
+        return new MessageParser(frame).readMessage(dictionary, body);
     }
 
-    private FixMessage readMessage(final Layout header, final Layout body)
+    private FixMessage readMessage(final FixDictionary dictionary, final Layout body)
     {
+        final Layout header = dictionary.header();
         final FixMessage message = new FixMessage();
         boolean isInBody = false;
         while (index < tags.length)
@@ -47,7 +48,8 @@ final class MessageParser
             if (null == member)
             {
                 throw tag > 0 ?
-                    new FixRejectException(SessionRejectReason.TAG_NOT_DEFINED_FOR_MESSAGE, tag,
+                    new FixRejectException(dictionary.isDefined(tag) ?
+                        SessionRejectReason.TAG_NOT_DEFINED_FOR_MESSAGE : SessionRejectReason.UNDEFINED_TAG, tag,
                         "tag " + tag + ": is not a field of " + body.name()) :
                     new FixRejectException(SessionRejectReason.INVALID_TAG_NUMBER, 0, "a tag must be a number above 0");
             }

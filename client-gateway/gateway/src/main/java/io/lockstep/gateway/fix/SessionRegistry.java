@@ -43,7 +43,7 @@ final class SessionRegistry
         {
             throw tooMany("fix.max.sessions.per.account", limits.maxSessionsPerAccount());
         }
-        if (size >= limits.maxSessions())
+        if (size >= limits.maxSessions() + (ofKind.isEmpty() ? limits.reservedSessions() : 0))
         {
             throw tooMany("fix.max.sessions", limits.maxSessions());
         }

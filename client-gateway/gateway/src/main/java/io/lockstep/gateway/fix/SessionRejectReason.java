@@ -4,6 +4,7 @@ package io.lockstep.gateway.fix;
 public enum SessionRejectReason
 {
     INVALID_TAG_NUMBER(0, 0, -1169),
+    UNDEFINED_TAG(0, 2, -1170),
     REQUIRED_TAG_MISSING(1, 1, -1102),
     TAG_NOT_DEFINED_FOR_MESSAGE(2, 2, -1170),
     TAG_WITHOUT_VALUE(4, 5, -1105),

@@ -52,7 +52,7 @@ final class SessionRules
 
     static void checkAccuracy(final FixMessage message, final long nowUs)
     {
-        final long errorSeconds = TimeUnit.MICROSECONDS.toSeconds(Math.abs(message.sendingTimeUs() - nowUs));
+        final long errorSeconds = TimeUnit.MICROSECONDS.toSeconds(Math.abs(message.sendingTimeUs() - nowUs) - 1) + 1;
         if (errorSeconds > MAX_CLOCK_ERROR_SECONDS)
         {
             throw new FixRejectException(

@@ -14,6 +14,7 @@ record SessionServices(
     ApiRequestFilter gate,
     Map<SessionKind, FixApplication.Factory> applications,
     Map<FixProfile, FixDictionary> dictionaries,
+    LogonReplayGuard logons,
     SessionRegistry registry,
     SessionDirectory directory,
     FixLimits limits,

@@ -493,5 +493,6 @@ final class EventApplier implements EventListener
     @Override
     public void onCommandAttributed(final CommandAttributedDecoder event)
     {
+        orders.projection.onCommandAttributed(event);
     }
 }

@@ -11,6 +11,7 @@ public final class HeapEstimator
     static final long CLOSED_ORDER_BYTES = 245;
     /** More for an order of a chain or of a connection. */
     static final long ORDER_FIELDS_BYTES = 250;
+    static final long MEMO_BYTES = 144;
     static final long ORDER_LIST_BYTES = 500;
     static final long ACCOUNT_BYTES = 200;
     static final long BALANCE_BYTES = 32;

@@ -104,7 +104,8 @@ final class OrderStore implements OrderListener
     private static long fieldsBytesOf(final OrderView order)
     {
         final OrderFieldValues fields = order.extras().whole();
-        return null == fields || fields.isEmpty() ? 0 : HeapEstimator.ORDER_FIELDS_BYTES;
+        return null == fields || fields.isEmpty() ? 0 :
+            HeapEstimator.ORDER_FIELDS_BYTES + (0 == fields.memoSize() ? 0 : HeapEstimator.MEMO_BYTES);
     }
 
     void rename(final OrderView order, final OrderRenamedDecoder event)
@@ -188,11 +189,7 @@ final class OrderStore implements OrderListener
     {
         final AccountMarketView market = marketOf(order);
         market.openOrders.remove(order);
-        closedById.add(order);
-        if (CloseReason.REDUCED_TO_FILLED == order.closeReason())
-        {
-            chains.addAlias(order, order.cancelClientOrderId());
-        }
+        addClosed(order);
         final OrderHistoryEntry evicted = market.add(closedOrders, order);
         if (null != evicted)
         {
@@ -270,6 +267,15 @@ final class OrderStore implements OrderListener
         }
     }
 
+    private void addClosed(final OrderView order)
+    {
+        closedById.add(order);
+        if (CloseReason.REDUCED_TO_FILLED == order.closeReason())
+        {
+            chains.addAlias(order, order.cancelClientOrderId());
+        }
+    }
+
     void restore(final OrderView order)
     {
         byClientOrderId.restore(order);
@@ -279,7 +285,7 @@ final class OrderStore implements OrderListener
             .forEach((amendment) -> chains.addAlias(order, amendment.oldClientOrderId()));
         if (!order.isOpen())
         {
-            closedById.add(order);
+            addClosed(order);
             return;
         }
         projection.restore(order);

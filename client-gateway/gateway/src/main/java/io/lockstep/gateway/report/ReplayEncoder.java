@@ -3,12 +3,14 @@ package io.lockstep.gateway.report;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.json.Json;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.CloseReasons;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.PublicIdReportEncoder;
 import io.lockstep.sbe.client.ReplayEndEncoder;
 import io.lockstep.sbe.client.ReplayEntryEncoder;
 import io.lockstep.sbe.client.ReplayStatus;
@@ -20,6 +22,7 @@ import io.lockstep.sbe.common.OrderStatus;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.Arrays;
+import java.util.Map;
 
 /**
  * Encodes the messages of one replay, each behind the session header that a client expects on its egress channel. An
@@ -128,6 +131,23 @@ final class ReplayEncoder
     {
         return bytes(new ReplayEndEncoder().wrapAndApplyHeader(buffer, AeronCluster.SESSION_HEADER_LENGTH, header)
             .correlationId(correlationId).accountSeq(accountSeq).entryCount(entryCount).status(status).limit());
+    }
+
+    /** @param json the feed's answer, or null if there is none. */
+    byte[] publicId(final ReplayQuery query, final String json)
+    {
+        final PublicIdReportEncoder answer = new PublicIdReportEncoder()
+            .wrapAndApplyHeader(buffer, AeronCluster.SESSION_HEADER_LENGTH, header).correlationId(correlationId)
+            .accountId(query.accountId()).orderId(query.afterAccountSeq()).publicOrderId(-1)
+            .status(null == json ? ReplayStatus.UNAVAILABLE : ReplayStatus.COMPLETE);
+        if (null != json)
+        {
+            final Map<String, Object> fields = Json.asObject(Json.parse(json));
+            answer.publicOrderId(Json.number(fields.get("publicOrderId")))
+                .feedSessionId(Long.parseLong((String)fields.get("sessionId")))
+                .feedSequence(Json.number(fields.get("sequence")));
+        }
+        return bytes(answer.limit());
     }
 
     private byte[] bytes(final int length)

@@ -1,12 +1,15 @@
 package io.lockstep.gateway.report;
 
 import io.aeron.Aeron;
+import io.lockstep.gateway.api.order.PublicIdLookup;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.cluster.ModelObserver;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
+import io.lockstep.sbe.client.ReportQueryKind;
 import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Long2LongCounterMap;
@@ -15,12 +18,14 @@ import org.slf4j.LoggerFactory;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Serves the SBE clients' queries for replays and snapshots, which the leader has authorised and forwarded. The agent's
@@ -41,6 +46,9 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
     private final Long2LongCounterMap accountSeqs = new Long2LongCounterMap(0);
     private final AsyncClusterClient port;
     private final ReportStore store;
+    private final PublicIdLookup feeds;
+    /** A session has one lookup at a time, so that it cannot take all connections to the feeds. */
+    private final Set<Long> lookingUp = ConcurrentHashMap.newKeySet();
     private final long reportCostNs;
     private volatile String aeronDirectoryName;
     private long readyEventSeq = Long.MAX_VALUE;
@@ -49,8 +57,10 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
     private Future<?> nextPoll = CompletableFuture.completedFuture(null);
 
     /** It must observe the port's read model. */
-    public ReplayServer(final AsyncClusterClient port, final ReportStore store, final long reportsPerSecond)
+    public ReplayServer(
+        final AsyncClusterClient port, final ReportStore store, final PublicIdLookup feeds, final long reportsPerSecond)
     {
+        this.feeds = feeds;
         this.port = port;
         this.store = store;
         reportCostNs = TimeUnit.SECONDS.toNanos(1) / reportsPerSecond;
@@ -86,13 +96,40 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
     public void onQuery(final ForwardedReportQueryDecoder query)
     {
         final long sessionId = query.clusterSessionId();
-        if (null != aeronDirectoryName && null == queries.put(sessionId, ReplayQuery.of(query)))
+        if (null == aeronDirectoryName)
+        {
+            return;
+        }
+        if (ReportQueryKind.PUBLIC_ID == query.kind())
+        {
+            lookUp(ReplayQuery.of(query));
+        }
+        else if (null == queries.put(sessionId, ReplayQuery.of(query)))
         {
             executor.execute(() -> begin(queries.remove(sessionId)));
         }
     }
 
+    private void lookUp(final ReplayQuery query)
+    {
+        if (lookingUp.add(query.clusterSessionId()))
+        {
+            feeds.find(new FeedLookupSigner.Query(query.accountId(), query.afterAccountSeq(), query.eventSeq()))
+                .whenCompleteAsync((json, failure) ->
+                {
+                    lookingUp.remove(query.clusterSessionId());
+                    final ReplayEncoder encoder = new ReplayEncoder(query.clusterSessionId(), query.correlationId());
+                    serve(query, (session) -> session.answer(encoder.publicId(query, json), System.nanoTime()));
+                }, executor);
+        }
+    }
+
     private void begin(final ReplayQuery query)
+    {
+        serve(query, (session) -> session.start(new ReplayJob(query, store, this::snapshot), System.nanoTime()));
+    }
+
+    private void serve(final ReplayQuery query, final Consumer<ReplaySession> action)
     {
         try
         {
@@ -105,8 +142,7 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
             }
             if (sessions.size() < MAX_SESSIONS || sessions.containsKey(query.clusterSessionId()))
             {
-                sessions.computeIfAbsent(query.clusterSessionId(), (id) -> open(query))
-                    .start(new ReplayJob(query, store, this::snapshot), System.nanoTime());
+                action.accept(sessions.computeIfAbsent(query.clusterSessionId(), (id) -> open(query)));
             }
         }
         catch (final RuntimeException ex)

@@ -31,6 +31,7 @@ final class ReplaySession implements AutoCloseable
     private ReplayJob job;
     private ReplayJob nextJob;
     private CompletableFuture<List<byte[]>> page;
+    private byte[] answer;
     private long activeNs;
     private long resumeNs;
 
@@ -51,10 +52,22 @@ final class ReplaySession implements AutoCloseable
         activeNs = nowNs;
     }
 
+    /** Sends one message beside the replay. It replaces an unsent one. */
+    void answer(final byte[] bytes, final long nowNs)
+    {
+        answer = bytes;
+        activeNs = nowNs;
+    }
+
+    private boolean hasPages()
+    {
+        return null != job && !job.isEnded();
+    }
+
     /** The time until the next poll. A client behind a firewall never connects, and must not keep the thread busy. */
     long pollIntervalUs()
     {
-        final boolean hasWork = null != nextJob || null != page || !unsent.isEmpty() || !job.isEnded();
+        final boolean hasWork = null != answer || null != nextJob || null != page || !unsent.isEmpty() || hasPages();
         return !hasWork ? IDLE_POLL_US : isConnected() ? BUSY_POLL_US : CONNECT_POLL_US;
     }
 
@@ -72,6 +85,10 @@ final class ReplaySession implements AutoCloseable
     void poll(final Executor executor, final long nowNs)
     {
         publication = null == publication ? aeron.getExclusivePublication(registrationId) : publication;
+        if (null != answer && isConnected() && offer(answer))
+        {
+            answer = null;
+        }
         if (!isConnected() || null != page && !page.isDone())
         {
             return;
@@ -93,7 +110,7 @@ final class ReplaySession implements AutoCloseable
             unsent.remove();
             activeNs = nowNs;
         }
-        if (unsent.isEmpty() && !job.isEnded() && nowNs - resumeNs >= 0)
+        if (unsent.isEmpty() && hasPages() && nowNs - resumeNs >= 0)
         {
             page = job.nextPage(executor);
         }

@@ -38,6 +38,7 @@ public record StoredReport(
         OrderCodec.image(image, order);
         image.text(order.cancelClientOrderId());
         image.text(order.oldClientOrderId());
+        image.value(order.isCancelledByStaff());
         if (image.value(null != fill))
         {
             fill.image(image);
@@ -57,7 +58,8 @@ public record StoredReport(
         final OrderChange change = CHANGES.get(image.code((short)0));
         image.format(image.code((short)0));
         return new StoredReport(accountSeq, eventSeq,
-            OrderCodec.image(image, OrderCodec.BLANK).withRequestIds(image.text(""), image.text("")), change,
-            image.value(false) ? AccountTrade.NONE.image(image) : null, image.text(""));
+            OrderCodec.image(image, OrderCodec.BLANK).withRequestIds(image.text(""), image.text(""))
+                .cancelledByStaff(image.isSince(11) && image.value(false)),
+            change, image.value(false) ? AccountTrade.NONE.image(image) : null, image.text(""));
     }
 }

@@ -7,6 +7,7 @@ import io.aeron.cluster.ClusterTool;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.NoOpListener;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
@@ -16,6 +17,7 @@ import io.lockstep.gateway.cluster.SnapshotFetcher;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.metrics.testing.Scraped;
+import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.RejectCode;
@@ -228,6 +230,8 @@ class FeedServerTest
         assertEquals(PRICE, added.price());
         assertEquals(added.publicOrderId(), answer.get("publicOrderId").asLong());
         assertEquals(-1, publicId(gatewayPort, "bob", orderId).get("publicOrderId").asLong());
+        assertEquals(List.of("COMPLETE " + added.publicOrderId(), "COMPLETE -1", "NOT_SUPPORTED -1"),
+            publicIdsOverSbe(orderId, orderId - 1));
         final String signedByAnother = new FeedLookupSigner(PrincipalKey.read(cluster.keyFile(TestPrincipals.BRIDGE)))
             .sign(new FeedLookupSigner.Query(1001, orderId, 0));
         assertEquals(403, get(portB + 1, "/publicId?" + signedByAnother, "none").statusCode());
@@ -415,5 +419,25 @@ class FeedServerTest
         final HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
         return http.sendAsync(request.header("X-MBX-APIKEY", apiKey).build(), HttpResponse.BodyHandlers.ofString())
             .join();
+    }
+
+    private List<String> publicIdsOverSbe(final long ownOrderId, final long foreignOrderId)
+    {
+        final List<String> answers = new ArrayList<>();
+        final ExchangeClient client = own(ExchangeClient.connect(new ExchangeClient.Context()
+            .ingressEndpoints(cluster.ingressEndpoints()).keyFile(cluster.keyFile(TestPrincipals.TRADER_1001))
+            .listener(new NoOpListener()
+            {
+                @Override
+                public void onPublicId(final PublicIdReportDecoder report)
+                {
+                    answers.add(report.status() + " " + report.publicOrderId());
+                }
+            })));
+        client.requestPublicId(1001, ownOrderId);
+        client.requestPublicId(1001, foreignOrderId);
+        client.requestPublicId(1002, foreignOrderId);
+        Await.until("all are answered", () -> 0 == client.poll() && 3 == answers.size());
+        return answers;
     }
 }

@@ -190,7 +190,7 @@ class LogonTest
     @Test
     void shouldLimitSessions() throws IOException
     {
-        restart(new FixLimits(2, 1, 0, 1_024, 262_144), CONNECTIONS, 0);
+        restart(new FixLimits(2, 0, 1, 0, 1_024, 262_144), CONNECTIONS, 0);
         plain().logOn(ALICE);
         assertLogout("fix.max.sessions.per.account", plain().sendLogon(ALICE));
         final RawFixClient second = plain().logOn(BOB);
@@ -199,6 +199,17 @@ class LogonTest
         second.close();
         Await.until("the session has ended", () -> fixture.calls.contains("close"));
         connect(MARKET_DATA, BINANCE).logOn(ALICE_ED25519);
+    }
+
+    @Test
+    void shouldReserveSessionsForAccountsThatHaveNone() throws IOException
+    {
+        restart(new FixLimits(2, 1, 9, 0, 1_024, 262_144), CONNECTIONS, 0);
+        plain().logOn(ALICE);
+        plain().logOn(ALICE);
+        assertLogout("fix.max.sessions", plain().sendLogon(ALICE));
+        plain().logOn(BOB);
+        assertLogout("fix.max.sessions", connect(MARKET_DATA, PLAIN).sendLogon(BOB));
     }
 
     @Test
@@ -223,7 +234,7 @@ class LogonTest
     @Test
     void shouldLogOutOnTooManyMessages() throws IOException
     {
-        restart(new FixLimits(2, 2, 3, 1_024, 262_144), CONNECTIONS, 0);
+        restart(new FixLimits(2, 0, 2, 3, 1_024, 262_144), CONNECTIONS, 0);
         final RawFixClient client = plain().logOn(ALICE);
         // Seven are too many even if a window ends among them.
         for (int i = 0; i < 7; i++)

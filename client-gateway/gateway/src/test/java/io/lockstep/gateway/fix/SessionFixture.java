@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /** The FIX listeners without a cluster. Their application serves orders and market data requests as a test says. */
 public final class SessionFixture implements AutoCloseable
 {
-    static final FixLimits LIMITS = new FixLimits(100, 100, 0, 16_384, 262_144);
+    static final FixLimits LIMITS = new FixLimits(100, 0, 100, 0, 16_384, 262_144);
     static final FixKey READER = FixKey.hmac("reader", 1001, "READ");
     static final FixKey ELSEWHERE = FixKey.hmac("elsewhere", 1001, "READ,TRADE");
     static final FixKey ROUTED = FixKey.hmac("routed", 1001, "READ,TRADE");
@@ -105,7 +105,7 @@ public final class SessionFixture implements AutoCloseable
             () -> false, epochMicros);
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
         Stream.of(SessionKind.values()).forEach((kind) -> applications.put(kind, Recorder::new));
-        acceptor = new FixAcceptor(gate, applications, limits, tls, epochMicros, null);
+        acceptor = new FixAcceptor(gate, applications, limits, tls, epochMicros, null, new LogonReplayGuard(null));
         server = new HttpServer("127.0.0.1", 0, 1, connections, gate, null, ConnectionUpgrade.NONE);
         for (final SessionKind kind : SessionKind.values())
         {

@@ -81,7 +81,7 @@ class SessionJournalTest
     @Test
     void shouldDeleteSurplusAndIdleSessionsButNoOpenOne()
     {
-        try (SessionDirectory sessions = new SessionDirectory(directory, new FixLimits(9, 1, 0, 1_024, 262_144));
+        try (SessionDirectory sessions = new SessionDirectory(directory, new FixLimits(9, 0, 1, 0, 1_024, 262_144));
             SessionJournal open = sessions.open(8, SessionKind.DROP_COPY, "open"))
         {
             send(open, 1);

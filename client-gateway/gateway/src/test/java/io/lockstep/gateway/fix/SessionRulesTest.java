@@ -1,16 +1,5 @@
 package io.lockstep.gateway.fix;
 
-import static io.lockstep.gateway.fix.FixClient.get;
-import static io.lockstep.gateway.fix.FixProfile.BINANCE;
-import static io.lockstep.gateway.fix.FixProfile.PLAIN;
-import static io.lockstep.gateway.fix.RawFixClient.frame;
-import static io.lockstep.gateway.fix.RawFixClient.time;
-import static io.lockstep.gateway.fix.RawFixClient.withCheckSum;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +18,18 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+
+import static io.lockstep.gateway.fix.FixClient.get;
+import static io.lockstep.gateway.fix.FixProfile.BINANCE;
+import static io.lockstep.gateway.fix.FixProfile.PLAIN;
+import static io.lockstep.gateway.fix.RawFixClient.frame;
+import static io.lockstep.gateway.fix.RawFixClient.time;
+import static io.lockstep.gateway.fix.RawFixClient.withCheckSum;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The session rules, over raw sockets. Another session on the same event loop must outlive each test. */
 class SessionRulesTest
@@ -178,6 +179,7 @@ class SessionRulesTest
     @CsvSource(delimiter = ';', value = {
         "11=a|55=X|54=1;              40;   1;  1;  OrdType(40): is required",
         "11=a|55=X|54=1|40=1|110=1;   110;  2;  2;  tag 110: is not a field of NewOrderSingle",
+        "11=a|55=X|54=1|40=1|999=1;   999;  0;  2;  tag 999: is not a field of NewOrderSingle",
         "11=|55=X|54=1|40=1;          11;   4;  5;  ClOrdID(11): must not be empty",
         "11=a|55=X|54=1|40=2|18=G;    18;   5;  5;  'ExecInst(18): must be one of 6; not G'",
         "11=a|55=X|54=1|40=1|38=1e3;  38;   6;  6;  OrderQty(38): must be a decimal number, not 1e3",
@@ -279,6 +281,17 @@ class SessionRulesTest
     {
         client.write(frame(client.fieldsAt(time(Instant.now().plusSeconds(seconds)), "0"))).next("3", "373=10");
         client.awaitLogout();
+    }
+
+    @Test
+    void shouldAllowAClockErrorOfExactlyTwoMinutes()
+    {
+        final FixMessage message = new FixMessage();
+        message.put(Tags.SENDING_TIME, "20260101-00:00:00");
+        SessionRules.checkAccuracy(message, message.sendingTimeUs() + 120_000_000);
+
+        assertThrows(FixRejectException.class,
+            () -> SessionRules.checkAccuracy(message, message.sendingTimeUs() - 120_000_001));
     }
 
     @Test

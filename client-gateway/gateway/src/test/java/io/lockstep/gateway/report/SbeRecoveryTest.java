@@ -12,6 +12,7 @@ import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.testing.TestPrincipals;
+import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -108,9 +110,10 @@ class SbeRecoveryTest extends NoOpListener
         exchange.stopGateway();
         exchange.startGateway();
 
-        final long beginNs = System.nanoTime();
-        assertFollows(TestPrincipals.TRADER_1001, 0, "fill " + last);
-        System.out.println(last + " reports in " + (System.nanoTime() - beginNs) / 1_000_000 + " ms, with the logon");
+        for (int round = Integer.getInteger("replay.rounds", 1); round > 0; round--)
+        {
+            replayBesideAnotherUser(last);
+        }
         assertFollows(TestPrincipals.TRADER_1001, ExchangeClient.FROM_SNAPSHOT, snapshot);
         assertFollows(TestPrincipals.TRADER_1002, 0, "NOT_SUPPORTED");
 
@@ -118,6 +121,31 @@ class SbeRecoveryTest extends NoOpListener
         IoUtil.delete(directory.resolve("api.keys.model.reports").toFile(), false);
         exchange.startGateway();
         assertFollows(TestPrincipals.TRADER_1001, 1, "EXPIRED", snapshot[0], snapshot[1], snapshot[2]);
+    }
+
+    private void replayBesideAnotherUser(final long last)
+    {
+        final long beginNs = System.nanoTime();
+        final CompletableFuture<Void> replay =
+            CompletableFuture.runAsync(() -> assertFollows(TestPrincipals.TRADER_1001, 0, "fill " + last));
+        final long besideUs = p99OfOrdersUs(replay::isDone);
+        replay.join();
+        final long elapsedNs = System.nanoTime() - beginNs;
+        System.out.println(last + " reports in " + elapsedNs / 1_000_000 + " ms, with the logon; another user's p99 " +
+            besideUs + " us, and alone " + p99OfOrdersUs(() -> System.nanoTime() - beginNs > 2 * elapsedNs) + " us");
+    }
+
+    private long p99OfOrdersUs(final BooleanSupplier isDone)
+    {
+        final Histogram latenciesUs = new Histogram(2);
+        while (!isDone.getAsBoolean())
+        {
+            final long beginNs = System.nanoTime();
+            exchange.ok(FixExchange.BOB, "POST", "/api/v3/order",
+                "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=IOC&quantity=1&price=1&newClientOrderId=n" + beginNs);
+            latenciesUs.recordValue((System.nanoTime() - beginNs) / 1_000);
+        }
+        return latenciesUs.getValueAtPercentile(99);
     }
 
     @Override

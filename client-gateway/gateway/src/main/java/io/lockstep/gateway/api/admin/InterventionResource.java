@@ -54,7 +54,7 @@ public final class InterventionResource
             throw ApiErrors.notFound("orderId", "no open order has the id " + orderId);
         }
         return new ClusterCommand.CancelOrder(
-            order.accountId(), order.instrumentId(), orderId, null, staffCancelId(orderId));
+            order.accountId(), order.instrumentId(), orderId, null, "staff-" + orderId);
     }
 
     private CompletableFuture<Void> completeWithdrawal(final HttpCall call)
@@ -79,10 +79,5 @@ public final class InterventionResource
                 .field("decision", decision)
                 .endObject())
             .thenAccept(call::reply);
-    }
-
-    public static String staffCancelId(final long orderId)
-    {
-        return "staff-" + orderId;
     }
 }

@@ -51,6 +51,10 @@ record OrderOptionParams(String prefix)
             order.field(field, params.optionalLong(name(field.jsonName), 0, field.maxValue, field.absentValue));
         }
         order.field(OrderField.CONNECTION_ID, params.connectionId());
+        if (null != params.memo())
+        {
+            order.fields().memo(params.memo());
+        }
         final String typeName = name("strategyType");
         if (params.has(typeName) && order.strategyType() < MIN_STRATEGY_TYPE)
         {

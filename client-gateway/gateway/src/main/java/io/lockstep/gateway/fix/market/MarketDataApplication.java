@@ -41,10 +41,13 @@ public final class MarketDataApplication implements FixApplication
     private final FixSession session;
     private final AsyncClusterClient port;
     private final StreamHub hub;
+    private final SecurityStatusPublisher statuses;
     private final List<MarketSubscription> subscriptions = new ArrayList<>();
 
-    public MarketDataApplication(final FixSession session, final AsyncClusterClient port, final StreamHub hub)
+    public MarketDataApplication(
+        final FixSession session, final AsyncClusterClient port, final StreamHub hub, final ReferenceDataWatcher data)
     {
+        this.statuses = new SecurityStatusPublisher(session, data);
         this.session = session;
         this.port = port;
         this.hub = hub;
@@ -56,6 +59,11 @@ public final class MarketDataApplication implements FixApplication
         switch (message.type())
         {
             case "x" -> listInstruments(message);
+            case "e" ->
+            {
+                requireReady();
+                statuses.onRequest(message);
+            }
             case "V" -> onRequest(message);
             case "XLQ" -> listLimits(message);
             default ->
@@ -71,15 +79,21 @@ public final class MarketDataApplication implements FixApplication
     {
         subscriptions.forEach(MarketSubscription::cancel);
         subscriptions.clear();
+        statuses.close();
     }
 
-    private void listInstruments(final FixMessage message)
+    private void requireReady()
     {
         final String notReady = port.status().notReady();
         if (null != notReady)
         {
             throw ApiErrors.busy(notReady);
         }
+    }
+
+    private void listInstruments(final FixMessage message)
+    {
+        requireReady();
         final String id = message.required(SECURITY_REQ_ID);
         final Collection<Instrument> instruments = ONE_SYMBOL == message.requiredLong(SECURITY_LIST_REQUEST_TYPE) ?
             Stream.ofNullable(find(message.required(SYMBOL))).toList() : port.referenceData().instruments();

@@ -76,6 +76,10 @@ final class OrderApplication implements FixApplication
             shared.publisher.subscribe(accountId, queue);
             new ReportReplayer(shared, session, queue, replayFrom).start();
         }
+        if (isOrderEntry)
+        {
+            awaitPreconditions();
+        }
         if (session.logon().isSet(CANCEL_ON_DISCONNECT) || session.logon().isSet(CANCEL_OWN_ON_DISCONNECT))
         {
             // No order is taken before it is protected.
@@ -91,6 +95,38 @@ final class OrderApplication implements FixApplication
                 }
                 scheduler.finish();
             })));
+        }
+    }
+
+    private void awaitPreconditions()
+    {
+        // An earlier session's cancel on disconnect is retried until it succeeds, and must not hit this one's orders.
+        final CompletableFuture<Void> cancels = shared.pendingCancels.get(accountId);
+        if (null != cancels)
+        {
+            scheduler.submit(true, () -> cancels.thenRun(() -> queue.execute(scheduler::finish)));
+        }
+        if (EchoCodec.isOn(session))
+        {
+            scheduler.submit(true, () -> shared.level.mayBeAtLevel8(accountId).thenAccept((isOn) -> queue.execute(() ->
+            {
+                if (!isOn)
+                {
+                    session.logout("EchoFields (8016) needs the cluster at feature level 8");
+                }
+                scheduler.finish();
+            })));
+        }
+    }
+
+    @Override
+    public void onEnding()
+    {
+        if (null != guard && !guard.isOfConnection())
+        {
+            final CompletableFuture<Void> all =
+                shared.pendingCancels.merge(accountId, guard.released(), CompletableFuture::allOf);
+            all.thenRun(() -> shared.pendingCancels.remove(accountId, all));
         }
     }
 

@@ -133,6 +133,7 @@ final class OrderChangePlanner
         route.params().add("type", OrderType.LIMIT_MAKER.name());
         route.params().add("price", Decimals.toText(old.price(), instrument.priceScale()));
         route.params().add(CancelReplaceResource.CONTINUES_CHAIN, "GTC");
+        route.params().markAsCancel();
         return route;
     }
 

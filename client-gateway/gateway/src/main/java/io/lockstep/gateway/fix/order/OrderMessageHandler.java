@@ -71,6 +71,8 @@ final class OrderMessageHandler
     private final long connectionId;
     private final FixMessage message;
     private final boolean isPlain;
+    /** Null unless the message places an order whose fields are echoed. */
+    private final byte[] memo;
     /** The ClOrdID of the new order, once it is under way. Confined to the event loop. */
     private String placedId;
     /** Each call needs an idempotency key of its own. Confined to the event loop. */
@@ -107,6 +109,7 @@ final class OrderMessageHandler
         this.connectionId = context.connectionId();
         this.message = message;
         this.isPlain = FixProfile.PLAIN == session.profile();
+        this.memo = EchoCodec.isOn(session) && placesPlainOrder() ? EchoCodec.memoOf(message) : null;
     }
 
     /** Returns the task that starts the request; null for a type that the profile lacks. Throws for a bad message. */
@@ -425,7 +428,7 @@ final class OrderMessageHandler
 
     private FixWriter statusOf(final OrderInfo order)
     {
-        return new ReportWriter(session.profile()).state(order, shared.port.referenceData(), 'I', "0");
+        return new ReportWriter(session).state(order, shared.port.referenceData(), 'I', "0");
     }
 
     /** The consumer gets the latest order of the chain, or null if there is no such order. */
@@ -589,6 +592,7 @@ final class OrderMessageHandler
         final long expiresAtUs = !message.has(RECV_WINDOW) ? Long.MAX_VALUE :
             message.sendingTimeUs() + Math.max(0, Decimals.parse(message.required(RECV_WINDOW), RECV_WINDOW_SCALE));
         route.params().connectionId(connectionId);
+        route.params().memo(memo);
         shared.gate.dispatch(
             new ApiRequestFilter.SessionRequest(
                 route.method(), route.path(), route.params(), session.key(), session.address(),

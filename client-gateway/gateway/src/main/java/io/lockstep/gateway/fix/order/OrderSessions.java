@@ -11,6 +11,7 @@ import io.lockstep.gateway.report.ReportStore;
 import io.lockstep.gateway.security.Permission;
 
 import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +35,8 @@ public final class OrderSessions
     final ConcurrentMap<Long, Integer> guardCounts = new ConcurrentHashMap<>();
     /** The start is random, because an account may have connections at several gateways. */
     final AtomicLong connectionIds = new AtomicLong(new SecureRandom().nextLong(Long.MAX_VALUE / 2));
+    /** By account, the cancels on disconnect of all its orders that have yet to succeed. */
+    final ConcurrentMap<Long, CompletableFuture<Void>> pendingCancels = new ConcurrentHashMap<>();
     final LevelProbe level;
 
     /** @param publisher must observe the port's read model. */

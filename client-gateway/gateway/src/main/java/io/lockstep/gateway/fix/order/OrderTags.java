@@ -73,6 +73,7 @@ final class OrderTags
     static final int REQ_ID = 6136;
     static final int CANCEL_ON_DISCONNECT = 8013;
     static final int CANCEL_OWN_ON_DISCONNECT = 8015;
+    static final int ECHO_FIELDS = 8016;
     static final int LAST_EXEC_ID = 8014;
     static final int RECV_WINDOW = 25000;
     static final int SELF_TRADE_PREVENTION_MODE = 25001;

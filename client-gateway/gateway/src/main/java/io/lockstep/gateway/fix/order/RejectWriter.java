@@ -57,7 +57,7 @@ final class RejectWriter
     RejectWriter(final FixSession session)
     {
         this.session = session;
-        this.reports = new ReportWriter(session.profile());
+        this.reports = new ReportWriter(session);
         this.isPlain = FixProfile.PLAIN == session.profile();
     }
 
@@ -98,7 +98,7 @@ final class RejectWriter
     private FixWriter noOrder(final FixMessage request, final char execType)
     {
         // A mass status request names neither side nor symbol: 7 is an undisclosed side.
-        return session.message("8")
+        return replyTo(request, "8")
             .add(EXEC_TYPE, execType)
             .add(ORD_STATUS, '8')
             .add(CL_ORD_ID, request.optional(CL_ORD_ID))
@@ -108,6 +108,11 @@ final class RejectWriter
             .add(LEAVES_QTY, 0)
             .add(ORDER_ID, isPlain ? ReportWriter.NO_ORDER_ID : null)
             .add(AVG_PX, isPlain ? "0" : null);
+    }
+
+    private FixWriter replyTo(final FixMessage request, final String type)
+    {
+        return EchoCodec.isOn(session) ? EchoCodec.write(session.message(type), request) : session.message(type);
     }
 
     private static int orderReasonOf(final ApiException error)
@@ -127,7 +132,7 @@ final class RejectWriter
     FixWriter change(final FixMessage request, final ApiException error, final OrderInfo order)
     {
         final char status = null == order ? '8' : reports.statusOf(order);
-        final FixWriter message = session.message("9")
+        final FixWriter message = replyTo(request, "9")
             .add(ORDER_ID, null == order ? ReportWriter.NO_ORDER_ID : Long.toString(order.chainOrderId()))
             .add(ORD_STATUS, status)
             .add(CXL_REJ_RESPONSE_TO, "F".equals(request.type()) ? '1' : '2')

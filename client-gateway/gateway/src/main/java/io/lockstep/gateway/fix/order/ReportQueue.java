@@ -58,7 +58,7 @@ final class ReportQueue
     ReportQueue(final FixSession session, final Budget budget, final boolean hasOnlyAcks)
     {
         this.session = session;
-        this.writer = new ReportWriter(session.profile());
+        this.writer = new ReportWriter(session);
         this.budget = budget;
         this.awaited = hasOnlyAcks ? new HashMap<>() : null;
     }

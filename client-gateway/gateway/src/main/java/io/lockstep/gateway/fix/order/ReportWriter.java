@@ -1,8 +1,8 @@
 package io.lockstep.gateway.fix.order;
 
 import io.lockstep.client.OrderTypes;
-import io.lockstep.gateway.api.admin.InterventionResource;
 import io.lockstep.gateway.fix.FixProfile;
+import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.FixWriter;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.history.AccountTrade;
@@ -110,11 +110,19 @@ final class ReportWriter
 
     private final FixProfile profile;
     private final boolean isPlain;
+    private final boolean echoes;
 
-    ReportWriter(final FixProfile profile)
+    ReportWriter(final FixSession session)
     {
-        this.profile = profile;
-        this.isPlain = FixProfile.PLAIN == profile;
+        profile = session.profile();
+        isPlain = FixProfile.PLAIN == profile;
+        echoes = EchoCodec.isOn(session);
+    }
+
+    private FixWriter beginReport(final OrderInfo order)
+    {
+        final FixWriter message = new FixWriter(profile, "8");
+        return echoes ? EchoCodec.write(message, order.extras().fields().memo()) : message;
     }
 
     /** The plain profile has no lists, and reports a replacement once, with the new order. */
@@ -136,10 +144,9 @@ final class ReportWriter
         final char status = OrderChange.COMPLETED == report.change() ? '2' : statusOf(order);
         final char execType = execTypeOf(report, status);
         // FIX 4.4 reports an unsolicited cancel under the order's own ClOrdID.
-        final boolean isByStaff = isPlain && '4' == execType &&
-            InterventionResource.staffCancelId(order.orderId()).equals(order.cancelClientOrderId());
+        final boolean isByStaff = isPlain && '4' == execType && order.isCancelledByStaff();
         final String cancelId = isByStaff ? "" : order.cancelClientOrderId();
-        final FixWriter message = new FixWriter(profile, "8")
+        final FixWriter message = beginReport(order)
             .add(EXEC_ID, report.execId())
             .add(EXEC_TYPE, execType)
             .add(CL_ORD_ID, cancelId.isEmpty() ? order.clientOrderId() : cancelId)
@@ -221,10 +228,11 @@ final class ReportWriter
     /** A report of an order's present state, for the plain profile. */
     FixWriter state(final OrderInfo order, final ReferenceData data, final char execType, final String execId)
     {
-        final FixWriter message = new FixWriter(profile, "8")
+        final boolean hasLaterId = isReducedToFilled(order) && !order.cancelClientOrderId().isEmpty();
+        final FixWriter message = beginReport(order)
             .add(EXEC_ID, execId)
             .add(EXEC_TYPE, execType)
-            .add(CL_ORD_ID, order.clientOrderId());
+            .add(CL_ORD_ID, hasLaterId ? order.cancelClientOrderId() : order.clientOrderId());
         return addOrder(message, order, data.instrument(order.instrumentId()), statusOf(order))
             .addTime(TRANSACT_TIME, micros(order.updateTimeNs()));
     }

@@ -34,7 +34,9 @@ public final class OrderCodec
         final OrderProgress progress = image(image, known.progress());
         final OrderExtras extras = image(image, known.extras());
 
-        return image.isReading() ? new OrderView(terms, progress, extras) : known;
+        final String cancelId = image.isSince(11) && CloseReason.REDUCED_TO_FILLED == progress.closeReason() ?
+            image.text(known.cancelClientOrderId()) : "";
+        return image.isReading() ? new OrderView(terms, progress, extras).withRequestIds(cancelId, "") : known;
     }
 
     private static OrderExtras image(final ModelSerializer image, final OrderExtras known)
@@ -65,7 +67,7 @@ public final class OrderCodec
         {
             fields.set(field, 0 == (presence & field.bit()) ? field.absentValue : image.value(known.get(field)));
         }
-        return fields;
+        return 0 == fields.memoSize() ? fields : fields.memo(image.bytes(known.memo()));
     }
 
     private static OrderTerms image(final ModelSerializer image, final OrderTerms known)

@@ -103,6 +103,22 @@ class FixOrderFailuresTest
     }
 
     @Test
+    void shouldCancelTheRestBeyondTheOrderLimit() throws IOException
+    {
+        try (FixExchange exchange = new FixExchange(directory, Map.of("limit.orders.per.day", "1"));
+            RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(BOB))
+        {
+            client.send("D", ORDER).next("8", "150=0");
+            exchange.ok(ALICE, "POST", "/api/v3/order", "symbol=BTCUSDT&side=SELL&type=MARKET&quantity=0.5");
+            client.next("8", "150=F");
+            client.send("G", "11=b|41=a|55=BTCUSDT|54=1|40=2|38=1|44=101").next("8", "150=5");
+            // The fill has earned that one order back.
+            client.send("G", "11=c|41=b|55=BTCUSDT|54=1|40=2|38=1|44=102").next("9");
+            client.send("G", "11=c|41=b|55=BTCUSDT|54=1|40=2|38=0.5|44=100").next("8", "150=5", "39=2");
+        }
+    }
+
+    @Test
     void shouldLogOutABannedAddress() throws IOException
     {
         try (FixExchange exchange = new FixExchange(directory, Map.of("limit.weight.per.minute", "500"));
@@ -127,9 +143,12 @@ class FixOrderFailuresTest
             client.send("G", "11=b|41=a|55=BTCUSDT|54=1|40=2|38=1|44=101");
             assertTrue(FixClient.get(client.next("9", "39=0"), 58).contains("feature level 7"));
             client.send("G", "11=b|41=a|55=BTCUSDT|54=1|40=2|38=0.5|44=100").next("8", "150=5", "151=0.500000");
-            try (RawFixClient guarded = exchange.connect(ORDER_ENTRY, PLAIN).logOn(ALICE, "8015=Y"))
+            for (final String option : List.of("8015=Y", "8016=Y"))
             {
-                assertTrue(guarded.awaitLogout().contains("feature level 8"));
+                try (RawFixClient later = exchange.connect(ORDER_ENTRY, PLAIN).logOn(FixExchange.ALICE_ED25519, option))
+                {
+                    assertTrue(later.awaitLogout().contains("feature level 8"));
+                }
             }
         }
     }

@@ -660,7 +660,7 @@ class FixOrdersTest
             client.send("G", "11=d|41=c", BUY, "40=2|38=70|44=20");
             reports.next("150=5", "39=2", "11=d", "41=c", id, "38=100.000000", "151=0.000000", "6=15");
             client.send("H", "11=d|55=BTCUSDT|54=1");
-            client.next("8", "150=I", "39=2", id);
+            client.next("8", "150=I", "39=2", "11=d", id);
             assertEquals("[]", exchange.ok(key, "GET", "/api/v3/openOrders", ""));
             reports.assertBalances(exchange, key);
             try (FixClient replayed = exchange.logOn(DROP_COPY, PLAIN, key, "8014=0-0"))
@@ -724,6 +724,11 @@ class FixOrdersTest
             client.send("D", "11=a", BUY, "40=2|38=5|44=100");
             exchange.admin("order-cancellations", "orderId=" + get(client.next("8", "150=0"), 37));
             client.next("8", "150=4", "11=a", "58=STAFF");
+
+            client.send("D", "11=b", BUY, "40=2|38=5|44=100");
+            final String lookalike = "11=staff-" + get(client.next("8", "150=0"), 37);
+            client.send("F", lookalike, "41=b", BUY);
+            client.next("8", "150=4", lookalike, "58=USER_REQUEST");
         }
     }
 }

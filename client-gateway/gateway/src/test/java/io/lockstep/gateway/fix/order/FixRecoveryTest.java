@@ -3,6 +3,7 @@ package io.lockstep.gateway.fix.order;
 import io.lockstep.gateway.fix.FixClient;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.fix.RawFixClient;
+import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.gateway.websocket.KeyGateway;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +15,7 @@ import quickfix.Message;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ import static io.lockstep.gateway.fix.FixProfile.PLAIN;
 import static io.lockstep.gateway.fix.SessionKind.DROP_COPY;
 import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -191,6 +194,75 @@ class FixRecoveryTest
             client.send("D", "11=e|59=3", BID).next("j", "372=A");
             client.next("8", "11=e", "150=0");
             client.next("8", "11=e", "150=4");
+        }
+    }
+
+    @Test
+    void shouldEchoAnOrdersFieldsThroughItsChainAndARestart() throws IOException
+    {
+        final String parties = "453=2|448=desk|447=D|452=1|802=2|523=x|803=2|523=y|448=me|452=11";
+        final String[] echoed = {"57=anna", "1=fund", "526=second"};
+        final String accepted;
+        try (RawFixClient client = connect("F", 1).logOn(ALICE, "8016=Y"))
+        {
+            client.send("D", "50=anna|11=f1|1=fund|526=second", parties, BID);
+            accepted = FixClient.get(client.next("8", echoed), 17);
+            client.send("D", "11=f0|1=other", BID.replace("BTC", "NO")).next("8", "150=8", "1=other");
+            client.send("D", "11=f0|1=" + "x".repeat(127), BID).next("3", "371=1");
+            client.send("G", "11=f2|41=f1", BID.replace("44=10", "44=11")).next("8", echoed);
+            hit();
+            client.next("8", echoed);
+            client.send("G", "11=f3|41=f2", BID.replace("38=100", "38=1")).next("8", "39=2");
+        }
+        exchange.stopGateway();
+        exchange.startGateway();
+
+        try (RawFixClient copy = exchange.connect(DROP_COPY, PLAIN).logOn(ALICE, "8016=Y", "8014=" + accepted);
+            RawFixClient client = connect("F", 1).logOn(ALICE, "8016=Y");
+            RawFixClient released = connect("G", 1).logOn(ALICE))
+        {
+            assertTrue(FixClient.text(copy.next("8", echoed)).contains(parties));
+            client.send("H", "11=f3|55=BTCUSDT|54=1").next("8", "11=f3", "39=2", "1=fund");
+            assertFalse(released.send("H", "11=f3|55=BTCUSDT|54=1").next("8", "39=2").isSetField(1));
+        }
+    }
+
+    @Test
+    void shouldTakeASignedLogonOnceAtAllGateways() throws IOException
+    {
+        final int port = exchange.cluster.freePort();
+        final KeyGateway other = exchange.addGateway(directory.resolve("second"), port);
+        try (other; RawFixClient first = connect("H", 1); RawFixClient again = connect("H", 1);
+            RawFixClient copy = exchange.connect(DROP_COPY, PLAIN).named("H");
+            RawFixClient elsewhere = new RawFixClient(port, PLAIN).named("H"))
+        {
+            final String logon = RawFixClient.frame(first.logonFields(FixExchange.ALICE_ED25519, Instant.now()));
+            first.write(logon + RawFixClient.frame(first.fields("5"))).next("A");
+            first.awaitLogout();
+            copy.write(logon).next("A");
+
+            for (final RawFixClient replay : List.of(again, elsewhere))
+            {
+                assertTrue(replay.write(logon).awaitLogout().contains("has been used"));
+            }
+        }
+    }
+
+    @Test
+    void shouldReportEachChangeOfAMarketsStatus() throws IOException
+    {
+        try (RawFixClient client = exchange.connect(SessionKind.MARKET_DATA, PLAIN).logOn(ALICE))
+        {
+            client.send("e", "324=s|55=NOSUCH|263=0").next("f", "326=20");
+            client.send("e", "324=s|55=BTCUSDT|263=1").next("f", "324=s", "326=17", "325=N");
+            client.send("e", "324=s|55=BTCUSDT|263=1").next("j");
+            exchange.admin("instrument-status", "symbol=BTCUSDT&instrumentStatus=HALT");
+            exchange.admin("instrument-status", "symbol=BTCUSDT&instrumentStatus=TRADING");
+            exchange.admin("closure", "closed=true&reason=test");
+            Stream.of("326=2", "326=17", "326=18").forEach((status) -> client.next("f", "325=Y", status));
+            client.send("e", "324=s|55=BTCUSDT|263=2").assertQuiet();
+            exchange.admin("closure", "closed=false&reason=test");
+            client.assertQuiet();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.fix.order;
 
+import io.lockstep.gateway.fix.EmptyLogon;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.model.EventScript;
@@ -45,6 +46,7 @@ class ReportPublisherTest
             switch (method.getName())
             {
                 case "profile" -> FixProfile.PLAIN;
+                case "logon" -> EmptyLogon.MESSAGE;
                 case "channel" -> channel;
                 case "isWritable" -> true;
                 case "send" -> sent.add(args[0].toString().replaceAll(".*\\|150=(.)\\|.*\\|37=(\\d+)\\|.*", "$2:$1"));

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.fix.order;
 
+import io.lockstep.gateway.fix.EmptyLogon;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.FixWriter;
@@ -28,6 +29,7 @@ class ReportQueueTest
         switch (method.getName())
         {
             case "profile" -> FixProfile.PLAIN;
+            case "logon" -> EmptyLogon.MESSAGE;
             case "channel" -> channel;
             case "isWritable" -> sent.size() < room;
             case "send" -> sent.add(args[0]);

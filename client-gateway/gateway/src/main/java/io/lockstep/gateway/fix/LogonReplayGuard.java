@@ -1,0 +1,88 @@
+package io.lockstep.gateway.fix;
+
+import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.Caller;
+import io.lockstep.gateway.cluster.LevelProbe;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.sbe.common.RejectCode;
+
+import java.net.InetAddress;
+import java.util.EnumSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes a signed Logon valid once. From feature level 8 on, the cluster stores a verdict for it, so that also holds at
+ * another gateway and after a restart. An engine may sign the same values for its sessions of different kinds, so the
+ * first address may use them once for each kind. Thread-safe.
+ */
+public final class LogonReplayGuard
+{
+    /** The longest RecvWindow, and the second by which a client's clock may be ahead. */
+    private static final long VALID_US = TimeUnit.SECONDS.toMicros(61);
+    private static final int BAD_SIGNATURE = -1022;
+
+    private final Map<RequestKey, Use> uses = new LinkedHashMap<>();
+    private final AsyncClusterClient port;
+
+    private record Use(long timeUs, InetAddress address, Set<SessionKind> kinds, CompletableFuture<ApiException> error)
+    {
+    }
+
+    /** @param port null to ask no cluster. */
+    public LogonReplayGuard(final AsyncClusterClient port)
+    {
+        this.port = port;
+    }
+
+    /** Completes on any thread, with null for a first use. The signature must have been verified. */
+    synchronized CompletableFuture<ApiException> claim(
+        final RequestKey logon, final long accountId, final SessionKind kind, final InetAddress address,
+        final long nowUs)
+    {
+        final Iterator<Use> oldest = uses.values().iterator();
+        while (oldest.hasNext() && nowUs - oldest.next().timeUs() > VALID_US)
+        {
+            oldest.remove();
+        }
+        final Use first = uses.computeIfAbsent(logon,
+            (key) -> new Use(nowUs, address, EnumSet.noneOf(SessionKind.class), claimInCluster(key, accountId)));
+        return Objects.equals(address, first.address()) && first.kinds().add(kind) ?
+            first.error() : CompletableFuture.completedFuture(used());
+    }
+
+    private CompletableFuture<ApiException> claimInCluster(final RequestKey key, final long accountId)
+    {
+        // A key without an account gets only public data.
+        return null == port || ApiKey.NO_ACCOUNT == accountId ? CompletableFuture.completedFuture(null) : port
+            .submit(new Caller(Caller.Lane.CANCEL, accountId), LevelProbe.command(accountId), key, Long.MAX_VALUE,
+                Runnable::run)
+            .handle((outcome, failure) -> errorOf(outcome));
+    }
+
+    private static ApiException errorOf(final Outcome outcome)
+    {
+        if (null != outcome && Outcome.Kind.APPLIED == outcome.kind())
+        {
+            return outcome.isReplay() ? used() : null;
+        }
+        return null != outcome &&
+            (RejectCode.UNKNOWN_MESSAGE == outcome.reject() || RejectCode.UNKNOWN_ACCOUNT == outcome.reject()) ?
+            null : ApiErrors.busy("the cluster has not confirmed that the Logon is new; sign another");
+    }
+
+    private static ApiException used()
+    {
+        return ApiErrors.badRequest(BAD_SIGNATURE, "Signature for this request is not valid.",
+            "RawData(96): has been used; sign a new SendingTime(52)");
+    }
+}
