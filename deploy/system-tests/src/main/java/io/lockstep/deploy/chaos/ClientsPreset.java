@@ -18,11 +18,11 @@ import io.lockstep.deploy.process.Progress;
 import io.lockstep.json.Json;
 import picocli.CommandLine.Model.CommandSpec;
 
-import java.util.Random;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** {@code chaos clients}: the checked clients of every protocol. Each seed is a round with the whole plan. */
+/** {@code chaos clients}: the checked clients of every protocol. Each seed has the whole plan. */
 final class ClientsPreset extends Preset
 {
     private static final int REQUESTS = 50_000;
@@ -52,10 +52,11 @@ final class ClientsPreset extends Preset
         final int requests = options.isShort() ? SHORT_REQUESTS : REQUESTS;
         final Workload clients = new ClientWorkload(topology, progress, replicas::requireEqual,
             new ClientWorkload.Pace(requests, REQUESTS_BETWEEN_FAULTS, THINK_TIME_MS), true);
-        return serial(topology, clients, plan,
-            IntStream.range(0, ((ChaosOptions.Clients)options.preset()).seeds())
-                .mapToObj((round) -> plan.shuffled(topology, new Random(options.seed() + round))).toList(),
-            (round) -> progress.say("faults of seed " + (options.seed() + round)));
+        final int seeds = ((ChaosOptions.Clients)options.preset()).seeds();
+        final List<List<ChaosFault>> rounds = IntStream.range(0, seeds).boxed()
+            .flatMap((i) -> rounds(plan, topology, options.seed() + i).stream()).toList();
+        return serial(topology, clients, plan, rounds,
+            (round) -> progress.say("faults of seed " + (options.seed() + round * seeds / rounds.size())));
     }
 
     /**

@@ -126,7 +126,12 @@ abstract class Preset
     /** Shuffles the plan, and cuts it into rounds. */
     final List<List<ChaosFault>> rounds(final FaultPlan plan, final Topology topology)
     {
-        final List<ChaosFault> all = plan.shuffled(topology, new Random(options.seed()));
+        return rounds(plan, topology, options.seed());
+    }
+
+    static List<List<ChaosFault>> rounds(final FaultPlan plan, final Topology topology, final long seed)
+    {
+        final List<ChaosFault> all = plan.shuffled(topology, new Random(seed));
         return IntStream.range(0, (all.size() + FAULTS_A_ROUND - 1) / FAULTS_A_ROUND).mapToObj((round) ->
             all.subList(round * FAULTS_A_ROUND, Math.min(all.size(), (round + 1) * FAULTS_A_ROUND))).toList();
     }

@@ -61,7 +61,7 @@ final class RecordedFixSession
             if (isResumed)
             {
                 // A replayed report must not pass for the answer to a retry. The answer to this follows the replay.
-                connection.send("AF", "584=replayed", "585=7");
+                connection.send("AF", List.of("584=replayed", "585=7"));
                 if (!Await.until(Transport.TIMEOUT_MS, () -> isLoggedOn || isBroken))
                 {
                     end();
