@@ -192,6 +192,14 @@ public final class ReadModel
         return state.orders.order(orderId);
     }
 
+    /** As {@link #order}, but for an order of a chain it returns the chain's latest. */
+    public OrderInfo latestOfChain(final long orderId)
+    {
+        final OrderInfo named = order(orderId);
+        final OrderInfo latest = state.orders.chains.latest(null == named ? orderId : named.chainOrderId());
+        return null == latest ? named : latest;
+    }
+
     /** A live view; read it before the next event is applied. */
     public OrderLists orderLists()
     {

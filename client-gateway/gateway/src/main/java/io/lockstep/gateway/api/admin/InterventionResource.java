@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api.admin;
 
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
@@ -37,13 +38,34 @@ public final class InterventionResource
         final long orderId = call.params().mandatoryLong("orderId", 1, MAX_ID);
         call.params().requireAllRead();
 
-        return cluster.read(call, (model) -> cancelOf(model.order(orderId), orderId))
+        return cluster.read(call, (model) -> cancelOf(model.latestOfChain(orderId), orderId))
             .thenCompose((command) -> cluster.execute(call, call.attributed(command))
+                .thenCompose((outcome) -> requireNotOvertaken(call, command.orderId(), outcome))
                 .thenApply((outcome) -> AdminParams.applied(outcome)
                     .field("orderId", orderId)
                     .field("accountId", command.accountId())
                     .endObject()))
             .thenAccept(call::reply);
+    }
+
+    /** To the core a replaced order has been cancelled, although its chain lives on. */
+    private CompletableFuture<Outcome> requireNotOvertaken(
+        final HttpCall call, final long orderId, final Outcome outcome)
+    {
+        if (!outcome.isDuplicate() || null == outcome.order())
+        {
+            return CompletableFuture.completedFuture(outcome);
+        }
+        return cluster.read(call, (model) ->
+        {
+            final OrderInfo latest = model.latestOfChain(orderId);
+            if (null != latest && latest.orderId() != outcome.order().orderId())
+            {
+                throw ApiErrors.invalid("orderId", "order " + orderId + " has just been replaced, so nothing was " +
+                    "cancelled; send a new request");
+            }
+            return outcome;
+        });
     }
 
     /** The cancel's own id makes the core name the order in the audit trail, and tells its owner who cancelled. */
@@ -54,7 +76,7 @@ public final class InterventionResource
             throw ApiErrors.notFound("orderId", "no open order has the id " + orderId);
         }
         return new ClusterCommand.CancelOrder(
-            order.accountId(), order.instrumentId(), orderId, null, "staff-" + orderId);
+            order.accountId(), order.instrumentId(), order.orderId(), null, "staff-" + order.orderId());
     }
 
     private CompletableFuture<Void> completeWithdrawal(final HttpCall call)

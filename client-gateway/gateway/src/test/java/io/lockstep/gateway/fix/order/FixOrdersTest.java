@@ -722,8 +722,10 @@ class FixOrdersTest
         try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
         {
             client.send("D", "11=a", BUY, "40=2|38=5|44=100");
-            exchange.admin("order-cancellations", "orderId=" + get(client.next("8", "150=0"), 37));
-            client.next("8", "150=4", "11=a", "58=STAFF");
+            client.next("8", "150=0");
+            client.send("G", "11=a2|41=a", BUY, "40=2|38=5|44=101");
+            exchange.admin("order-cancellations", "orderId=" + get(client.next("8", "150=5"), 37));
+            client.next("8", "150=4", "11=a2", "58=STAFF");
 
             client.send("D", "11=b", BUY, "40=2|38=5|44=100");
             final String lookalike = "11=staff-" + get(client.next("8", "150=0"), 37);
