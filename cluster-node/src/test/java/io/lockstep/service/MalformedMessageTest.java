@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.Quantities;
@@ -200,7 +201,7 @@ class MalformedMessageTest
         templateIds.removeAll(Set.of(ProvenCommandDecoder.TEMPLATE_ID, ProofOfferReportDecoder.TEMPLATE_ID));
         // Only nodes and gateways send these.
         templateIds.removeAll(Set.of(AccountSeqReportDecoder.TEMPLATE_ID, ForwardedReportQueryDecoder.TEMPLATE_ID,
-            ReplayEntryDecoder.TEMPLATE_ID, ReplayEndDecoder.TEMPLATE_ID));
+            ReplayEntryDecoder.TEMPLATE_ID, ReplayEndDecoder.TEMPLATE_ID, PublicIdReportDecoder.TEMPLATE_ID));
         // BatchIngressTest has these.
         templateIds.removeAll(Set.of(CommandBatchDecoder.TEMPLATE_ID, ReplyBatchDecoder.TEMPLATE_ID));
         assertEquals(templateIds, MESSAGES.keySet());
