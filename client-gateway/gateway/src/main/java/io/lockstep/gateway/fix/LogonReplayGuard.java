@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Makes a signed Logon valid once. From feature level 8 on, the cluster stores a verdict for it, so that also holds at
  * another gateway and after a restart. An engine may sign the same values for its sessions of different kinds, so the
- * first address may use them once for each kind. Thread-safe.
+ * first address may use them once for each kind that needs no more permissions than the first. Thread-safe.
  */
 public final class LogonReplayGuard
 {
@@ -56,7 +56,9 @@ public final class LogonReplayGuard
         }
         final Use first = uses.computeIfAbsent(logon,
             (key) -> new Use(nowUs, address, EnumSet.noneOf(SessionKind.class), claimInCluster(key, accountId)));
-        return Objects.equals(address, first.address()) && first.kinds().add(kind) ?
+        final boolean isLesser = first.kinds().isEmpty() ||
+            first.kinds().stream().anyMatch((used) -> used.permissions().containsAll(kind.permissions()));
+        return isLesser && Objects.equals(address, first.address()) && first.kinds().add(kind) ?
             first.error() : CompletableFuture.completedFuture(used());
     }
 

@@ -18,7 +18,7 @@ public final class FeedLookupSigner
     public static final String PATH = "/publicId";
 
     private static final Pattern QUERY =
-        Pattern.compile("accountId=(\\d{1,18})&orderId=(\\d{1,18})&eventSeq=(\\d{1,18})&signature=[0-9a-f]{64}");
+        Pattern.compile("accountId=(\\d{1,19})&orderId=(\\d{1,19})&eventSeq=(\\d{1,19})&signature=[0-9a-f]{64}");
 
     private final PrincipalKey key;
 
@@ -50,8 +50,9 @@ public final class FeedLookupSigner
         {
             return null;
         }
-        final Query query = new Query(
-            Long.parseLong(fields.group(1)), Long.parseLong(fields.group(2)), Long.parseLong(fields.group(3)));
+        // A number above Long.MAX_VALUE turns negative, so its text differs below.
+        final Query query = new Query(Long.parseUnsignedLong(fields.group(1)), Long.parseUnsignedLong(fields.group(2)),
+            Long.parseUnsignedLong(fields.group(3)));
         return MessageDigest.isEqual(
             sign(query).getBytes(StandardCharsets.UTF_8), text.getBytes(StandardCharsets.UTF_8)) ? query : null;
     }

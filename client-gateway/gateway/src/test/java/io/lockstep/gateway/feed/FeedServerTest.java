@@ -230,7 +230,7 @@ class FeedServerTest
         assertEquals(PRICE, added.price());
         assertEquals(added.publicOrderId(), answer.get("publicOrderId").asLong());
         assertEquals(-1, publicId(gatewayPort, "bob", orderId).get("publicOrderId").asLong());
-        assertEquals(List.of("COMPLETE " + added.publicOrderId(), "COMPLETE -1", "NOT_SUPPORTED -1"),
+        assertEquals(List.of("COMPLETE " + added.publicOrderId(), "COMPLETE -1", "COMPLETE -1", "NOT_SUPPORTED -1"),
             publicIdsOverSbe(orderId, orderId - 1));
         final String signedByAnother = new FeedLookupSigner(PrincipalKey.read(cluster.keyFile(TestPrincipals.BRIDGE)))
             .sign(new FeedLookupSigner.Query(1001, orderId, 0));
@@ -436,8 +436,9 @@ class FeedServerTest
             })));
         client.requestPublicId(1001, ownOrderId);
         client.requestPublicId(1001, foreignOrderId);
+        client.requestPublicId(1001, Long.MAX_VALUE);
         client.requestPublicId(1002, foreignOrderId);
-        Await.until("all are answered", () -> 0 == client.poll() && 3 == answers.size());
+        Await.until("all are answered", () -> 0 == client.poll() && 4 == answers.size());
         return answers;
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.fix.order;
 
+import io.lockstep.gateway.fix.FixMessage;
 import io.lockstep.gateway.fix.FixFields;
 import io.lockstep.gateway.fix.FixRejectException;
 import io.lockstep.gateway.fix.FixSession;
@@ -23,6 +24,7 @@ final class EchoCodec
     private static final int NO_PARTY_SUB_IDS = 802;
     /** Stored orders have these indices. */
     private static final int[] TAGS = {SENDER_SUB_ID, OrderTags.ACCOUNT, 526, 448, 447, 452, 523, 803};
+    private static final char UNDECODABLE = 0xFFFD;
     private static final char PARTY = 3;
     private static final char SUB_PARTY = 6;
     /** An SBE client may send any memo, which must not make a report invalid. */
@@ -40,10 +42,23 @@ final class EchoCodec
         return session.logon().isSet(OrderTags.ECHO_FIELDS);
     }
 
-    /** Throws if the fields cannot be kept. */
-    static byte[] memoOf(final FixFields order)
+    /** Throws if the fields cannot be kept. A replacement with an empty memo keeps the old one. */
+    static byte[] memoOf(final FixMessage order)
     {
         final String text = pack(order, true);
+        // An engine adds SenderSubID to every message, so that alone says nothing about the order.
+        if ("G".equals(order.type()) && order.has(SENDER_SUB_ID) && FIELD.matcher(text).matches())
+        {
+            return new byte[0];
+        }
+        for (final Matcher field = FIELD.matcher(text); field.find(); )
+        {
+            if (field.group().indexOf(UNDECODABLE) >= 0)
+            {
+                final int tag = TAGS[text.charAt(field.start())];
+                throw FixRejectException.invalid(tag, tag + ": must be UTF-8, not " + field.group().substring(1));
+            }
+        }
         final byte[] memo = text.getBytes(StandardCharsets.UTF_8);
         if (memo.length > OrderField.MEMO_SIZE.maxValue)
         {

@@ -86,7 +86,8 @@ final class RejectWriter
     FixWriter duplicate(
         final FixMessage request, final ApiException error, final OrderInfo first, final ReferenceData data)
     {
-        return addError(reports.state(first, data, '8', idOf(request)).add(ORD_REJ_REASON, 6), error);
+        return addError(
+            reports.addState(replyTo(request, "8"), first, data, '8', idOf(request)).add(ORD_REJ_REASON, 6), error);
     }
 
     /** The status report for a query that has found no order. */

@@ -228,9 +228,15 @@ final class ReportWriter
     /** A report of an order's present state, for the plain profile. */
     FixWriter state(final OrderInfo order, final ReferenceData data, final char execType, final String execId)
     {
+        return addState(beginReport(order), order, data, execType, execId);
+    }
+
+    FixWriter addState(
+        final FixWriter message, final OrderInfo order, final ReferenceData data, final char execType,
+        final String execId)
+    {
         final boolean hasLaterId = isReducedToFilled(order) && !order.cancelClientOrderId().isEmpty();
-        final FixWriter message = beginReport(order)
-            .add(EXEC_ID, execId)
+        message.add(EXEC_ID, execId)
             .add(EXEC_TYPE, execType)
             .add(CL_ORD_ID, hasLaterId ? order.cancelClientOrderId() : order.clientOrderId());
         return addOrder(message, order, data.instrument(order.instrumentId()), statusOf(order))

@@ -8,9 +8,12 @@ const PUBLIC_KEY = { name: 'publicKey', label: 'Public key in PEM', ifEmpty: 'no
 
 const addressesOf = (key) => key.addresses.join() || 'ANY';
 
-function secretOf({ apiKey, secret, duplicate, signature, warning }) {
+function secretOf({ apiKey, secret, duplicate, signature, warning, permissions }) {
   const lost = duplicate && signature?.startsWith('HMAC') ? 'It was in the lost response. Rotate the key.' : '';
-  return [['API key', apiKey], ...warning ? [['Warning', warning]] : [], ['Secret, shown only now', secret ?? lost]];
+  return [
+    ['API key', apiKey], ...warning ? [['Warning', warning]] : [], ['Secret, shown only now', secret ?? lost],
+    ...permissions?.includes('SBE') ? [['Key file', 'One line: the API key, a colon and the secret.']] : [],
+  ];
 }
 
 /** The fields of a key's options, with their values under "value" for a new key, or under "current". */

@@ -209,7 +209,8 @@ class FixRecoveryTest
             accepted = FixClient.get(client.next("8", echoed), 17);
             client.send("D", "11=f0|1=other", BID.replace("BTC", "NO")).next("8", "150=8", "1=other");
             client.send("D", "11=f0|1=" + "x".repeat(127), BID).next("3", "371=1");
-            client.send("G", "11=f2|41=f1", BID.replace("44=10", "44=11")).next("8", echoed);
+            client.send("D", "50=ben|11=f1|1=other", BID.replace("44=10", "44=9")).next("8", "103=6", "57=ben");
+            client.send("G", "50=anna|11=f2|41=f1", BID.replace("44=10", "44=11")).next("8", echoed);
             hit();
             client.next("8", echoed);
             client.send("G", "11=f3|41=f2", BID.replace("38=100", "38=1")).next("8", "39=2");
@@ -263,6 +264,19 @@ class FixRecoveryTest
             client.send("e", "324=s|55=BTCUSDT|263=2").assertQuiet();
             exchange.admin("closure", "closed=false&reason=test");
             client.assertQuiet();
+        }
+    }
+
+    @Test
+    void shouldNotOpenOrderEntryWithTheSignatureOfALesserSession() throws IOException
+    {
+        try (RawFixClient first = exchange.connect(SessionKind.MARKET_DATA, PLAIN).named("I");
+            RawFixClient replay = connect("I", 1))
+        {
+            final String logon = RawFixClient.frame(first.logonFields(FixExchange.ALICE_ED25519, Instant.now()));
+            first.write(logon).next("A");
+
+            assertTrue(replay.write(logon).awaitLogout().contains("has been used"));
         }
     }
 }
