@@ -96,7 +96,13 @@ final class OrderCommandHandler
             return reject(code, NULL_VALUE, command);
         }
 
-        accept(command);
+        // This repeats accept(). Below 325 bytes of bytecode C2 inlines this method, runs out of its inlining budget,
+        // and an order takes 4 % more instructions.
+        final int payAssetId = draft.instrument.payAssetId(draft.side);
+        draft.receiveHandle = ubs.openBalance(draft.accountIndex, draft.instrument.receiveAssetId(draft.side));
+        ubs.hold(draft.payHandle, draft.holdAmount, leg);
+        create(command, draft, order);
+        events.onOrderAccepted(order, ubs.accountAt(draft.accountIndex).nextAccountSeq(), payAssetId, leg);
         execute();
         return outcome;
     }
