@@ -264,7 +264,7 @@ groups:
       description: It lacks their sealing key. It answers them with 503, unless its own key file has them. Give all gateways the same entries in sealing.keys, and restart them.
       runbook: docs/reference/alerts.md#lockstepapikeysunreadable
   - alert: LockstepReplayWindowShort
-    expr: increase(lockstep_gateway_report_journal_losses_total[5m]) > 0
+    expr: increase(lockstep_gateway_report_journal_losses_total[5m]) > 0 or (lockstep_gateway_report_journal_losses_total > 0 unless lockstep_gateway_report_journal_losses_total offset 5m)
     for: 0m
     labels:
       severity: warning

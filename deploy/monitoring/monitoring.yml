@@ -270,7 +270,7 @@ alerts:
 - name: LockstepReplayWindowShort
   severity: warning
   for: 0m
-  expr: increase(lockstep_gateway_report_journal_losses_total[5m]) > 0
+  expr: increase(lockstep_gateway_report_journal_losses_total[5m]) > 0 or (lockstep_gateway_report_journal_losses_total > 0 unless lockstep_gateway_report_journal_losses_total offset 5m)
   summary: Gateway {{ $labels.instance }} has lost reports that clients may ask for.
   meaning: A client that asks for a lost execution report gets a reject, and must start from a snapshot. Trading and settlement are not affected.
   action: Read the cause in the gateway's log. If space is short, give reports.dir a larger disk, or raise reports.max.bytes.

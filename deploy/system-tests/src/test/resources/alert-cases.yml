@@ -137,7 +137,9 @@ cases:
 - alert: LockstepApiKeysUnreadable
   series: {'lockstep_gateway_unreadable_api_keys{instance="g"}': 3x400}
 - alert: LockstepReplayWindowShort
-  series: {'lockstep_gateway_report_journal_losses_total{instance="g"}': 0x155 1x200}
+  series: {'lockstep_gateway_report_journal_losses_total{instance="g"}': 2x155 3x200}
+- alert: LockstepReplayWindowShort
+  series: {'lockstep_gateway_report_journal_losses_total{instance="g"}': _x155 1x200}
 - alert: LockstepErrors
   series: {'lockstep_errors_total{instance="n0"}': 2x155 3x200}
 - alert: LockstepFeedSilent
