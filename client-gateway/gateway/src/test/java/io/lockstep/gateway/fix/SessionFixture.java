@@ -39,6 +39,8 @@ public final class SessionFixture implements AutoCloseable
     final List<String> calls = new CopyOnWriteArrayList<>();
     final ApiKeyFile keys;
     final FixAcceptor acceptor;
+    final ApiRequestFilter gate;
+    volatile FixApplication.Factory factory = Recorder::new;
     volatile boolean hasRoom = true;
     volatile FixSession lastSession;
     private final Map<SessionKind, Integer> ports = new EnumMap<>(SessionKind.class);
@@ -100,11 +102,11 @@ public final class SessionFixture implements AutoCloseable
         keys = ApiKeyFile.load(file);
         final LongSupplier epochMicros = () -> System.currentTimeMillis() * 1_000;
         // The limiter's clock stands still, so that no test runs into a new window.
-        final ApiRequestFilter gate = new ApiRequestFilter(
+        gate = new ApiRequestFilter(
             new Router(), ApiKeyStore.of(keys), null, new RequestRateLimiter(rates, () -> 1, OrderRateTracker::new),
             () -> false, epochMicros);
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
-        Stream.of(SessionKind.values()).forEach((kind) -> applications.put(kind, Recorder::new));
+        Stream.of(SessionKind.values()).forEach((kind) -> applications.put(kind, (session) -> factory.create(session)));
         acceptor = new FixAcceptor(gate, applications, limits, tls, epochMicros, null, new LogonReplayGuard(null));
         server = new HttpServer("127.0.0.1", 0, 1, connections, gate, null, ConnectionUpgrade.NONE);
         for (final SessionKind kind : SessionKind.values())

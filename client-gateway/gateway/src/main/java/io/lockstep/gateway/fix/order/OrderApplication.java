@@ -1,5 +1,7 @@
 package io.lockstep.gateway.fix.order;
 
+import java.util.Objects;
+import java.util.stream.Stream;
 import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.fix.FixApplication;
@@ -76,46 +78,41 @@ final class OrderApplication implements FixApplication
             shared.publisher.subscribe(accountId, queue);
             new ReportReplayer(shared, session, queue, replayFrom).start();
         }
+        if (session.logon().isSet(CANCEL_ON_DISCONNECT) || session.logon().isSet(CANCEL_OWN_ON_DISCONNECT))
+        {
+            guard = new DisconnectGuard(
+                shared.port, shared.guardCounts, session.channel().eventLoop(), accountId, context.connectionId());
+        }
         if (isOrderEntry)
         {
             awaitPreconditions();
         }
-        if (session.logon().isSet(CANCEL_ON_DISCONNECT) || session.logon().isSet(CANCEL_OWN_ON_DISCONNECT))
+    }
+
+    /** No order is taken before it is protected, or while an earlier session's cancel on disconnect is retried. */
+    private void awaitPreconditions()
+    {
+        final CompletableFuture<?>[] steps = Stream.of(
+            shared.pendingCancels.get(accountId),
+            null == guard ? null : guard.arm().thenAccept((kind) -> logOutUnless(Outcome.Kind.APPLIED == kind,
+                Outcome.Kind.REJECTED == kind && guard.isOfConnection() ?
+                "CancelOwnOnDisconnect (8015) needs the cluster at feature level 8" :
+                "cancel on disconnect could not be armed; log on again")),
+            !EchoCodec.isOn(session) ? null : shared.level.mayBeAtLevel8(accountId).thenAccept(
+                (isOn) -> logOutUnless(isOn, "EchoFields (8016) needs the cluster at feature level 8")))
+            .filter(Objects::nonNull).toArray(CompletableFuture<?>[]::new);
+        if (steps.length > 0)
         {
-            // No order is taken before it is protected.
-            guard = new DisconnectGuard(
-                shared.port, shared.guardCounts, session.channel().eventLoop(), accountId, context.connectionId());
-            scheduler.submit(true, () -> guard.arm().thenAccept((kind) -> queue.execute(() ->
-            {
-                if (Outcome.Kind.APPLIED != kind)
-                {
-                    session.logout(Outcome.Kind.REJECTED == kind && guard.isOfConnection() ?
-                        "CancelOwnOnDisconnect (8015) needs the cluster at feature level 8" :
-                        "cancel on disconnect could not be armed; log on again");
-                }
-                scheduler.finish();
-            })));
+            scheduler.submit(
+                true, () -> CompletableFuture.allOf(steps).thenRun(() -> queue.execute(scheduler::finish)));
         }
     }
 
-    private void awaitPreconditions()
+    private void logOutUnless(final boolean condition, final String text)
     {
-        // An earlier session's cancel on disconnect is retried until it succeeds, and must not hit this one's orders.
-        final CompletableFuture<Void> cancels = shared.pendingCancels.get(accountId);
-        if (null != cancels)
+        if (!condition)
         {
-            scheduler.submit(true, () -> cancels.thenRun(() -> queue.execute(scheduler::finish)));
-        }
-        if (EchoCodec.isOn(session))
-        {
-            scheduler.submit(true, () -> shared.level.mayBeAtLevel8(accountId).thenAccept((isOn) -> queue.execute(() ->
-            {
-                if (!isOn)
-                {
-                    session.logout("EchoFields (8016) needs the cluster at feature level 8");
-                }
-                scheduler.finish();
-            })));
+            queue.execute(() -> session.logout(text));
         }
     }
 
