@@ -23,12 +23,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * Makes a signed Logon valid once. From feature level 8 on, the cluster stores a verdict for it, so that also holds at
  * another gateway and after a restart. An engine may sign the same values for its sessions of different kinds, so the
- * first address may use them once for each kind that needs no more permissions than the first. Thread-safe.
+ * first address may use them once for each kind; for one with more permissions, only at once. Thread-safe.
  */
 public final class LogonReplayGuard
 {
     /** The longest RecvWindow, and the second by which a client's clock may be ahead. */
     private static final long VALID_US = TimeUnit.SECONDS.toMicros(61);
+    /** Logons with an equal SendingTime in whole seconds are sent at most a second apart. */
+    private static final long SAME_START_US = TimeUnit.SECONDS.toMicros(2);
     private static final int BAD_SIGNATURE = -1022;
 
     private final Map<RequestKey, Use> uses = new LinkedHashMap<>();
@@ -56,9 +58,9 @@ public final class LogonReplayGuard
         }
         final Use first = uses.computeIfAbsent(logon,
             (key) -> new Use(nowUs, address, EnumSet.noneOf(SessionKind.class), claimInCluster(key, accountId)));
-        final boolean isLesser = first.kinds().isEmpty() ||
+        final boolean isOfOneStart = nowUs - first.timeUs() <= SAME_START_US ||
             first.kinds().stream().anyMatch((used) -> used.permissions().containsAll(kind.permissions()));
-        return isLesser && Objects.equals(address, first.address()) && first.kinds().add(kind) ?
+        return isOfOneStart && Objects.equals(address, first.address()) && first.kinds().add(kind) ?
             first.error() : CompletableFuture.completedFuture(used());
     }
 

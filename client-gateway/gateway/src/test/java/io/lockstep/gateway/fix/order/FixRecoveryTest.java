@@ -266,17 +266,4 @@ class FixRecoveryTest
             client.assertQuiet();
         }
     }
-
-    @Test
-    void shouldNotOpenOrderEntryWithTheSignatureOfALesserSession() throws IOException
-    {
-        try (RawFixClient first = exchange.connect(SessionKind.MARKET_DATA, PLAIN).named("I");
-            RawFixClient replay = connect("I", 1))
-        {
-            final String logon = RawFixClient.frame(first.logonFields(FixExchange.ALICE_ED25519, Instant.now()));
-            first.write(logon).next("A");
-
-            assertTrue(replay.write(logon).awaitLogout().contains("has been used"));
-        }
-    }
 }
