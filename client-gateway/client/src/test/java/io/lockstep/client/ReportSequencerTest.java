@@ -88,6 +88,7 @@ class ReportSequencerTest extends NoOpListener
             poll();
         }
         assertEquals(expected, String.join(" ", seen));
+        assertEquals(transport.sessionId, client.historyId());
     }
 
     private void run(final String step, final long number)

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.fix.order;
 
+import java.util.stream.IntStream;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.lockstep.gateway.GatewayServer;
 import io.lockstep.gateway.fix.FixClient;
 import io.lockstep.gateway.fix.FixExchange;
@@ -115,6 +117,30 @@ class FixOrderFailuresTest
             // The fill has earned that one order back.
             client.send("G", "11=c|41=b|55=BTCUSDT|54=1|40=2|38=1|44=102").next("9");
             client.send("G", "11=c|41=b|55=BTCUSDT|54=1|40=2|38=0.5|44=100").next("8", "150=5", "39=2");
+        }
+    }
+
+    @Test
+    void shouldNotConfirmAStaffCancelThatAReplacementHasOvertaken() throws IOException
+    {
+        try (FixExchange exchange = new FixExchange(directory);
+            RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(BOB))
+        {
+            final String buy = "|55=BTCUSDT|54=1|40=2|38=1|44=";
+            for (int first = 0; first < 200; first += 20)
+            {
+                final String id = FixClient.get(client.send("D", "11=" + first + buy + 1).next("8", "150=0"), 37);
+                for (int i = first + 1; i < first + 20; i++)
+                {
+                    client.send("G", "11=" + i + "|41=" + (i - 1) + buy + (i + 1));
+                }
+
+                Await.until("the cancel is confirmed", () -> 200 == exchange.signed(
+                    FixExchange.ADMIN, "POST", "/api/v1/admin/order-cancellations", "orderId=" + id).statusCode());
+
+                assertEquals("[]", exchange.ok(BOB, "GET", "/api/v3/openOrders", ""));
+                IntStream.range(0, 20).forEach((answer) -> client.read());
+            }
         }
     }
 
