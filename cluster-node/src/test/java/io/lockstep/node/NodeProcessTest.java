@@ -1,13 +1,12 @@
 package io.lockstep.node;
 
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import io.lockstep.testing.Await;
-import io.lockstep.testing.TestCluster;
 
 import java.io.IOException;
 import java.io.Writer;
@@ -15,7 +14,9 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
@@ -122,12 +123,17 @@ class NodeProcessTest
             final int httpPort = cluster.freePort();
             properties.setProperty("http.port", "" + httpPort);
             final Path file = write(properties);
-            final long firstStartNs = launchAndAwaitReady(file, httpPort);
+            launchAndAwaitReady(file, httpPort);
             process.destroyForcibly().waitFor();
 
-            // A mark file that counts as alive would hold the second start up by 10 s.
-            final long secondStartNs = launchAndAwaitReady(file, httpPort);
-            assertTrue(secondStartNs < firstStartNs + TimeUnit.SECONDS.toNanos(10), "no wait for old mark files");
+            // A node that read its old mark files would wait 10 s for their heartbeats to age. These never do.
+            final byte[] future = new byte[1024];
+            Arrays.fill(future, Byte.MAX_VALUE);
+            for (final String name : List.of("archive-mark.dat", "cluster-mark.dat", "cluster-mark-service-0.dat"))
+            {
+                Files.write(Path.of(properties.getProperty("aeron.dir"), name), future, StandardOpenOption.WRITE);
+            }
+            launchAndAwaitReady(file, httpPort);
             process.destroy();
             assertEquals(SIGTERM_EXIT, exitCode(), output());
             assertFalse(Files.exists(Path.of(properties.getProperty("aeron.dir"))), "shared memory is given back");
@@ -135,12 +141,10 @@ class NodeProcessTest
         }
     }
 
-    private long launchAndAwaitReady(final Path file, final int httpPort) throws IOException
+    private void launchAndAwaitReady(final Path file, final int httpPort) throws IOException
     {
-        final long startNs = System.nanoTime();
         launch(file.toString());
         awaitReady(httpPort);
-        return System.nanoTime() - startNs;
     }
 
     private void awaitReady(final int httpPort)
