@@ -1,5 +1,6 @@
 package io.lockstep.gateway.fix.order;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.lockstep.gateway.GatewayServer;
@@ -74,9 +75,13 @@ class FixOrderFailuresTest
         try (FixExchange exchange = new FixExchange(directory, Map.of("cluster.reply.timeout.ms", "3000"));
             RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(BOB))
         {
-            // The gateway has not noticed yet, so it sends the command.
-            exchange.cluster.kill(0);
+            // The gateway must not have noticed yet, and the node's other threads can take seconds to end.
+            final Path cnc = Path.of(exchange.cluster.properties(0).getProperty("aeron.dir"), "cnc.dat");
+            assertTrue(Files.exists(cnc));
+            final CompletableFuture<Void> kill = CompletableFuture.runAsync(() -> exchange.cluster.kill(0));
+            Await.until("the node's media driver has ended", () -> Files.notExists(cnc));
             final String text = client.send("D", ORDER).awaitLogout();
+            kill.join();
             assertTrue(text.startsWith("-1007 the outcome of MsgSeqNum 2 is unknown"), text);
         }
     }
