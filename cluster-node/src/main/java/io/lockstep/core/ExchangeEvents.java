@@ -14,6 +14,7 @@ import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
@@ -88,7 +89,11 @@ public interface ExchangeEvents
     void onClosureChanged(ClosureReason reason, long idFloor, long lastTradeId);
 
     /** The thresholds of an asset changed. NULL_VALUE stands for none. */
-    void onApprovalRuleChanged(int assetId, long adjustmentsAbove, long withdrawalsAbove);
+    void onApprovalRuleChanged(int assetId, ApprovalRule rule);
+
+    /** The account and the transfer id are those of a ConfirmHolds. The closure is unchanged. */
+    void onSiteChanged(
+        SiteChange change, long epoch, long accountId, RequestId transferId, ClosureReason closure, long lastTradeId);
 
     /** An approval was requested, or its status changed. */
     void onApprovalChanged(Approval approval);

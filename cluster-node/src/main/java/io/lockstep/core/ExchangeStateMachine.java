@@ -23,6 +23,7 @@ import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ClosureReason;
@@ -68,6 +69,7 @@ public final class ExchangeStateMachine
     private final AdminCommandHandler administration;
     private final ApiKeyHandler apiKeys;
     private final Requester requester = new Requester();
+    private final SiteHandler site;
     private final ClosureHandler closures;
     private final ApprovalHandler approvals;
     private final CommandPrefetcher prefetcher = new CommandPrefetcher(state);
@@ -88,8 +90,9 @@ public final class ExchangeStateMachine
         final ApprovalGate gate = new ApprovalGate(state, requester, events);
         apiKeys = new ApiKeyHandler(state, gate, events, outcome);
         money = new MoneyCommandHandler(state, requester, gate, events, outcome);
-        closures = new ClosureHandler(state, engine, events, outcome);
-        approvals = new ApprovalHandler(state, requester, gate, money, events, outcome);
+        site = new SiteHandler(state, requester, gate, events, outcome);
+        closures = new ClosureHandler(state, engine, site, events, outcome);
+        approvals = new ApprovalHandler(state, requester, gate, money, site, events, outcome);
         administration = new AdminCommandHandler(state, bulkCancels, events, outcome);
     }
 
@@ -588,7 +591,7 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome closeExchange(final ClosureReason reason, final long idFloor)
     {
-        return begin() ? closures.close(reason, idFloor, state.isCorrection(requester)) : outcome;
+        return begin() ? closures.close(reason, idFloor, requester) : outcome;
     }
 
     public CommandOutcome openExchange()
@@ -601,10 +604,79 @@ public final class ExchangeStateMachine
         return state.closure;
     }
 
+    /** Begins the epoch of a restore or a promotion. The exchange must be closed for a restore. */
+    public CommandOutcome beginEpoch(final long tokenDigest)
+    {
+        return beginChange() ? site.beginEpoch(tokenDigest) : outcome;
+    }
+
+    /** Frees the corrections of the requester's session from the second person, if the digest is the epoch's. */
+    public CommandOutcome claimRestore(final long tokenDigest)
+    {
+        return beginChange() ? site.claim(tokenDigest) : outcome;
+    }
+
+    public CommandOutcome unlockKeys()
+    {
+        return beginChange() ? site.unlockKeys() : outcome;
+    }
+
+    /** @param isKnown false when the command had an unknown enum code for {@code isFenced}. */
+    public CommandOutcome setPayoutFence(final boolean isFenced, final boolean isKnown)
+    {
+        return !beginChange() ? outcome :
+            isKnown ? site.setFence(isFenced, false) : reject(RejectCode.INVALID_ENUM_VALUE, NULL_VALUE);
+    }
+
+    /** Confirms one inherited hold, or all of them for NULL_VALUE and an empty id. The outcome has their number. */
+    public CommandOutcome confirmHolds(final long accountId, final RequestId transferId)
+    {
+        return beginChange() ? site.confirmHolds(accountId, transferId) : outcome;
+    }
+
+    /** Callers outside the core must only read it. */
+    public SiteState site()
+    {
+        return state.site;
+    }
+
+    /** Whether the requester repeats a change that a restore has lost. */
+    public boolean isCorrection()
+    {
+        return state.isCorrection(requester);
+    }
+
+    /** Whether a hold is pending, comes from an earlier epoch, and has not been confirmed. */
+    public boolean isUnconfirmed(final long accountId, final RequestId transferId)
+    {
+        final int pending = state.withdrawals.find(accountId, transferId);
+        return PendingWithdrawals.NONE != pending && state.withdrawals.isUnconfirmed(pending);
+    }
+
+    /** Whether a money command was applied in an earlier epoch. */
+    public boolean isInherited(final long accountId, final RequestId transferId)
+    {
+        final int index = state.transfers.find(accountId, transferId);
+        return TransferLog.NONE != index && state.transfers.appliedTimeNs(index) <= state.site.inheritedUntilNs;
+    }
+
+    public int unconfirmedHoldCount()
+    {
+        return state.withdrawals.unconfirmedCount();
+    }
+
+    /** As {@link #setApprovalRule}, for deposits and transfers. */
+    public CommandOutcome setTransferRule(final int assetId, final long depositsAbove, final long transfersAbove)
+    {
+        return beginChange() ?
+            approvals.setRule(ApprovalKind.TRANSFER_RULE, assetId, depositsAbove, transfersAbove) : outcome;
+    }
+
     /** Sets the amounts of an asset above which a second person must approve. NULL_VALUE stands for no threshold. */
     public CommandOutcome setApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
-        return beginChange() ? approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove) : outcome;
+        return beginChange() ?
+            approvals.setRule(ApprovalKind.RULE, assetId, adjustmentsAbove, withdrawalsAbove) : outcome;
     }
 
     /**

@@ -14,6 +14,7 @@ import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
@@ -199,7 +200,14 @@ public class NoEvents implements ExchangeEvents
     }
 
     @Override
-    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRuleChanged(final int assetId, final ApprovalRule rule)
+    {
+    }
+
+    @Override
+    public void onSiteChanged(
+        final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
+        final ClosureReason closure, final long lastTradeId)
     {
     }
 

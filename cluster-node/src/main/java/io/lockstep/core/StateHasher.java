@@ -178,9 +178,26 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
     {
-        mix(33).mix(assetId).mix(adjustmentsAbove).mix(withdrawalsAbove);
+        mix(33).mix(assetId).mix(rule.adjustmentsAbove).mix(rule.withdrawalsAbove);
+        if (rule.hasTransferRule())
+        {
+            mix(47).mix(rule.depositsAbove).mix(rule.transfersAbove);
+        }
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        mix(48);
+    }
+
+    @Override
+    public void onSite(final SiteState site)
+    {
+        mix(49).mix(site.epoch).mix(site.requestFloorNs).mix(site.inheritedUntilNs).mix(site.tokenDigest)
+            .mix(site.correctorSessionId).mix(site.isFenced ? 1 : 0).mix(site.areKeysLocked ? 1 : 0);
     }
 
     @Override
@@ -190,6 +207,11 @@ final class StateHasher implements StateVisitor
             .mix(approval.assetId).mix(approval.amount).mix(approval.withdrawalsAbove).mix(approval.requestTimeNs)
             .mix(approval.expireTimeNs).mix(approval.personId).mix(approval.keyPersonId).mix(approval.transferId)
             .mix(approval.note).mix(approval.requestedBy.hash());
+        if (approval.isExtended() || 0 != approval.approverId)
+        {
+            mix(46).mix(approval.approverId).mix(approval.toAccountId).mix(approval.depositsAbove)
+                .mix(approval.transfersAbove);
+        }
         for (final long word : approval.reason)
         {
             mix(word);

@@ -11,6 +11,7 @@ import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.order.ClosedOrders;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
@@ -87,9 +88,31 @@ public final class StateRestorer
         state.approvals.lastApprovalId = lastApprovalId;
     }
 
-    public void approvalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    /** See {@link Approvals#setRule}. */
+    public void approvalRule(final ApprovalKind kind, final int assetId, final long firstAbove, final long secondAbove)
     {
-        state.approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove);
+        state.approvals.setRule(kind, assetId, firstAbove, secondAbove);
+    }
+
+    /** Completes the last approval. */
+    public void approvalExtras(
+        final long approverId, final long toAccountId, final long depositsAbove, final long transfersAbove)
+    {
+        final Approval approval = state.approvals.at(state.approvals.size() - 1);
+        approval.approverId = approverId;
+        approval.toAccountId = toAccountId;
+        approval.depositsAbove = depositsAbove;
+        approval.transfersAbove = transfersAbove;
+    }
+
+    public void unconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        state.withdrawals.mark(state.withdrawals.find(accountId, transferId), true);
+    }
+
+    public void site(final SiteState site)
+    {
+        state.site.set(site);
     }
 
     public void approval(final Approval approval)
@@ -293,7 +316,7 @@ public final class StateRestorer
         final long held)
     {
         Invariants.require(
-            kind >= TransferLog.COMMAND && kind <= TransferLog.RELEASED, "restored transfer is of a known kind");
+            kind >= TransferLog.COMMAND && kind <= TransferLog.DECLINED, "restored transfer is of a known kind");
         state.transfers.add(accountId, transferId, kind, appliedTimeNs, fingerprint, available, held);
     }
 

@@ -113,15 +113,18 @@ final class StateWalker
         }
         for (int assetId = 1; assetId < referenceData.assetIdLimit(); assetId++)
         {
-            if (null != referenceData.asset(assetId) && approvals.hasRule(assetId))
+            if (null != referenceData.asset(assetId) && approvals.rule(assetId).isSet())
             {
-                visitor.onApprovalRule(
-                    assetId, approvals.adjustmentsAbove(assetId), approvals.withdrawalsAbove(assetId));
+                visitor.onApprovalRule(assetId, approvals.rule(assetId));
             }
         }
         for (int i = 0; i < approvals.size(); i++)
         {
             visitor.onApproval(approvals.at(i));
+        }
+        if (0 != state.site.epoch || state.site.isFenced)
+        {
+            visitor.onSite(state.site);
         }
     }
 
@@ -286,6 +289,10 @@ final class StateWalker
             withdrawals.copyId(record, transferId);
             visitor.onPendingWithdrawal(
                 withdrawals.accountId(record), transferId, withdrawals.assetId(record), withdrawals.amount(record));
+            if (withdrawals.isUnconfirmed(record))
+            {
+                visitor.onUnconfirmedHold(withdrawals.accountId(record), transferId);
+            }
         }
     }
 

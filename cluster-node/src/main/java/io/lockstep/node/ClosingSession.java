@@ -3,13 +3,15 @@ package io.lockstep.node;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.logbuffer.Header;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
+import io.lockstep.sbe.client.BeginEpochEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
-import io.lockstep.sbe.common.MessageHeaderDecoder;
-import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.proof.RestoreToken;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -43,6 +45,12 @@ final class ClosingSession implements AutoCloseable
             .reason("restore " + restoreId).limit();
         send("CloseExchange", new CloseExchangeEncoder().wrapAndApplyHeader(buffer, offset, header)
             .correlationId(2).reason(ClosureReason.RESTORE).idFloor(idFloor).limit());
+    }
+
+    void beginEpoch(final RestoreToken token)
+    {
+        send("BeginEpoch", new BeginEpochEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(3).tokenDigest(token.digest()).limit());
     }
 
     private void send(final String command, final int length)

@@ -123,6 +123,9 @@ final class NodeStatusPages implements AutoCloseable
             ",\"featureLevel\":" + status.featureLevel() +
             ",\"latestFeatureLevel\":" + FeatureLevel.LATEST +
             ",\"closure\":\"" + status.closure() + "\"" +
+            ",\"siteEpoch\":" + status.siteEpoch() +
+            ",\"payoutFence\":" + status.isFenced() +
+            ",\"unconfirmedHolds\":" + status.unconfirmedHoldCount() +
             ",\"stateHash\":\"" + Long.toUnsignedString(status.stateHash()) + '"' +
             ",\"stateHashLogPosition\":" + status.stateHashLogPosition() +
             ",\"stateHashCount\":" + status.stateHashCount() +

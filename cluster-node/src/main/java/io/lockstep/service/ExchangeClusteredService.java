@@ -135,6 +135,7 @@ public final class ExchangeClusteredService implements DeferringService
             events.start(recording, recording.tail());
             status.onFeatureLevel(core.featureLevel());
             status.onClosure(core.closure());
+            status.onSite(core.site(), core.unconfirmedHoldCount());
             status.onStarted();
         }
         catch (final Throwable ex)
@@ -341,6 +342,7 @@ public final class ExchangeClusteredService implements DeferringService
     {
         final ServiceCounters counters = status.counters();
         counters.onTick(timestamp, events.eventSeq(), events.chainHash());
+        status.onSite(core.site(), core.unconfirmedHoldCount());
         counters.stock(Stock.OPEN_ORDERS, core.openOrderCount());
         counters.stock(Stock.ACCOUNTS, core.balances().accountCount());
         counters.stock(Stock.BALANCES, core.balances().balanceCount());

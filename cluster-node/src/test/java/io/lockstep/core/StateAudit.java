@@ -303,7 +303,8 @@ public final class StateAudit implements StateVisitor
         final long heldAmount)
     {
         assertTrue(transferId.isValid(), "a remembered transfer has an id");
-        assertTrue(transfers.add(accountId + ":" + transferId + ":" + (0 == kind)), "an id is remembered once");
+        assertTrue(TransferLog.DECLINED == kind || transfers.add(accountId + ":" + transferId + ":" + (0 == kind)),
+            "an id is remembered once");
     }
 
     @Override
@@ -355,8 +356,20 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
     {
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        assertTrue(pending.contains(accountId + ":" + transferId), "an unconfirmed hold is pending");
+    }
+
+    @Override
+    public void onSite(final SiteState site)
+    {
+        assertTrue(machine.state().isClosed() || 0 == site.tokenDigest, "no token outlasts the closure");
     }
 
     @Override

@@ -71,6 +71,24 @@ record StandbyFolder(Path dir)
             .orElse(System.currentTimeMillis());
     }
 
+    /** Whether this standby is new, and has yet to set the cluster's payout fence. */
+    boolean isFenceDue()
+    {
+        return Files.exists(dir.resolve("fence-due"));
+    }
+
+    void isFenceDue(final boolean isDue)
+    {
+        if (isDue)
+        {
+            DurableFiles.write(dir.resolve("fence-due"), "");
+        }
+        else
+        {
+            IoUtil.deleteIfExists(dir.resolve("fence-due").toFile());
+        }
+    }
+
     void requestPromotion()
     {
         DurableFiles.write(dir.resolve("promote"), "");

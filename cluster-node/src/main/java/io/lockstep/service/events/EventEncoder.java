@@ -1,6 +1,7 @@
 package io.lockstep.service.events;
 
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
@@ -18,6 +19,7 @@ import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.sbe.EventChain;
@@ -75,6 +77,7 @@ import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.codec.WireValues;
 import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.status.ServiceStatus;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 import static io.lockstep.service.codec.EventWordPacker.join;
 import static org.agrona.UnsafeApi.putLong;
@@ -370,8 +373,14 @@ public final class EventEncoder implements ExchangeEvents
     @Override
     public void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
     {
-        final int body = openInBuffer(ClosureChangedEncoder.TEMPLATE_ID, ClosureChangedEncoder.BLOCK_LENGTH);
-        closureChanged.wrap(events.buffer(), body)
+        putClosure(reason, idFloor, lastTradeId, false);
+    }
+
+    private ClosureChangedEncoder putClosure(
+        final ClosureReason reason, final long idFloor, final long lastTradeId, final boolean isExtended)
+    {
+        final int body = open(closureChanged, ClosureChangedEncoder.chainHashEncodingOffset(), isExtended);
+        return closureChanged.wrap(events.buffer(), body)
             .idFloor(idFloor)
             .lastTradeId(lastTradeId)
             .reason(io.lockstep.sbe.common.ClosureReason.get((short)reason.code()))
@@ -381,22 +390,56 @@ public final class EventEncoder implements ExchangeEvents
     }
 
     @Override
-    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRuleChanged(final int assetId, final ApprovalRule rule)
     {
-        final int body = openInBuffer(ApprovalRuleChangedEncoder.TEMPLATE_ID, ApprovalRuleChangedEncoder.BLOCK_LENGTH);
+        final int body = open(
+            approvalRuleChanged, ApprovalRuleChangedEncoder.chainHashEncodingOffset(), rule.hasTransferRule());
         approvalRuleChanged.wrap(events.buffer(), body)
-            .adjustmentsAbove(adjustmentsAbove)
-            .withdrawalsAbove(withdrawalsAbove)
+            .adjustmentsAbove(rule.adjustmentsAbove)
+            .withdrawalsAbove(rule.withdrawalsAbove)
             .assetId(assetId)
             .reserved(0);
+        if (rule.hasTransferRule())
+        {
+            approvalRuleChanged.depositsAbove(rule.depositsAbove).transfersAbove(rule.transfersAbove);
+        }
+    }
+
+    @Override
+    public void onSiteChanged(
+        final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
+        final ClosureReason closure, final long lastTradeId)
+    {
+        putClosure(closure, 0, lastTradeId, true)
+            .siteEpoch(epoch)
+            .accountId(accountId)
+            .siteChange(io.lockstep.sbe.common.SiteChange.get((short)change.code()));
+        AsciiFields.put(
+            events.buffer(), EventPublisher.BODY_OFFSET + ClosureChangedEncoder.transferIdEncodingOffset(), transferId);
+    }
+
+    /** Opens an event with or without its fields of schema version 1, and returns the offset of its body. */
+    private int open(final MessageEncoderFlyweight event, final int hashOffset, final boolean isExtended)
+    {
+        if (!isExtended)
+        {
+            return openInBuffer(event.sbeTemplateId(), hashOffset + EventChain.HASH_LENGTH);
+        }
+        events.openExtended(event.sbeTemplateId(), 1, event.sbeBlockLength(), hashOffset);
+        return EventPublisher.BODY_OFFSET;
     }
 
     @Override
     public void onApprovalChanged(final Approval approval)
     {
-        final int body = openInBuffer(ApprovalChangedEncoder.TEMPLATE_ID, ApprovalChangedEncoder.BLOCK_LENGTH);
+        final int body = open(approvalChanged, ApprovalChangedEncoder.chainHashEncodingOffset(), approval.isExtended());
         approvalChanged.wrap(events.buffer(), body);
         ApprovalCodec.put(approvalChanged.approval(), approval);
+        if (approval.isExtended())
+        {
+            approvalChanged.toAccountId(approval.toAccountId)
+                .depositsAbove(approval.depositsAbove).transfersAbove(approval.transfersAbove);
+        }
     }
 
     @Override
@@ -522,7 +565,7 @@ public final class EventEncoder implements ExchangeEvents
     @Override
     public void onBalanceChanged(final BalanceChange change)
     {
-        final int body = openInBuffer(BalanceChangedEncoder.TEMPLATE_ID, BalanceChangedEncoder.BLOCK_LENGTH);
+        final int body = open(balanceChanged, BalanceChangedEncoder.chainHashEncodingOffset(), 0 != change.siteEpoch);
         balanceChanged.wrap(events.buffer(), body)
             .accountId(change.accountId)
             .availableDelta(change.availableDelta)
@@ -533,6 +576,10 @@ public final class EventEncoder implements ExchangeEvents
         put(balanceChanged.balance(), change.after);
         AsciiFields.put(events.buffer(), body + BalanceChangedEncoder.transferIdEncodingOffset(), change.transferId);
         AsciiFields.put(events.buffer(), body + BalanceChangedEncoder.noteEncodingOffset(), change.note);
+        if (0 != change.siteEpoch)
+        {
+            balanceChanged.siteEpoch(change.siteEpoch);
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lockstep.service.events;
 
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
@@ -18,6 +19,7 @@ import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
@@ -162,10 +164,19 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
-    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRuleChanged(final int assetId, final ApprovalRule rule)
     {
-        first.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
-        second.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
+        first.onApprovalRuleChanged(assetId, rule);
+        second.onApprovalRuleChanged(assetId, rule);
+    }
+
+    @Override
+    public void onSiteChanged(
+        final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
+        final ClosureReason closure, final long lastTradeId)
+    {
+        first.onSiteChanged(change, epoch, accountId, transferId, closure, lastTradeId);
+        second.onSiteChanged(change, epoch, accountId, transferId, closure, lastTradeId);
     }
 
     @Override

@@ -114,8 +114,7 @@ final class Deduplicator
                 rememberCopyOfReject();
                 return copy();
             }
-            isEvicted = !identity.isMoney() &&
-                verdicts.requests.mayHaveEvicted(idempotencyKey.requestTimeNs, core.nowNs());
+            isEvicted = !identity.isMoney() && mayHaveLostKey();
         }
         final VerdictLog log = identity.isMoney() ? verdicts.moneyRejects : verdicts.commands;
         if (hasOwnKey && log.find(ownKey, ownDigest, first))
@@ -123,6 +122,17 @@ final class Deduplicator
             return copy();
         }
         return isEvicted ? Identity.COPY : Identity.FIRST;
+    }
+
+    private boolean mayHaveLostKey()
+    {
+        return hasKeyBeforeRestore() || verdicts.requests.mayHaveEvicted(idempotencyKey.requestTimeNs, core.nowNs());
+    }
+
+    /** Whether the current command's idempotency key may have had a verdict that a restore has lost. */
+    boolean hasKeyBeforeRestore()
+    {
+        return isKeyed && idempotencyKey.requestTimeNs < core.site().requestFloorNs;
     }
 
     /**
@@ -281,6 +291,10 @@ final class Deduplicator
         final Verdict verdict = command.verdict;
         stamp();
         final boolean isMoneyReject = identity.isMoney() && verdict.isRejected();
+        if (isMoneyReject && awaitsCorrections(verdict.code))
+        {
+            return;
+        }
         if (isKeyed)
         {
             add(isMoneyReject ? verdicts.moneyRejects : verdicts.requests,
@@ -295,10 +309,18 @@ final class Deduplicator
         }
     }
 
+    /** Whether a money command from before a restore has no verdict yet, because a correction may still apply it. */
+    boolean awaitsCorrections(final RejectCode code)
+    {
+        return RejectCode.STALE_REQUEST == code && core.site().areKeysLocked && !core.isCorrection();
+    }
+
     /** After a restore, a correction may yet apply the very transfer that is rejected now. */
     private boolean isRetryable(final RejectCode code)
     {
-        return RejectCode.BUSY == code || RejectCode.EXCHANGE_CLOSED == code && ClosureReason.RESTORE == core.closure();
+        final boolean mayBeLost = 0 == core.site().epoch || ownRequestTimeNs < core.site().requestFloorNs;
+        return RejectCode.BUSY == code ||
+            RejectCode.EXCHANGE_CLOSED == code && ClosureReason.RESTORE == core.closure() && mayBeLost;
     }
 
     private void stamp()

@@ -54,6 +54,7 @@ public final class IngressAdapter
         this.events = events;
         this.reports = reports;
         this.replies = replies;
+        replies.fence(reports.newPayoutFence(core));
         final QuoteIngress quotes = new QuoteIngress(core, events, replies, messages.options());
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options(), quotes);
         this.prefetcher = new BatchPrefetcher(core, verdicts);
@@ -166,9 +167,16 @@ public final class IngressAdapter
         {
             case FIRST -> apply();
             case APPLIED_MONEY -> handlers.dispatch();
-            default -> deduplicator.answerCopy(decoder, buffer);
+            default -> answerCopy(buffer);
         }
         endCommand();
+    }
+
+    private void answerCopy(final DirectBuffer buffer)
+    {
+        // The fence asks the core who has sent the command.
+        attribution.describe(core.requester());
+        deduplicator.answerCopy(decoder, buffer);
     }
 
     /** Unwraps any envelopes, then checks the feature level and the sender's rights for the inner command. */
@@ -281,6 +289,7 @@ public final class IngressAdapter
         beginWithoutMessage(logPosition);
         advanceTime(timestampNs);
         endCommand();
+        replies.fence().onTick();
         replies.flush();
     }
 

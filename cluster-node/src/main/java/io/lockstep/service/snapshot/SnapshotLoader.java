@@ -5,6 +5,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.SiteState;
 import io.lockstep.core.StateRestorer;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.instrument.Asset;
@@ -13,6 +14,7 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
@@ -34,6 +36,7 @@ import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
+import io.lockstep.sbe.snapshot.ApprovalExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
@@ -45,9 +48,9 @@ import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
-import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
@@ -57,10 +60,13 @@ import io.lockstep.sbe.snapshot.OrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingOrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingWithdrawalRecordDecoder;
 import io.lockstep.sbe.snapshot.ProofCounterRecordDecoder;
+import io.lockstep.sbe.snapshot.SiteRecordDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
 import io.lockstep.sbe.snapshot.TransferRecordDecoder;
+import io.lockstep.sbe.snapshot.TransferRuleRecordDecoder;
+import io.lockstep.sbe.snapshot.UnconfirmedHoldRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictRecordDecoder;
 import io.lockstep.service.codec.ApprovalCodec;
@@ -181,6 +187,10 @@ public final class SnapshotLoader implements FragmentHandler
             case ControlRecordDecoder.TEMPLATE_ID -> onControl(buffer, body);
             case ApprovalRuleRecordDecoder.TEMPLATE_ID -> onApprovalRule(buffer, body);
             case ApprovalRecordDecoder.TEMPLATE_ID -> onApproval(buffer, body);
+            case ApprovalExtrasRecordDecoder.TEMPLATE_ID -> onApprovalExtras(buffer, body);
+            case TransferRuleRecordDecoder.TEMPLATE_ID -> onTransferRule(buffer, body);
+            case UnconfirmedHoldRecordDecoder.TEMPLATE_ID -> onUnconfirmedHold(buffer, body);
+            case SiteRecordDecoder.TEMPLATE_ID -> onSite(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case FillLimitRecordDecoder.TEMPLATE_ID -> onFillLimit(buffer, body);
             case MakerProtectionRecordDecoder.TEMPLATE_ID -> onMakerProtection(buffer, body);
@@ -467,7 +477,46 @@ public final class SnapshotLoader implements FragmentHandler
     {
         final ApprovalRuleRecordDecoder record =
             new ApprovalRuleRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
-        restore.approvalRule(record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove());
+        restore.approvalRule(ApprovalKind.RULE, record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove());
+    }
+
+    private void onApprovalExtras(final DirectBuffer buffer, final int body)
+    {
+        final ApprovalExtrasRecordDecoder record =
+            new ApprovalExtrasRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.approvalExtras(
+            record.approverId(), record.toAccountId(), record.depositsAbove(), record.transfersAbove());
+    }
+
+    private void onTransferRule(final DirectBuffer buffer, final int body)
+    {
+        final TransferRuleRecordDecoder record =
+            new TransferRuleRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.approvalRule(
+            ApprovalKind.TRANSFER_RULE, record.assetId(), record.depositsAbove(), record.transfersAbove());
+    }
+
+    private void onUnconfirmedHold(final DirectBuffer buffer, final int body)
+    {
+        final UnconfirmedHoldRecordDecoder record =
+            new UnconfirmedHoldRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        AsciiFields.get(buffer, body + UnconfirmedHoldRecordDecoder.transferIdEncodingOffset(), requestId);
+        restore.unconfirmedHold(record.accountId(), requestId);
+    }
+
+    private void onSite(final DirectBuffer buffer, final int body)
+    {
+        final SiteRecordDecoder record =
+            new SiteRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final SiteState site = new SiteState();
+        site.epoch = record.siteEpoch();
+        site.requestFloorNs = record.requestFloorNs();
+        site.inheritedUntilNs = record.inheritedUntilNs();
+        site.tokenDigest = record.tokenDigest();
+        site.correctorSessionId = record.correctorSessionId();
+        site.isFenced = Bool.TRUE == record.fenced();
+        site.areKeysLocked = Bool.TRUE == record.keysLocked();
+        restore.site(site);
     }
 
     private void onApproval(final DirectBuffer buffer, final int body)

@@ -2,8 +2,10 @@ package io.lockstep.service.snapshot;
 
 import io.aeron.logbuffer.BufferClaim;
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.MakerProtection;
+import io.lockstep.core.SiteState;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
@@ -35,6 +37,7 @@ import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordEncoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordEncoder;
+import io.lockstep.sbe.snapshot.ApprovalExtrasRecordEncoder;
 import io.lockstep.sbe.snapshot.ApprovalRecordEncoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordEncoder;
 import io.lockstep.sbe.snapshot.AssetRecordEncoder;
@@ -58,10 +61,13 @@ import io.lockstep.sbe.snapshot.OrderRecordEncoder;
 import io.lockstep.sbe.snapshot.PendingOrderRecordEncoder;
 import io.lockstep.sbe.snapshot.PendingWithdrawalRecordEncoder;
 import io.lockstep.sbe.snapshot.ProofCounterRecordEncoder;
+import io.lockstep.sbe.snapshot.SiteRecordEncoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
 import io.lockstep.sbe.snapshot.SnapshotEndEncoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordEncoder;
 import io.lockstep.sbe.snapshot.TransferRecordEncoder;
+import io.lockstep.sbe.snapshot.TransferRuleRecordEncoder;
+import io.lockstep.sbe.snapshot.UnconfirmedHoldRecordEncoder;
 import io.lockstep.sbe.snapshot.VarDataEncodingEncoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordEncoder;
 import io.lockstep.sbe.snapshot.VerdictRecordEncoder;
@@ -496,13 +502,47 @@ public final class SnapshotTaker implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
     {
         claim(ApprovalRuleRecordEncoder.BLOCK_LENGTH);
         new ApprovalRuleRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
-            .adjustmentsAbove(adjustmentsAbove)
-            .withdrawalsAbove(withdrawalsAbove)
+            .adjustmentsAbove(rule.adjustmentsAbove)
+            .withdrawalsAbove(rule.withdrawalsAbove)
             .assetId(assetId);
+        claim.commit();
+        if (rule.hasTransferRule())
+        {
+            claim(TransferRuleRecordEncoder.BLOCK_LENGTH);
+            new TransferRuleRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .depositsAbove(rule.depositsAbove)
+                .transfersAbove(rule.transfersAbove)
+                .assetId(assetId);
+            claim.commit();
+        }
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        claim(UnconfirmedHoldRecordEncoder.BLOCK_LENGTH);
+        new UnconfirmedHoldRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .accountId(accountId);
+        AsciiFields.put(buffer(), body() + UnconfirmedHoldRecordEncoder.transferIdEncodingOffset(), transferId);
+        claim.commit();
+    }
+
+    @Override
+    public void onSite(final SiteState site)
+    {
+        claim(SiteRecordEncoder.BLOCK_LENGTH);
+        new SiteRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .siteEpoch(site.epoch)
+            .requestFloorNs(site.requestFloorNs)
+            .inheritedUntilNs(site.inheritedUntilNs)
+            .tokenDigest(site.tokenDigest)
+            .correctorSessionId(site.correctorSessionId)
+            .fenced(site.isFenced ? Bool.TRUE : Bool.FALSE)
+            .keysLocked(site.areKeysLocked ? Bool.TRUE : Bool.FALSE);
         claim.commit();
     }
 
@@ -516,6 +556,16 @@ public final class SnapshotTaker implements StateVisitor
             .keyPersonId(approval.keyPersonId);
         ApprovalCodec.put(record.approval(), approval);
         claim.commit();
+        if (approval.isExtended() || 0 != approval.approverId)
+        {
+            claim(ApprovalExtrasRecordEncoder.BLOCK_LENGTH);
+            new ApprovalExtrasRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .approverId(approval.approverId)
+                .toAccountId(approval.toAccountId)
+                .depositsAbove(approval.depositsAbove)
+                .transfersAbove(approval.transfersAbove);
+            claim.commit();
+        }
     }
 
     @Override

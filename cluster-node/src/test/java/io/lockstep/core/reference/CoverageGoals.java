@@ -104,7 +104,11 @@ final class CoverageGoals
         PUT_KEY INVALID_ENUM_VALUE INVALID_REFERENCE_DATA ALREADY_EXISTS UNKNOWN_API_KEY UNKNOWN_ACCOUNT
         PUT_KEY INVALID_COMBINATION API_KEY_CHANGED SAME_PERSON
         LISTEN_KEY INVALID_ENUM_VALUE UNKNOWN_API_KEY API_KEY_CHANGED UNKNOWN_LISTEN_KEY
-        CLOSE INVALID_ENUM_VALUE INVALID_REFERENCE_DATA
+        CLOSE INVALID_ENUM_VALUE INVALID_REFERENCE_DATA UNAUTHORISED
+        TRANSFER_RULE UNKNOWN_ASSET INVALID_AMOUNT APPROVAL_REQUIRED
+        BEGIN_EPOCH INVALID_COMBINATION
+        CLAIM INVALID_REFERENCE_DATA
+        CONFIRM UNKNOWN_TRANSFER
         """;
 
     private CoverageGoals()
@@ -284,6 +288,8 @@ final class CoverageGoals
                 .forEach(status -> goals.add("approval " + kind + " " + status));
         }
         goals.addAll(List.of("approval WITHDRAWAL PERMITTED", "approval WITHDRAWAL_HOLD PERMITTED"));
+        List.of("DEPOSIT", "TRANSFER", "TRANSFER_RULE", "FENCE")
+            .forEach(kind -> goals.add("approval " + kind + " APPLIED"));
         goals.addAll(List.of("approval KEY WAITING", "approval KEY APPLIED", "approval KEY DECLINED"));
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 final class ModelEvents
 {
     private final List<String> lines = new ArrayList<>();
+    long siteEpoch;
 
     List<String> take()
     {
@@ -111,7 +112,8 @@ final class ModelEvents
     {
         add(new Line("BALANCE_CHANGED").with("reason", reason).with("account", accountId)
             .with("with", counterpartyAccountId).with("asset", assetId).with("available", availableDelta)
-            .with("held", heldDelta).with("id", transferId).with("note", note).leg("after", after));
+            .with("held", heldDelta).with("id", transferId).with("note", note).with("epoch", siteEpoch)
+            .leg("after", after));
     }
 
     void orderAccepted(final ModelOrder order, final long seq, final Leg after)

@@ -1,8 +1,10 @@
 package io.lockstep.core.reference;
 
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.MakerProtection;
+import io.lockstep.core.SiteState;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
@@ -176,10 +178,24 @@ final class StateText implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
     {
-        add(new Line("APPROVAL_RULE").with("asset", assetId).with("adjustments", adjustmentsAbove)
-            .with("withdrawals", withdrawalsAbove));
+        add(FullEventText.rule("APPROVAL_RULE", assetId, ModelApprovals.Rule.of(rule)));
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        add(new Line("UNCONFIRMED").with("account", accountId).with("id", transferId));
+    }
+
+    @Override
+    public void onSite(final SiteState site)
+    {
+        add(new Line("SITE").with("epoch", site.epoch).with("floor", site.requestFloorNs)
+            .with("inherited", site.inheritedUntilNs).with("token", site.tokenDigest)
+            .with("corrector", site.correctorSessionId).with("fenced", site.isFenced)
+            .with("locked", site.areKeysLocked));
     }
 
     @Override
@@ -251,9 +267,15 @@ final class StateText implements StateVisitor
         {
             showMemory(exchange);
         }
-        exchange.money.memory.values().stream().filter(known -> known.isPending).forEach(
-            known -> add(new Line("PENDING").with("account", known.accountId).with("id", known.transferId)
-                .with("asset", known.assetId).with("amount", known.amount)));
+        for (final ModelMoney.Remembered hold : exchange.site.holds())
+        {
+            final RequestId transferId = new RequestId().set(hold.transferId);
+            onPendingWithdrawal(hold.accountId, transferId, hold.assetId, hold.amount);
+            if (hold.isUnconfirmed)
+            {
+                onUnconfirmedHold(hold.accountId, transferId);
+            }
+        }
         exchange.fees.groupRates().forEach((key, rates) -> add(new Line("FEES").with("group", key.feeGroupId())
             .with("instrument", key.instrumentId()).with("maker", rates.makerPpm())
             .with("taker", rates.takerPpm())));
@@ -276,9 +298,12 @@ final class StateText implements StateVisitor
         {
             onControl(exchange.closure.reason, approvals.lastApprovalId);
         }
-        approvals.rules.forEach(
-            (assetId, rule) -> onApprovalRule(assetId, rule.adjustmentsAbove(), rule.withdrawalsAbove()));
+        approvals.rules.forEach((assetId, rule) -> add(FullEventText.rule("APPROVAL_RULE", assetId, rule)));
         approvals.open.forEach(approval -> add(approval.line("APPROVAL")));
+        if (0 != exchange.site.epoch || exchange.site.isFenced)
+        {
+            add(exchange.site.line());
+        }
     }
 
     private void showPending(final ReferenceExchange exchange)
