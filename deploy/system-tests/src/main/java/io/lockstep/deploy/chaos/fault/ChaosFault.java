@@ -102,6 +102,10 @@ public enum ChaosFault
     UPGRADED(Facility.PACKAGE),
     /** All nodes and their data are destroyed, and an operator promotes the standby. */
     SITE_LOST,
+    /** The standby is cut off and promoted, while the old site runs on. */
+    SITES_PARTITIONED,
+    /** All nodes are killed, and an operator restores a backup. */
+    SITE_RESTORED,
     /** The topics are deleted and rebuilt. */
     TOPICS_WIPED,
     /** The keyspace is dropped and rebuilt. */
