@@ -35,6 +35,7 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -244,7 +245,8 @@ public final class ExchangeStateMachine
         {
             return outcome.duplicate();
         }
-        RejectCode code = state.referenceData.checkInstrument(definition);
+        RejectCode code =
+            state.referenceData.checkInstrument(definition, Feature.DISTINCT_SYMBOLS.isOn(state.featureLevel));
         if (RejectCode.NONE == code && !state.ubs.hasRoomFor(ExchangeState.REVENUE_BALANCES))
         {
             code = RejectCode.BUSY;
@@ -474,6 +476,12 @@ public final class ExchangeStateMachine
     public CommandOutcome updateInstrument(final InstrumentUpdate update)
     {
         return beginChange() ? instrumentUpdates.update(update) : outcome;
+    }
+
+    /** Replaces an instrument's last price until its next trade. It is a duplicate if that is the price already. */
+    public CommandOutcome setReferencePrice(final int instrumentId, final long price)
+    {
+        return beginChange() ? instrumentUpdates.setReferencePrice(instrumentId, price) : outcome;
     }
 
     /**

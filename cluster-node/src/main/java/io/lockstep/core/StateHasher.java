@@ -60,7 +60,12 @@ final class StateHasher implements StateVisitor
             .mix(d.maxPrice()).mix(d.lotSize()).mix(d.minQuantity()).mix(d.maxQuantity()).mix(d.minNotional())
             .mix(d.maxNotional()).mix(d.referencePrice()).mix(d.maxOpenOrders()).mix(d.makerFeePpm())
             .mix(d.takerFeePpm()).mix(d.priceBandBps()).mix(d.status().code()).mix(instrument.status().code())
-            .mix(instrument.lastTradePriceTicks()).mix(instrument.makerFeePpm()).mix(instrument.takerFeePpm());
+            .mix(instrument.steps().ticks(instrument.lastTradePrice())).mix(instrument.makerFeePpm())
+            .mix(instrument.takerFeePpm());
+        if (!instrument.isLastPriceInTicks())
+        {
+            mix(54).mix(instrument.lastTradePrice()).mix(instrument.operatorPrice());
+        }
         if (null != instrument.statusBeforeHalt())
         {
             mix(36).mix(instrument.statusBeforeHalt().code());
@@ -252,8 +257,13 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
         mix(12).mix(trailingBps).mix(isFollowing ? 1 : 0).mix(bestTicks);
+        if (0 != bestRemainder)
+        {
+            mix(55).mix(bestRemainder);
+        }
     }
 }

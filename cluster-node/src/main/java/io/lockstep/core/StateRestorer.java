@@ -49,6 +49,7 @@ public final class StateRestorer
     private boolean isDue;
     private boolean isFollowing;
     private long trailingBestTicks;
+    private long trailingBestRemainder;
     private OrderFieldValues options;
     private long decrementedLots;
     private int amendmentCount;
@@ -133,11 +134,16 @@ public final class StateRestorer
     {
         final Instrument instrument = referenceData.add(definition);
         instrument.status(status);
-        if (Quantities.NULL_VALUE != lastTradePriceTicks)
-        {
-            instrument.onTrade(lastTradePriceTicks);
-        }
+        instrument.setPrices(definition.steps().price(lastTradePriceTicks), Quantities.NULL_VALUE);
         state.open(instrument);
+    }
+
+    /** Restores the prices of an instrument for which {@link Instrument#isLastPriceInTicks} was false. */
+    public void lastPrice(final int instrumentId, final long lastTradePrice, final long operatorPrice)
+    {
+        final Instrument instrument = referenceData.instrument(instrumentId);
+        Invariants.require(null != instrument, "a restored last price has an instrument");
+        instrument.setPrices(lastTradePrice, operatorPrice);
     }
 
     /** Restores the status that a resume returns a halted instrument to. */
@@ -205,6 +211,13 @@ public final class StateRestorer
         this.trailingBps = trailingBps;
         this.isFollowing = isFollowing;
         this.trailingBestTicks = bestTicks;
+        trailingBestRemainder = 0;
+    }
+
+    /** Completes a {@link #trailingStop} whose best price is off the tick. */
+    public void trailingRemainder(final long bestRemainder)
+    {
+        trailingBestRemainder = bestRemainder;
     }
 
     /** Sets the options and counters of the next order, which is an open one. */
@@ -261,7 +274,8 @@ public final class StateRestorer
         else if (isFollowing)
         {
             isFollowing = false;
-            state.books.waiting(order.instrumentId()).restoreTrailing(order, trailingBestTicks);
+            state.books.waiting(order.instrumentId())
+                .restoreTrailing(order, order.steps().price(trailingBestTicks) + trailingBestRemainder);
         }
         else if (order.isWaiting())
         {

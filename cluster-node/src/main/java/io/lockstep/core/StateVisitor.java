@@ -128,7 +128,8 @@ public interface StateVisitor
      * Called before {@link #onOrder} of a trailing stop, even a triggered one.
      *
      * @param isFollowing whether it has started trailing and has not triggered.
-     * @param bestTicks best price since it started trailing, or NULL_VALUE.
+     * @param bestTicks best price since it started trailing, rounded down, or NULL_VALUE.
+     * @param bestRemainder mantissa of what that rounding has dropped; 0 unless the tick size has changed.
      */
-    void onTrailingStop(int trailingBps, boolean isFollowing, long bestTicks);
+    void onTrailingStop(int trailingBps, boolean isFollowing, long bestTicks, long bestRemainder);
 }

@@ -200,7 +200,7 @@ final class StateWalker
     {
         if (0 != order.trailingBps())
         {
-            visitor.onTrailingStop(order.trailingBps(), false, Quantities.NULL_VALUE);
+            visitor.onTrailingStop(order.trailingBps(), false, Quantities.NULL_VALUE, 0);
         }
         visitor.onOrder(order);
     }
@@ -240,7 +240,9 @@ final class StateWalker
         for (int next = waiting.firstTrailing(side); Order.NONE != next; next = waiting.nextTrailing(order))
         {
             order.at(next);
-            visitor.onTrailingStop(order.trailingBps(), true, waiting.bestTicks(order));
+            final long bestPrice = waiting.bestPrice(order);
+            final long bestTicks = order.steps().ticks(bestPrice);
+            visitor.onTrailingStop(order.trailingBps(), true, bestTicks, bestPrice - order.steps().price(bestTicks));
             visitor.onOrder(order);
         }
     }

@@ -212,7 +212,7 @@ public final class StateAudit implements StateVisitor
         final long surplus = order.heldAmount() - (expectedHold(order) - sharedHold(order));
         assertTrue(isByEarlierPrice || 0 == surplus || (surplus > 0 && mayHoldMore(order)),
             "an open order holds exactly what it may have to pay");
-        assertEquals(0, order.reachedTicks(), "no reached stop is left between commands");
+        assertEquals(0, order.reachedPrice(), "no reached stop is left between commands");
         checkShown(order);
         if (order.isPending())
         {
@@ -412,7 +412,8 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
         assertTrue(trailingBps > 0, "an order follows the price by a distance");
     }

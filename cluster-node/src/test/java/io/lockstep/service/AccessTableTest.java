@@ -69,6 +69,7 @@ class AccessTableTest
         CREATE_ASSET            aGO    aGO     aO        aO
         CREATE_INSTRUMENT       aGO    aGO     aO        aO
         UPDATE_INSTRUMENT       aGO    aGO     aO        aO
+        SET_REFERENCE_PRICE     aGO    aGO     aO        aO
         SET_INSTRUMENT_STATUS   aGO    aGO     aO        aO
         HALT_TRADING            aGO    aGO     aGO       aGO
         RESUME_TRADING          aGO    aGO     aO        aO

@@ -49,6 +49,10 @@ public enum Feature
     STRICT_APPROVALS(8),
     /** A restore begins an epoch, and the results of withdrawals can wait for a standby. */
     SITE_EPOCHS(8),
+    /** A change of an instrument's rules leaves its remembered prices exact. Before, it rounds them. */
+    EXACT_PRICES(8),
+    /** A new symbol must differ from all others in more than underscores. */
+    DISTINCT_SYMBOLS(8),
     /** One message can carry many commands. */
     BATCHES(8),
     /** The log names the secret with which a session has logged on, so that a change of it ends the session. */

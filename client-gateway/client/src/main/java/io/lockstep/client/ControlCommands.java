@@ -22,6 +22,7 @@ import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SetPayoutFenceEncoder;
+import io.lockstep.sbe.client.SetReferencePriceEncoder;
 import io.lockstep.sbe.client.SetTransferRuleEncoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
@@ -45,6 +46,7 @@ public abstract class ControlCommands extends ApiKeyCommands
     private final ResumeTradingEncoder resumeTrading = new ResumeTradingEncoder();
     private final UpdateInstrumentEncoder updateInstrument = new UpdateInstrumentEncoder();
     private final SetOrderLimitsEncoder setOrderLimits = new SetOrderLimitsEncoder();
+    private final SetReferencePriceEncoder setReferencePrice = new SetReferencePriceEncoder();
     private final SetFillLimitEncoder setFillLimit = new SetFillLimitEncoder();
     private final CloseExchangeEncoder closeExchange = new CloseExchangeEncoder();
     private final OpenExchangeEncoder openExchange = new OpenExchangeEncoder();
@@ -109,6 +111,22 @@ public abstract class ControlCommands extends ApiKeyCommands
             .minNotional(request.minNotional)
             .maxNotional(request.maxNotional);
         return tracker.sendExclusive(updateInstrument, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Replaces an instrument's last price until its next trade: for the price band, an auction and the checks of new
+     * stop orders. It triggers and cancels no order. Needs feature level 8.
+     *
+     * @param referencePrice a mantissa at the instrument's price scale.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setReferencePrice(final int instrumentId, final long referencePrice)
+    {
+        Arguments.id("instrumentId", instrumentId);
+        Arguments.range("referencePrice", referencePrice, 1, Long.MAX_VALUE);
+
+        tracker.begin(setReferencePrice).instrumentId(instrumentId).referencePrice(referencePrice);
+        return tracker.sendExclusive(setReferencePrice, Conversation.ADMINISTRATION);
     }
 
     /**

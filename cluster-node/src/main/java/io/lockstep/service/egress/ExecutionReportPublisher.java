@@ -235,7 +235,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long priceTicks)
+    public void onOrderFollowing(final Order order, final long price)
     {
         // No report: the owner still sees an untriggered stop.
     }
@@ -343,7 +343,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
     {
         if (isEncoding)
         {
@@ -482,7 +482,8 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    public void onInstrumentUpdated(
+        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
     }
 

@@ -192,12 +192,27 @@ public final class EventEncoder implements ExchangeEvents
     }
 
     @Override
-    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    public void onInstrumentUpdated(
+        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
-        final int body = openInBuffer(InstrumentUpdatedEncoder.TEMPLATE_ID, InstrumentUpdatedEncoder.BLOCK_LENGTH);
-        instrumentUpdated.wrap(events.buffer(), body)
+        final long fittedPrice = definition.fit(lastPrice);
+        final int hashOffset = InstrumentUpdatedEncoder.chainHashEncodingOffset();
+        if (isPriceSet || fittedPrice != lastPrice)
+        {
+            events.openExtended(
+                InstrumentUpdatedEncoder.TEMPLATE_ID, InstrumentUpdatedEncoder.newReferencePriceSinceVersion(),
+                InstrumentUpdatedEncoder.newReferencePriceEncodingOffset() + Long.BYTES, hashOffset);
+            instrumentUpdated.wrap(events.buffer(), EventPublisher.BODY_OFFSET)
+                .exactLastPrice(lastPrice)
+                .newReferencePrice(isPriceSet ? lastPrice : InstrumentUpdatedEncoder.newReferencePriceNullValue());
+        }
+        else
+        {
+            openInBuffer(InstrumentUpdatedEncoder.TEMPLATE_ID, hashOffset + EventChain.HASH_LENGTH);
+        }
+        instrumentUpdated.wrap(events.buffer(), EventPublisher.BODY_OFFSET)
             .instrumentId(definition.instrumentId())
-            .lastPrice(lastPrice)
+            .lastPrice(fittedPrice)
             .referencePrice(definition.referencePrice())
             .maxOpenOrders(definition.maxOpenOrders())
             .priceBandBps(definition.priceBandBps())
@@ -533,19 +548,19 @@ public final class EventEncoder implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long priceTicks)
+    public void onOrderFollowing(final Order order, final long price)
     {
         final int body = openInBuffer(OrderFollowingEncoder.TEMPLATE_ID, OrderFollowingEncoder.BLOCK_LENGTH);
         orderFollowing.wrap(events.buffer(), body)
             .orderId(order.orderId())
             .accountId(order.accountId())
-            .price(WireValues.price(order.instrument(), priceTicks))
+            .price(price)
             .trailingDelta(order.trailingBps())
             .instrumentId(order.instrumentId());
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
     {
         final int body = openInBuffer(OrderTriggeredEncoder.TEMPLATE_ID, OrderTriggeredEncoder.BLOCK_LENGTH);
         orderTriggered.wrap(events.buffer(), body)
@@ -553,7 +568,7 @@ public final class EventEncoder implements ExchangeEvents
             .accountId(order.accountId())
             .accountSeq(accountSeq)
             .stopPrice(WireValues.price(order.instrument(), order.stopPriceTicks()))
-            .lastPrice(WireValues.price(order.instrument(), lastPriceTicks))
+            .lastPrice(lastPrice)
             .instrumentId(order.instrument().instrumentId())
             .side(Side.get((short)order.side().code()))
             .orderType(OrderType.get((short)order.orderType().code()))

@@ -60,10 +60,11 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
-    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    public void onInstrumentUpdated(
+        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
-        first.onInstrumentUpdated(definition, lastPrice);
-        second.onInstrumentUpdated(definition, lastPrice);
+        first.onInstrumentUpdated(definition, lastPrice, isPriceSet);
+        second.onInstrumentUpdated(definition, lastPrice, isPriceSet);
     }
 
     @Override
@@ -222,17 +223,17 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long priceTicks)
+    public void onOrderFollowing(final Order order, final long price)
     {
-        first.onOrderFollowing(order, priceTicks);
-        second.onOrderFollowing(order, priceTicks);
+        first.onOrderFollowing(order, price);
+        second.onOrderFollowing(order, price);
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
     {
-        first.onOrderTriggered(order, accountSeq, lastPriceTicks);
-        second.onOrderTriggered(order, accountSeq, lastPriceTicks);
+        first.onOrderTriggered(order, accountSeq, lastPrice);
+        second.onOrderTriggered(order, accountSeq, lastPrice);
     }
 
     @Override

@@ -73,6 +73,8 @@ import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SetPayoutFenceDecoder;
+import io.lockstep.sbe.client.SetReferencePriceDecoder;
+import io.lockstep.sbe.client.SetReferencePriceEncoder;
 import io.lockstep.sbe.client.SetTransferRuleDecoder;
 import io.lockstep.sbe.client.SetTransferRuleEncoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
@@ -280,6 +282,10 @@ public enum CommandKind
         .sample((script) -> script.begin(new UpdateInstrumentEncoder()).instrumentId(INSTRUMENT)
             .tickSize(NULL).minPrice(NULL).maxPrice(3 * PRICE).lotSize(NULL).minQuantity(NULL).maxQuantity(NULL)
             .maxNotional(NULL).maxOpenOrders(100).priceBandBps(5_000))),
+    SET_REFERENCE_PRICE(administration(SetReferencePriceDecoder::new).level(8)
+        .answered((core, message) -> core.setReferencePrice(message.instrumentId(), message.referencePrice()))
+        .sample((script) ->
+            script.begin(new SetReferencePriceEncoder()).instrumentId(INSTRUMENT).referencePrice(PRICE + 1))),
     RESUME_TRADING(administration(ResumeTradingDecoder::new).level(7)
         .answered((core, message) -> core.resumeTrading())
         .blankSample()),

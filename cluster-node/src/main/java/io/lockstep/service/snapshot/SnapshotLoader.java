@@ -50,6 +50,7 @@ import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.LastPriceRecordDecoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
@@ -63,6 +64,7 @@ import io.lockstep.sbe.snapshot.ProofCounterRecordDecoder;
 import io.lockstep.sbe.snapshot.SiteRecordDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
+import io.lockstep.sbe.snapshot.TrailingRemainderRecordDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
 import io.lockstep.sbe.snapshot.TransferRecordDecoder;
 import io.lockstep.sbe.snapshot.TransferRuleRecordDecoder;
@@ -94,6 +96,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final FeatureLevelRecordDecoder featureLevelRecord = new FeatureLevelRecordDecoder();
     private final AssetRecordDecoder assetRecord = new AssetRecordDecoder();
     private final InstrumentRecordDecoder instrumentRecord = new InstrumentRecordDecoder();
+    private final LastPriceRecordDecoder lastPriceRecord = new LastPriceRecordDecoder();
     private final HaltedInstrumentRecordDecoder haltedInstrumentRecord = new HaltedInstrumentRecordDecoder();
     private final AccountRecordDecoder accountRecord = new AccountRecordDecoder();
     private final BalanceRecordDecoder balanceRecord = new BalanceRecordDecoder();
@@ -107,6 +110,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final CountdownRecordDecoder countdownRecord = new CountdownRecordDecoder();
     private final OrderRateRecordDecoder orderRateRecord = new OrderRateRecordDecoder();
     private final TrailingStopRecordDecoder trailingStopRecord = new TrailingStopRecordDecoder();
+    private final TrailingRemainderRecordDecoder remainderRecord = new TrailingRemainderRecordDecoder();
     private final PendingOrderRecordDecoder pendingOrderRecord = new PendingOrderRecordDecoder();
     private final OrderExtrasRecordDecoder orderExtrasRecord = new OrderExtrasRecordDecoder();
     private final OrderLimitsRecordDecoder orderLimitsRecord = new OrderLimitsRecordDecoder();
@@ -172,6 +176,7 @@ public final class SnapshotLoader implements FragmentHandler
             case FeatureLevelRecordDecoder.TEMPLATE_ID -> onFeatureLevel(buffer, body);
             case AssetRecordDecoder.TEMPLATE_ID -> onAsset(buffer, body);
             case InstrumentRecordDecoder.TEMPLATE_ID -> onInstrument(buffer, body);
+            case LastPriceRecordDecoder.TEMPLATE_ID -> onLastPrice(buffer, body);
             case HaltedInstrumentRecordDecoder.TEMPLATE_ID -> onHaltedInstrument(buffer, body);
             case AccountRecordDecoder.TEMPLATE_ID -> onAccount(buffer, body);
             case BalanceRecordDecoder.TEMPLATE_ID -> onBalance(buffer, body);
@@ -198,6 +203,8 @@ public final class SnapshotLoader implements FragmentHandler
             case OrderExtrasRecordDecoder.TEMPLATE_ID -> onOrderExtras(buffer, body);
             case OrderFieldsRecordDecoder.TEMPLATE_ID -> Invariants.require(
                 OrderFieldsCodec.get(buffer, body, messageHeader.blockLength(), options), "order's fields are whole");
+            case TrailingRemainderRecordDecoder.TEMPLATE_ID -> restore.trailingRemainder(remainderRecord
+                .wrap(buffer, body, messageHeader.blockLength(), messageHeader.version()).bestRemainder());
             case TrailingStopRecordDecoder.TEMPLATE_ID, PendingOrderRecordDecoder.TEMPLATE_ID ->
                 onBeforeOrder(buffer, body);
             case VerdictRecordDecoder.TEMPLATE_ID, VerdictLogRecordDecoder.TEMPLATE_ID ->
@@ -294,6 +301,13 @@ public final class SnapshotLoader implements FragmentHandler
             instrumentRecord.instrumentId(),
             instrumentRecord.ownMakerFeePpm(),
             instrumentRecord.ownTakerFeePpm());
+    }
+
+    private void onLastPrice(final DirectBuffer buffer, final int body)
+    {
+        lastPriceRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.lastPrice(
+            lastPriceRecord.instrumentId(), lastPriceRecord.lastTradePrice(), lastPriceRecord.operatorPrice());
     }
 
     private void onHaltedInstrument(final DirectBuffer buffer, final int body)

@@ -51,6 +51,7 @@ import io.lockstep.sbe.snapshot.FeeRecordEncoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordEncoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
+import io.lockstep.sbe.snapshot.LastPriceRecordEncoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordEncoder;
@@ -64,6 +65,7 @@ import io.lockstep.sbe.snapshot.ProofCounterRecordEncoder;
 import io.lockstep.sbe.snapshot.SiteRecordEncoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
 import io.lockstep.sbe.snapshot.SnapshotEndEncoder;
+import io.lockstep.sbe.snapshot.TrailingRemainderRecordEncoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordEncoder;
 import io.lockstep.sbe.snapshot.TransferRecordEncoder;
 import io.lockstep.sbe.snapshot.TransferRuleRecordEncoder;
@@ -90,6 +92,7 @@ public final class SnapshotTaker implements StateVisitor
     private final FeatureLevelRecordEncoder featureLevelRecord = new FeatureLevelRecordEncoder();
     private final AssetRecordEncoder assetRecord = new AssetRecordEncoder();
     private final InstrumentRecordEncoder instrumentRecord = new InstrumentRecordEncoder();
+    private final LastPriceRecordEncoder lastPriceRecord = new LastPriceRecordEncoder();
     private final HaltedInstrumentRecordEncoder haltedInstrumentRecord = new HaltedInstrumentRecordEncoder();
     private final AccountRecordEncoder accountRecord = new AccountRecordEncoder();
     private final BalanceRecordEncoder balanceRecord = new BalanceRecordEncoder();
@@ -103,6 +106,7 @@ public final class SnapshotTaker implements StateVisitor
     private final CountdownRecordEncoder countdownRecord = new CountdownRecordEncoder();
     private final OrderRateRecordEncoder orderRateRecord = new OrderRateRecordEncoder();
     private final TrailingStopRecordEncoder trailingStopRecord = new TrailingStopRecordEncoder();
+    private final TrailingRemainderRecordEncoder remainderRecord = new TrailingRemainderRecordEncoder();
     private final PendingOrderRecordEncoder pendingOrderRecord = new PendingOrderRecordEncoder();
     private final OrderExtrasRecordEncoder orderExtrasRecord = new OrderExtrasRecordEncoder();
     private final OrderFieldsRecordEncoder orderFieldsRecord = new OrderFieldsRecordEncoder();
@@ -240,7 +244,7 @@ public final class SnapshotTaker implements StateVisitor
     public void onInstrument(final Instrument instrument)
     {
         final InstrumentDefinition definition = instrument.definition();
-        final long lastTradePriceTicks = instrument.lastTradePriceTicks();
+        final long lastTradePriceTicks = instrument.steps().ticks(instrument.lastTradePrice());
         claim(InstrumentRecordEncoder.BLOCK_LENGTH);
         instrumentRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .tickSize(definition.tickSize())
@@ -270,6 +274,15 @@ public final class SnapshotTaker implements StateVisitor
         AsciiFields.put(buffer(), body() + InstrumentRecordEncoder.symbolEncodingOffset(), definition.symbol());
         claim.commit();
 
+        if (!instrument.isLastPriceInTicks())
+        {
+            claim(LastPriceRecordEncoder.BLOCK_LENGTH);
+            lastPriceRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .lastTradePrice(instrument.lastTradePrice())
+                .operatorPrice(instrument.operatorPrice())
+                .instrumentId(instrument.instrumentId());
+            claim.commit();
+        }
         if (null != instrument.statusBeforeHalt())
         {
             claim(HaltedInstrumentRecordEncoder.BLOCK_LENGTH);
@@ -630,7 +643,8 @@ public final class SnapshotTaker implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
         claim(TrailingStopRecordEncoder.BLOCK_LENGTH);
         trailingStopRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
@@ -638,5 +652,12 @@ public final class SnapshotTaker implements StateVisitor
             .trailingDelta(trailingBps)
             .following(isFollowing ? Bool.TRUE : Bool.FALSE);
         claim.commit();
+
+        if (0 != bestRemainder)
+        {
+            claim(TrailingRemainderRecordEncoder.BLOCK_LENGTH);
+            remainderRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader).bestRemainder(bestRemainder);
+            claim.commit();
+        }
     }
 }

@@ -59,7 +59,8 @@ public final class StateCopy implements StateVisitor
     @Override
     public void onInstrument(final Instrument instrument)
     {
-        restore.instrument(instrument.definition(), instrument.status(), instrument.lastTradePriceTicks());
+        restore.instrument(instrument.definition(), instrument.status(), Quantities.NULL_VALUE);
+        restore.lastPrice(instrument.instrumentId(), instrument.lastTradePrice(), instrument.operatorPrice());
         restore.fees(0, instrument.instrumentId(), instrument.makerFeePpm(), instrument.takerFeePpm());
         if (null != instrument.statusBeforeHalt())
         {
@@ -246,8 +247,10 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
         restore.trailingStop(trailingBps, isFollowing, bestTicks);
+        restore.trailingRemainder(bestRemainder);
     }
 }

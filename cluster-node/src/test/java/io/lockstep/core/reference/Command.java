@@ -35,6 +35,7 @@ import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
+import io.lockstep.sbe.client.SetReferencePriceEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.service.CommandWire;
 
@@ -170,6 +171,13 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
         UPDATE_INSTRUMENT(form(InstrumentUpdate.class)
             .parse("update", Command::rules).encode(CommandWire::updateInstrument)
             .core(ExchangeStateMachine::updateInstrument).model(ReferenceExchange::updateInstrument)),
+        REFERENCE_PRICE(form(NewPrice.class)
+            .parse("reference-price", (words) -> new NewPrice(parseInt(words[1]), Long.parseLong(words[2])))
+            .encode((wire, c) -> wire.end(
+                wire.begin(new SetReferencePriceEncoder()).instrumentId(c.instrumentId).referencePrice(c.price)))
+            .core((core, c) -> core.setReferencePrice(c.instrumentId, c.price))
+            .model((model, c) -> model.administer(Subject.instrument(c.instrumentId),
+                () -> model.instrumentUpdates.setReferencePrice(c.instrumentId, c.price)))),
         RESUME(form(Object.class)
             .word("resume").encode((wire, none) -> wire.blank(new ResumeTradingEncoder()))
             .core((core, none) -> core.resumeTrading())
@@ -338,6 +346,10 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
      * @param perDay        most orders.
      */
     public record NewRates(long accountId, int perTenSeconds, int perDay)
+    {
+    }
+
+    public record NewPrice(int instrumentId, long price)
     {
     }
 

@@ -231,10 +231,10 @@ public final class FullEventText implements ExchangeEvents
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
     {
         add(identity(new Line("ORDER_TRIGGERED"), order).with("type", order.orderType())
-            .with("stop", order.stopPriceTicks()).with("last", lastPriceTicks).with("seq", accountSeq));
+            .with("stop", order.stopPriceTicks()).with("last", lastPrice).with("seq", accountSeq));
     }
 
     @Override
@@ -279,16 +279,18 @@ public final class FullEventText implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long priceTicks)
+    public void onOrderFollowing(final Order order, final long price)
     {
         add(new Line("ORDER_FOLLOWING").with("order", order.orderId()).with("account", order.accountId())
-            .with("from", priceTicks).with("trailing", order.trailingBps()));
+            .with("from", price).with("trailing", order.trailingBps()));
     }
 
     @Override
-    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    public void onInstrumentUpdated(
+        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
-        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice));
+        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice)
+            .with("set", isPriceSet));
     }
 
     @Override

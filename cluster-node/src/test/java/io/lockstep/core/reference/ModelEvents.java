@@ -181,10 +181,10 @@ final class ModelEvents
             .with("asset", order.payAssetId()).leg("after", after));
     }
 
-    void orderTriggered(final ModelOrder order, final long seq, final long lastTicks)
+    void orderTriggered(final ModelOrder order, final long seq, final long lastPrice)
     {
         add(identity(new Line("ORDER_TRIGGERED"), order).with("type", order.type).with("stop", order.stopTicks)
-            .with("last", lastTicks).with("seq", seq));
+            .with("last", lastPrice).with("seq", seq));
     }
 
     void trade(final ModelTrade trade)
@@ -220,12 +220,13 @@ final class ModelEvents
     void orderFollowing(final ModelOrder order)
     {
         add(new Line("ORDER_FOLLOWING").with("order", order.orderId).with("account", order.account.accountId)
-            .with("from", order.bestTicks).with("trailing", order.trailingBps));
+            .with("from", order.bestPrice).with("trailing", order.trailingBps));
     }
 
-    void instrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    void instrumentUpdated(final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
-        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice));
+        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice)
+            .with("set", isPriceSet));
     }
 
     void orderLimitsChanged(final int instrumentId, final OrderLimits limits)

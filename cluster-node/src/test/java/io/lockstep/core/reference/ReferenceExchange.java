@@ -52,7 +52,7 @@ public final class ReferenceExchange
     private final IncomingOrders incoming;
     private final ModelOrderHandler desk;
     final ModelStates states;
-    private final ModelInstrumentUpdates instrumentUpdates;
+    final ModelInstrumentUpdates instrumentUpdates;
     private final ModelTrailingStops trailingStops;
     private final ModelListHandler lists;
     private final ModelQuotes quotes;

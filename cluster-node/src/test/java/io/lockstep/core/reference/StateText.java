@@ -73,7 +73,8 @@ final class StateText implements StateVisitor
     public void onInstrument(final Instrument instrument)
     {
         add(new Line("INSTRUMENT").with("definition", instrument.definition()).with("status", instrument.status())
-            .with("last", instrument.lastTradePriceTicks()).with("low", instrument.lowestBandTicks())
+            .with("last", instrument.lastPrice()).with("set", NULL_VALUE != instrument.operatorPrice())
+            .with("low", instrument.lowestBandTicks())
             .with("high", instrument.highestBandTicks()).with("resumes", instrument.statusBeforeHalt()));
     }
 
@@ -232,9 +233,11 @@ final class StateText implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
-        add(new Line("TRAILING").with("bps", trailingBps).with("follows", isFollowing).with("best", bestTicks));
+        add(new Line("TRAILING").with("bps", trailingBps).with("follows", isFollowing).with("best", bestTicks)
+            .with("remainder", bestRemainder));
     }
 
     private void show(final ReferenceExchange exchange)
@@ -348,7 +351,7 @@ final class StateText implements StateVisitor
     private void show(final ModelInstrument instrument)
     {
         add(new Line("INSTRUMENT").with("definition", instrument.definition).with("status", instrument.status)
-            .with("last", instrument.lastTradeTicks).with("low", instrument.lowestTicks())
+            .with("last", instrument.lastPrice).with("set", instrument.isPriceSet).with("low", instrument.lowestTicks())
             .with("high", instrument.highestTicks()).with("resumes", instrument.statusBeforeHalt));
     }
 
@@ -357,7 +360,10 @@ final class StateText implements StateVisitor
         if (0 != order.trailingBps)
         {
             final boolean isFollowing = order.instrument.followers.contains(order);
-            onTrailingStop(order.trailingBps, isFollowing, isFollowing ? order.bestTicks : NULL_VALUE);
+            final boolean hasBest = isFollowing && NULL_VALUE != order.bestPrice;
+            final long tickSize = order.instrument.definition.tickSize();
+            onTrailingStop(order.trailingBps, isFollowing, hasBest ? order.bestPrice / tickSize : NULL_VALUE,
+                hasBest ? order.bestPrice % tickSize : 0);
         }
         add(new Line("OPEN").with("order", order.orderId).with("side", order.side).with("price", order.priceTicks)
             .with("stop", order.stopTicks).with("lots", order.lots).with("leaves", order.leaves)
