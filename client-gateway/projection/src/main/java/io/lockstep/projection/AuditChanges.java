@@ -85,9 +85,13 @@ public final class AuditChanges
     private static Change rules(final InstrumentUpdatedDecoder event, final ReferenceData names)
     {
         final Instrument market = names.instrument(event.instrumentId());
+        final Change change = new Change("InstrumentUpdated").with("symbol", market.symbol());
+        if (InstrumentUpdatedDecoder.newReferencePriceNullValue() != event.newReferencePrice())
+        {
+            change.with("referencePrice", decimal(event.newReferencePrice(), market.priceScale()));
+        }
 
-        return new Change("InstrumentUpdated")
-            .with("symbol", market.symbol())
+        return change
             .with("tickSize", decimal(event.tickSize(), market.priceScale()))
             .with("minPrice", decimal(event.minPrice(), market.priceScale()))
             .with("maxPrice", decimal(event.maxPrice(), market.priceScale()))

@@ -296,7 +296,7 @@ final class RejectExplainer
 
     private static String lastPrice(final Instrument instrument, final ReadModel model)
     {
-        final long price = null == model ? 0 : model.book(instrument.instrumentId()).fittedLastPrice();
+        final long price = null == model ? 0 : model.book(instrument.instrumentId()).effectiveLastPrice();
         return 0 == price ? "" : ' ' + price(price, instrument);
     }
 

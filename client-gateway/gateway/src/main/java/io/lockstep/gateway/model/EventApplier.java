@@ -150,7 +150,12 @@ final class EventApplier implements EventListener
         book.openingPrice(event.referencePrice());
         if (isNewTo(book))
         {
-            book.fittedLastPrice(event.lastPrice());
+            book.effectiveLastPrice(InstrumentUpdatedDecoder.exactLastPriceNullValue() == event.exactLastPrice() ?
+                event.lastPrice() : event.exactLastPrice());
+            if (InstrumentUpdatedDecoder.newReferencePriceNullValue() != event.newReferencePrice())
+            {
+                book.setReferencePrice(event.newReferencePrice());
+            }
         }
     }
 

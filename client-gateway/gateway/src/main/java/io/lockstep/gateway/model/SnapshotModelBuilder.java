@@ -31,6 +31,7 @@ import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.LastPriceRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
@@ -109,6 +110,8 @@ public final class SnapshotModelBuilder
             case SnapshotBeginDecoder.TEMPLATE_ID -> onBegin(begin.wrap(buffer, body, length, version));
             case AssetRecordDecoder.TEMPLATE_ID -> onAsset(asset.wrap(buffer, body, length, version));
             case InstrumentRecordDecoder.TEMPLATE_ID -> onInstrument(instrument.wrap(buffer, body, length, version));
+            case LastPriceRecordDecoder.TEMPLATE_ID ->
+                onLastPrice(new LastPriceRecordDecoder().wrap(buffer, body, length, version));
             case AccountRecordDecoder.TEMPLATE_ID -> onAccount(account.wrap(buffer, body, length, version));
             case BalanceRecordDecoder.TEMPLATE_ID -> onBalance(balance.wrap(buffer, body, length, version));
             case PendingOrderRecordDecoder.TEMPLATE_ID -> isPending = true;
@@ -141,6 +144,7 @@ public final class SnapshotModelBuilder
                     throw new IllegalArgumentException(
                         "snapshot declares " + end.recordCount() + " records, but has " + (recordCount - 2));
                 }
+                state.referenceData = state.referenceData.withoutContestedNames();
             }
             default ->
             {
@@ -218,12 +222,6 @@ public final class SnapshotModelBuilder
             record.minPrice(), record.maxPrice(), record.lotSize(), record.minQuantity(), record.maxQuantity(),
             record.minNotional(), record.maxNotional(), record.maxOpenOrders(), record.ownMakerFeePpm(),
             record.ownTakerFeePpm(), record.priceBandBps(), record.instrumentStatus(), null);
-        if (null != known.instrument(restored.symbol()) || restored.compactSymbol().isEmpty())
-        {
-            // On a name clash the older instrument keeps the compact symbol, but a snapshot has no creation order.
-            throw new IllegalArgumentException(
-                "the compact symbol of " + restored.symbol() + " depends on events before the snapshot");
-        }
         final long lastTicks = record.lastTradePriceTicks();
         state.referenceData = known.with(restored);
         final BookView book = state.bookOf(restored.instrumentId());
@@ -232,6 +230,19 @@ public final class SnapshotModelBuilder
         {
             book.markMissing(
                 new TradeView(missing.tradeId(), lastTicks * record.tickSize(), 0, 0, missing.timeNs(), false));
+        }
+    }
+
+    private void onLastPrice(final LastPriceRecordDecoder record)
+    {
+        final BookView book = state.bookOf(record.instrumentId());
+        if (LastPriceRecordDecoder.lastTradePriceNullValue() != record.lastTradePrice())
+        {
+            book.markMissing(new TradeView(missing.tradeId(), record.lastTradePrice(), 0, 0, missing.timeNs(), false));
+        }
+        if (LastPriceRecordDecoder.operatorPriceNullValue() != record.operatorPrice())
+        {
+            book.setReferencePrice(record.operatorPrice());
         }
     }
 

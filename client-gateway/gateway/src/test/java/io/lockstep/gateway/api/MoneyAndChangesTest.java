@@ -27,6 +27,7 @@ import java.util.List;
 import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static io.lockstep.gateway.api.order.OrderRoutesTest.rejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Transfers, two-phase withdrawals and admin changes. */
@@ -241,6 +242,21 @@ class MoneyAndChangesTest
     }
 
     @Test
+    void shouldSetTheReferencePriceAloneOrBeforeTheRules()
+    {
+        for (final String query : List.of("referencePrice=10", "referencePrice=1.5&tickSize=0.5"))
+        {
+            assertEquals(200, http.signed(
+                "POST", "/api/v1/admin/instrument-updates", "symbol=BTCUSDT&" + query, http.admin).statusCode());
+        }
+        assertChanges(
+            (client) -> client.setReferencePrice(1, 1_000),
+            (client) -> client.setReferencePrice(1, 150),
+            (client) -> client.updateInstrument(new InstrumentUpdateRequest().instrumentId(1).tickSize(50)));
+        assertNotEquals(http.cluster.commands.get(1).step(), http.cluster.commands.get(2).step());
+    }
+
+    @Test
     void shouldSendOnlyTheRulesThatAreGiven()
     {
         final String path = "/api/v1/admin/instrument-updates";
@@ -259,6 +275,8 @@ class MoneyAndChangesTest
         "&tickSize=0.001 | tickSize",
         "&tickSize=0.5&minPrice=0.7 | minPrice: must be a multiple of tickSize, which is 0.50, not 0.70",
         "&minNotional=9&maxNotional=8 | maxNotional: must be 9.0",
+        "&referencePrice=0 | referencePrice: must be 0.01 to ",
+        "&tickSize=0.5&referencePrice=0.7 | referencePrice: must be a multiple of tickSize, which is 0.50, not 0.70",
         "&maxOpenOrders=0 | maxOpenOrders",
         "&priceScale=3 | priceScale"})
     void shouldNameTheRuleThatIsWrong(final String rules, final String detail)
