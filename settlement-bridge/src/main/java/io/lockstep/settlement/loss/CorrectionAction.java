@@ -55,6 +55,8 @@ enum CorrectionAction
         .lotSize(it.number("lotSize")).minQuantity(it.number("minQuantity")).maxQuantity(it.number("maxQuantity"))
         .minNotional(it.number("minNotional")).maxNotional(it.number("maxNotional"))
         .maxOpenOrders(it.integer("maxOpenOrders")).priceBandBps(it.integer("priceBandBps")))),
+    /** The price of the last lost trade, or a later one that an operator had set. */
+    SET_REFERENCE_PRICE((to, it) -> to.setReferencePrice(it.integer("instrumentId"), it.number("price"))),
     SET_APPROVAL_RULE((to, it) ->
         to.setApprovalRule(it.integer("assetId"), it.number("adjustmentsAbove"), it.number("withdrawalsAbove"))),
     DECLINE_APPROVAL((to, it) -> to.decideApproval(it.number("approvalId"), false)),

@@ -163,7 +163,20 @@ final class CorrectionApplier
             case UNKNOWN_APPROVAL -> CorrectionLog.Outcome.DUPLICATE;
             case UNAUTHORISED -> throw new LossException("the cluster answers UNAUTHORISED to " + correction.action() +
                 ": the key must have the roles ADMIN and CASHIER, and not GATEWAY");
+            case UNKNOWN_MESSAGE -> unsupported(correction);
             default -> CorrectionLog.Outcome.FAILED;
         };
+    }
+
+    /** Every lost trade plans a price, which must not keep an exchange of a lower feature level closed. */
+    private static CorrectionLog.Outcome unsupported(final Correction correction)
+    {
+        if (CorrectionAction.SET_REFERENCE_PRICE != correction.action())
+        {
+            return CorrectionLog.Outcome.FAILED;
+        }
+        System.err.println(correction.subject() + " keeps the last price of the backup, because setting it needs " +
+            "feature level 8; if the price has left the band, set priceBandBps to 0 until the first trade");
+        return CorrectionLog.Outcome.WAIVED;
     }
 }

@@ -63,7 +63,11 @@ final class CorrectionPlanner
         OrderTouch.of(event).forEach((order) -> cancel(eventSeq, order));
         switch (event.templateId())
         {
-            case TradeDecoder.TEMPLATE_ID -> money.onTrade(event);
+            case TradeDecoder.TEMPLATE_ID ->
+            {
+                money.onTrade(event);
+                onState(event, true);
+            }
             case BalanceChangedDecoder.TEMPLATE_ID -> money.onMovement(eventSeq, event.balance());
             case AssetCreatedDecoder.TEMPLATE_ID -> creations.add(
                 correction(event, CorrectionAction.CREATE_ASSET, 0, event.asset().code(),
@@ -102,12 +106,13 @@ final class CorrectionPlanner
             case ORDER_RATES_CHANGED -> rates(event, event.orderRates());
             case ORDER_LIMITS_CHANGED -> limits(event, event.orderLimits());
             case INSTRUMENT_UPDATED -> rules(event, event.instrumentUpdated());
+            case TRADE -> price(event, event.trade().instrumentId(), event.trade().price());
             case APPROVAL_RULE_CHANGED -> approvalRule(event, event.approvalRule());
             case API_KEY_CHANGED -> key(event, event.apiKeyChanged());
             case API_KEY_REVOKED -> revocation(event, event.apiKeyRevoked());
             case APPROVAL_CHANGED -> approval(event, event.approval().approval());
             // onEvent plans these.
-            case TRADE, BALANCE_CHANGED, ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED,
+            case BALANCE_CHANGED, ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED,
                 INSTRUMENT_STATUS_CHANGED -> null;
             // A touched order is cancelled.
             case ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, ORDER_REPLACED, ORDER_MOVED,
@@ -188,8 +193,18 @@ final class CorrectionPlanner
             "maxAmendments", it.maxAmendments());
     }
 
+    private Correction price(final EventView event, final int instrumentId, final long price)
+    {
+        return correction(event, CorrectionAction.SET_REFERENCE_PRICE, 0, names.symbol(instrumentId),
+            "instrumentId", instrumentId, "price", price);
+    }
+
     private Correction rules(final EventView event, final InstrumentUpdatedDecoder it)
     {
+        if (InstrumentUpdatedDecoder.newReferencePriceNullValue() != it.newReferencePrice())
+        {
+            return price(event, it.instrumentId(), it.newReferencePrice());
+        }
         return correction(event, CorrectionAction.UPDATE_MARKET, 0, names.symbol(it.instrumentId()),
             "instrumentId", it.instrumentId(), "tickSize", it.tickSize(), "minPrice", it.minPrice(),
             "maxPrice", it.maxPrice(), "lotSize", it.lotSize(), "minQuantity", it.minQuantity(),

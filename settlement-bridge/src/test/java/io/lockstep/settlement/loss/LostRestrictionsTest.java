@@ -3,6 +3,7 @@ package io.lockstep.settlement.loss;
 import io.lockstep.client.ApiKeyRequest;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.InstrumentRequest;
+import io.lockstep.client.InstrumentUpdateRequest;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ApiKeyAction;
@@ -92,6 +93,21 @@ class LostRestrictionsTest
             restore.send(ExchangeCommands::resumeTrading);
 
             assertEquals(List.of("TRADING", "POST_ONLY", "HALT", "HALT", "TRADING", "TRADING"), statuses(restore, 6));
+        }
+    }
+
+    @Test
+    void shouldSetALostReferencePriceThatIsOffALaterTick() throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of(
+            market(NEW_MARKET, InstrumentStatus.TRADING), (to) -> to.setReferencePrice(NEW_MARKET, 114),
+            (to) -> to.updateInstrument(new InstrumentUpdateRequest().instrumentId(NEW_MARKET).tickSize(10)))))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+
+            final Map<String, String> settings = new HistoryOutcome(restore.restoredEvents()).settings;
+            assertEquals("114", settings.get("price " + NEW_MARKET));
+            assertEquals("10 1", settings.get("steps " + NEW_MARKET));
         }
     }
 

@@ -38,8 +38,9 @@ public final class ProjectionConsumer implements Function<List<byte[]>, List<Obj
                 assertArrayEquals(event, AuditEvent.copyOf(view, buffer, 0).bytes());
                 final Map<String, Object> change = new HashMap<>(
                     Objects.requireNonNullElse(AuditChanges.describe(view, feed.referenceData()), Map.of()));
-                // An appended field, which that release does not see.
+                // Appended fields, which that release does not see.
                 change.remove("maxFills");
+                change.remove("referencePrice");
                 results.add(change);
             }
             if (feed.isBetweenCommands())

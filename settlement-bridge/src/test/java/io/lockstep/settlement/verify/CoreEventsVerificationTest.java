@@ -121,6 +121,8 @@ class CoreEventsVerificationTest
         new InstrumentUpdatedEncoder().wrapAndApplyHeader(new UnsafeBuffer(update), 0, new MessageHeaderEncoder())
             .instrumentId(1).tickSize(10).minPrice(10).maxPrice(1_000).lotSize(1)
             .lastPrice(InstrumentUpdatedEncoder.lastPriceNullValue())
+            .exactLastPrice(InstrumentUpdatedEncoder.exactLastPriceNullValue())
+            .newReferencePrice(InstrumentUpdatedEncoder.newReferencePriceNullValue())
             .eventHeader().eventSeq(stream.events().size() + 1).lastOfCommand((short)1);
         final EventModel model = new EventModel();
         stream.events().forEach((event) -> model.onEvent(event.buffer(), 0));
