@@ -19,6 +19,10 @@ public final class NodeDataCopier
 {
     /** The subdirectories that every data directory and every backup has. */
     public static final List<String> FOLDERS = List.of("archive", "cluster");
+    /** This file marks the data of a node whose events differ from the majority's. */
+    public static final String DIVERGED_MARK = "differs-from-others";
+    /** The subdirectory in which a standby keeps its copy of a node's data. */
+    public static final String REPLICA = "replica";
 
     private static final int BLOCK_BYTES = 256 * 1024;
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);

@@ -1,5 +1,7 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.AccountRequest;
+import io.lockstep.client.ExchangeCommands;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.settlement.source.SettlementEvent;
@@ -22,11 +24,13 @@ final class CorrectionApplier
     static final String REASON_PREFIX = "restore:";
 
     private static final int SYNC_INTERVAL = 5_000;
+    private static final String STATUS_KEPT = "the status that was set since the restore stays";
 
     private final RestoredHistory restored;
     private final CommandSender sender;
     private final String requestedBy;
     private final Map<Long, SettlementEvent> keyEvents = new HashMap<>();
+    private RestrictionTracker restrictions;
 
     CorrectionApplier(final RestoredHistory restored, final CommandSender sender, final String requestedBy)
     {
@@ -47,6 +51,7 @@ final class CorrectionApplier
         final Set<String> keptIds = log.keptIds();
         requireRestoreClosure();
         loadKeyEvents(record);
+        restrictions = restored.restrictionsSince(record);
         final List<String> ids = log.openIds();
         final Map<CorrectionLog.Outcome, Integer> counts = new EnumMap<>(CorrectionLog.Outcome.class);
         try
@@ -66,6 +71,11 @@ final class CorrectionApplier
             log.sync();
         }
         return counts;
+    }
+
+    static String reason(final LossRecord record, final String id)
+    {
+        return REASON_PREFIX + " correction " + id + " of record " + record.folder().getFileName();
     }
 
     static String undone(final LossRecord record)
@@ -107,7 +117,7 @@ final class CorrectionApplier
         final LossRecord record, final CorrectionLog log, final String id, final boolean isKept) throws IOException
     {
         final Correction correction = log.correction(id);
-        final String reason = REASON_PREFIX + " correction " + id + " of record " + record.folder().getFileName();
+        final String reason = reason(record, id);
         final CorrectionLog.Outcome outcome;
         String detail = "";
         if (restored.hasApplied(reason, record.restoredSeq()))
@@ -133,16 +143,42 @@ final class CorrectionApplier
             outcome = CorrectionLog.Outcome.FAILED;
             detail = "it waits for the SET_MARKET_STATUS corrections before it";
         }
+        else if (CorrectionAction.SET_MARKET_STATUS == correction.action() && restrictions.isLiftedBy(correction))
+        {
+            outcome = CorrectionLog.Outcome.WAIVED;
+            detail = STATUS_KEPT;
+        }
         else
         {
-            final Reply result = sender.send((commands) ->
-                commands.attributed(requestedBy, reason, (to) ->
+            final boolean keepsStatus = restrictions.isLiftedBy(correction);
+            final Reply result = sender.send((commands) -> commands.attributed(requestedBy, reason, (to) ->
+                keepsStatus ? setFeeGroup(to, correction) :
                 correction.action().send(to, correction, keyEvents.get(correction.eventSeq()))));
             outcome = outcome(correction, result);
-            detail = RejectCode.NONE == result.rejectCode() ? "" : result.rejectCode().name();
+            detail = RejectCode.NONE != result.rejectCode() ? result.rejectCode().name() :
+                keepsStatus ? STATUS_KEPT : "";
+        }
+        if (restrictions.needsHaltAfter(correction))
+        {
+            repeatHalt();
         }
         log.add(id, outcome, requestedBy, detail);
         return outcome;
+    }
+
+    private static long setFeeGroup(final ExchangeCommands to, final Correction it)
+    {
+        return to.updateAccount(new AccountRequest().accountId(it.accountId()).feeGroupId(it.integer("feeGroupId")));
+    }
+
+    private void repeatHalt()
+    {
+        final RejectCode code = sender.send((commands) -> commands.attributed(
+            requestedBy, REASON_PREFIX + " " + STATUS_KEPT, ExchangeCommands::haltTrading)).rejectCode();
+        if (RejectCode.NONE != code)
+        {
+            throw new LossException("the halt that was made since the restore cannot be repeated: " + code);
+        }
     }
 
     /** A status that is set after the halt would let that market trade. */

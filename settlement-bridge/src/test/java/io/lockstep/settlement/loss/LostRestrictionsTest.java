@@ -1,11 +1,13 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.AccountRequest;
 import io.lockstep.client.ApiKeyRequest;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.InstrumentRequest;
 import io.lockstep.client.InstrumentUpdateRequest;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ApprovalKind;
 import io.lockstep.sbe.common.ApprovalStatus;
@@ -185,6 +187,46 @@ class LostRestrictionsTest
             corrections.forEach((it) -> restore.send((to) -> it.action().send(to, it, null)));
             assertEquals(0 == count ? RejectCode.SAME_PERSON : RejectCode.UNKNOWN_APPROVAL,
                 restore.send((to) -> to.decideApproval(approvalId, true)).rejectCode());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, HALT, POST_ONLY", "false, TRADING, HALT"})
+    void shouldKeepAHaltThatWasMadeSinceTheRestore(final boolean isOfAll, final String other, final String resumed)
+        throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of(market(NEW_MARKET, InstrumentStatus.TRADING),
+            status(NEW_MARKET, InstrumentStatus.POST_ONLY), market(NEW_MARKET + 1, InstrumentStatus.TRADING))))
+        {
+            restore.send((to) -> to.createAsset(71, 8, "LOSTA"));
+            restore.send((to) -> to.createAsset(72, 8, "LOSTB"));
+            restore.send(market(NEW_MARKET, InstrumentStatus.TRADING));
+            restore.send(isOfAll ? LostRestrictionsTest::halt : status(NEW_MARKET, InstrumentStatus.HALT));
+
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+
+            assertEquals(List.of("HALT", other), statuses(restore, 2));
+            restore.send(ExchangeCommands::resumeTrading);
+            assertEquals(List.of(resumed, "TRADING"), statuses(restore, 2));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ACTIVE, SUSPENDED", "CANCEL_ONLY, SUSPENDED", "SUSPENDED, CANCEL_ONLY"})
+    void shouldKeepTheStricterStatusOfAnAccountAndCorrectItsFees(final AccountStatus lost, final AccountStatus since)
+        throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of((to) -> to.createAccount(7_001, 0),
+            (to) -> to.updateAccount(new AccountRequest().accountId(7_001).feeGroupId(3).accountStatus(lost)))))
+        {
+            final LossRecord record = restore.recordAll();
+            restore.send((to) -> to.createAccount(7_001, 0));
+            restore.send((to) -> to.updateAccount(new AccountRequest().accountId(7_001).accountStatus(since)));
+
+            assertEquals(List.of(), restore.apply(record));
+
+            assertTrue(restore.send((to) -> to.updateAccount(new AccountRequest().accountId(7_001).feeGroupId(3)
+                .accountStatus(AccountStatus.SUSPENDED))).duplicate());
         }
     }
 }

@@ -216,7 +216,7 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         return log.openIds().stream().map(log::describe).toList();
     }
 
-    private RestoredHistory history()
+    RestoredHistory history()
     {
         return RestoredHistory.read(records.directory(), this, Long.MAX_VALUE);
     }
