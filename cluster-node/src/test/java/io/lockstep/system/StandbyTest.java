@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,6 +159,8 @@ class StandbyTest
             standby.start();
             new TestTrading(old.connect(TestPrincipals.GATEWAY)).limit(1001, Side.SELL, PRICE, QUANTITY, "last");
             standby.awaitLog();
+            assertEquals(0,
+                standby.configuration().dataDir().toFile().list((dir, name) -> name.startsWith("before-")).length);
 
             final List<byte[]> events = old.recordedEvents(0);
             old.kill(0);
@@ -168,8 +170,9 @@ class StandbyTest
 
     /** With a restart, the new cluster's term is lower than the lost one's. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted) throws IOException
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted, final boolean isStandbyDown)
+        throws IOException
     {
         try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
         {
@@ -183,9 +186,24 @@ class StandbyTest
             standby.awaitLog();
             cluster.stop(0);
             cluster.wipe(0);
-            cluster.start(0);
-            standby.await("the standby notices", (status) -> StandbyState.DIVERGED == status.state());
+            if (isStandbyDown)
+            {
+                // The restart reads the copy's final position.
+                standby.stop();
+                standby.start();
+                standby.await("the copy is open", (status) -> status.logPosition() > 0);
+            }
+            else
+            {
+                cluster.start(0);
+                standby.await("the standby notices", (status) -> StandbyState.DIVERGED == status.state());
+            }
             final long position = standby.status().logPosition();
+            if (isStandbyDown)
+            {
+                standby.stop();
+                cluster.start(0);
+            }
 
             final TestTrading trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
             trading.setUp();
