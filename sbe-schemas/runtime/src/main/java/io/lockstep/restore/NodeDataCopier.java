@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Copies the recordings and cluster files of a node or a backup. Blocks of zeros become holes, because each recording
@@ -65,6 +66,12 @@ public final class NodeDataCopier
         {
             throw new UncheckedIOException("cannot copy " + from + " to " + to + ": " + ex, ex);
         }
+    }
+
+    /** Whether a directory holds a node's recordings, or a standby's copy of them. */
+    public static boolean hasRecordings(final Path dir)
+    {
+        return Stream.of(dir, dir.resolve(REPLICA)).anyMatch((data) -> Files.isDirectory(data.resolve(FOLDERS.get(0))));
     }
 
     /** The {@link #FOLDERS} of a directory, and everything in them. */

@@ -112,6 +112,7 @@ class RestoreTest
 
         final String output = local(0, "restore", backup.toString());
         assertRecordNamesEveryChange(output);
+        assertContains(output, "the node data in " + instance.data("node2"));
         assertOldDataIsKept();
         assertEquals("9300", usdt());
         assertContains(withdraw("second", "5000").toString(), "EXCHANGE_CLOSED");
@@ -135,6 +136,7 @@ class RestoreTest
         assertCorrected();
         trade();
         local(0, "verify");
+        refuseAPreparedBackupThatIsInstalledTwice();
 
         refuseABackupCopiedByHand();
     }
@@ -246,6 +248,18 @@ class RestoreTest
         exchange.up(Set.of(Instance.BRIDGE, Instance.GATEWAY));
         lockstep(0, "loss", "apply", "--config", bridge, "--key-file", key);
         lockstep(0, "open", "--config", bridge, "--key-file", key);
+    }
+
+    private void refuseAPreparedBackupThatIsInstalledTwice() throws IOException
+    {
+        instance.processNames().forEach(exchange.supervisor()::kill);
+        for (final String node : NODES)
+        {
+            DirectoryTree.delete(instance.data(node));
+            lockstep(0, "restore", dir.resolve("prepared").toString(), "--node", config(node));
+        }
+        exchange.up(Set.copyOf(NODES));
+        assertContains(local(1, "open"), "a second time");
     }
 
     private void refuseABackupCopiedByHand() throws IOException

@@ -29,9 +29,13 @@ final class BridgeRestore
         return new SetAsideFolder(bridge.get(JOURNAL_DIR, Rule.path()), restoreId).isFilled();
     }
 
-    /** @param hasStores false if Kafka and the CQL store have never run. */
+    /**
+     * @param hasStores false if Kafka and the CQL store have never run.
+     * @param oldData the data directories of old nodes and standbys.
+     */
     static void run(
         final ProcessProperties bridge, final RestoreManifest manifest, final boolean hasStores,
+        final List<Path> oldData,
         final Progress progress)
     {
         final Path journal = bridge.requireOwn(JOURNAL_DIR, bridge.get(JOURNAL_DIR, Rule.path()));
@@ -51,7 +55,7 @@ final class BridgeRestore
             {
                 options.addAll(List.of("--sources", "journal,archive"));
             }
-            require(LossCommand.run(bridge.file(), "record", options.toArray(String[]::new)), "recorded");
+            require(LossCommand.runRecord(bridge.file(), options, oldData), "recorded");
             require(LossCommand.run(bridge.file(), "realign"), "recorded from every store");
         }
         old.fill((name) -> name.startsWith(GENERATION));

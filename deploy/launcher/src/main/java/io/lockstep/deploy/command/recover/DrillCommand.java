@@ -57,7 +57,7 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
     private boolean check(final Instance instance, final LocalExchange exchange, final Progress progress)
     {
         final List<String> nodes = List.of(Instance.node(0), Instance.node(1), Instance.node(2));
-        final PreparedBackup prepared = RestoreCommand.prepare(SourceTree.find(), folder, instance.prepared());
+        final PreparedBackup prepared = RestoreCommand.prepare(SourceTree.find(), folder, instance.prepared(), null);
         nodes.forEach((node) -> prepared.copyTo(instance.data(node), progress::say));
         exchange.up(Set.copyOf(nodes));
         progress.say("the nodes are restored up to eventSeq " + prepared.manifest().lastCommonEventSeq());

@@ -90,7 +90,12 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
             throw new CommandFailure("the changes that restore " + restoreId + " lost are not recorded yet; run " +
                 "the command restore with --bridge" + OR_FORCE);
         }
-        final int exitCode = LossCommand.run(bridge.file(), "status");
+        final int exitCode = LossCommand.run(bridge.file(), "check");
+        if (LossCommand.LOST_AGAIN == exitCode)
+        {
+            throw new CommandFailure("the nodes were given restore " + restoreId + " a second time; prepare the " +
+                "backup again, and repeat the restore with that" + OR_FORCE);
+        }
         if (0 != exitCode)
         {
             throw new CommandFailure(
