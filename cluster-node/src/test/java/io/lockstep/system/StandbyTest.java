@@ -117,10 +117,10 @@ class StandbyTest
             // The new cluster takes over the old one's addresses.
             old.kill(0);
             old.wipe(0);
-            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), System.out::println);
+            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), null, System.out::println);
             // The command is repeated after a crash before its last step.
             Files.delete(replica.resolveSibling("successor"));
-            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), System.out::println);
+            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), null, System.out::println);
             old.start(0);
             old.awaitReady();
             standby.stop();

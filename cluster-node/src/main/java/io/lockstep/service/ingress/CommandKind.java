@@ -59,6 +59,7 @@ import io.lockstep.sbe.client.ResumeTradingDecoder;
 import io.lockstep.sbe.client.RevokeApiKeyDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleEncoder;
+import io.lockstep.sbe.client.SetCommandBarDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
@@ -377,6 +378,9 @@ public enum CommandKind
             .accountId(MAKER).keyVersion(1).action(ListenKeyAction.OPEN))),
     REVOKE_API_KEY(administration(RevokeApiKeyDecoder::new).roles(GATEWAY, ADMIN).level(7)
         .answered((core, message) -> core.revokeApiKey(message.digestHigh(), message.digestLow()))
+        .blankSample()),
+    SET_COMMAND_BAR(administration(SetCommandBarDecoder::new).level(8)
+        .decoded((in, message) -> in.bars.set(message.fingerprint()))
         .blankSample()),
     STATE_HASH_REQUEST(administration(StateHashRequestDecoder::new)
         .deduplicated(NONE)

@@ -17,6 +17,7 @@ import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.Principal;
 import io.lockstep.service.status.ProofFailure;
+import io.lockstep.service.verdict.CommandBars;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 
@@ -39,7 +40,9 @@ public final class IngressAdapter
     private final EventPublisher events;
     private final ExecutionReportPublisher reports;
     private final ResultPublisher replies;
+    private final CommandBars bars;
     private boolean isAttributed;
+    private int failedIndex;
 
     public IngressAdapter(
         final CommandContext command,
@@ -60,7 +63,9 @@ public final class IngressAdapter
         this.prefetcher = new BatchPrefetcher(core, verdicts);
         this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.attribution = new AttributionHandler(command, events);
+        this.bars = verdicts.bars;
         this.handlers = new CommandHandlers(decoder, core, events, replies, attribution, deduplicator,
+            new BarHandler(command, core, events, replies, bars),
             new OrderIngress(decoder, messages, core, events, replies), quotes, reports.newQueryRouter());
     }
 
@@ -118,15 +123,30 @@ public final class IngressAdapter
         {
             replies.emptyBatch(session);
         }
-        for (int i = 0; i < batch.count(); i++)
+        int i = 0;
+        try
         {
-            if (0 == i % CommandPrefetcher.MAX_COMMANDS)
+            for (; i < batch.count(); i++)
             {
-                prefetcher.prefetch(batch, i);
+                if (0 == i % CommandPrefetcher.MAX_COMMANDS)
+                {
+                    prefetcher.prefetch(batch, i);
+                }
+                onCommand(session, logPosition, timestampNs, batch.buffer(), batch.offset(i), batch.length(i),
+                    prefetcher.blockHash(i));
             }
-            onCommand(session, logPosition, timestampNs, batch.buffer(), batch.offset(i), batch.length(i),
-                prefetcher.blockHash(i));
         }
+        catch (final Throwable ex)
+        {
+            failedIndex = i;
+            throw ex;
+        }
+    }
+
+    /** After {@link #onMessage} has thrown: how many commands of its batch had been applied. */
+    public int failedIndex()
+    {
+        return failedIndex;
     }
 
     private RejectCode beginMessage(
@@ -248,6 +268,12 @@ public final class IngressAdapter
      */
     private void apply()
     {
+        if (0 != bars.size() && handlers.bars.rejects(decoder))
+        {
+            // A copy must get the same verdict after the bar is lifted.
+            deduplicator.remember();
+            return;
+        }
         if (isAttributed)
         {
             attribution.record(decoder.accountId());

@@ -43,6 +43,7 @@ import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordDecoder;
+import io.lockstep.sbe.snapshot.CommandBarRecordDecoder;
 import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
@@ -74,6 +75,7 @@ import io.lockstep.sbe.snapshot.VerdictRecordDecoder;
 import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
+import io.lockstep.service.verdict.CommandBars;
 import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
@@ -129,6 +131,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final Verdict verdict = new Verdict();
     private final List<VerdictLog> verdictLogs;
     private final ProofCounters proofCounters;
+    private final CommandBars bars;
     private int restoredLogCount;
     private long recordCount;
     private boolean hasBegun;
@@ -138,6 +141,7 @@ public final class SnapshotLoader implements FragmentHandler
     {
         this.verdictLogs = verdicts.logs();
         this.proofCounters = verdicts.proofCounters;
+        this.bars = verdicts.bars;
         this.restore = core.restore();
         this.events = events;
     }
@@ -210,6 +214,7 @@ public final class SnapshotLoader implements FragmentHandler
             case VerdictRecordDecoder.TEMPLATE_ID, VerdictLogRecordDecoder.TEMPLATE_ID ->
                 onVerdict(buffer, body);
             case ProofCounterRecordDecoder.TEMPLATE_ID -> onProofCounter(buffer, body);
+            case CommandBarRecordDecoder.TEMPLATE_ID -> onBar(buffer, body);
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, body);
             default -> throw new IllegalStateException("snapshot has an unknown record: " + templateId);
         }
@@ -254,6 +259,15 @@ public final class SnapshotLoader implements FragmentHandler
         Invariants.require(
             ~(record.sessionId() ^ record.counter()) == record.checksum() &&
             proofCounters.advance(record.sessionId(), record.counter()), "the proof counter record is intact");
+    }
+
+    private void onBar(final DirectBuffer buffer, final int body)
+    {
+        final CommandBarRecordDecoder record =
+            new CommandBarRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        Invariants.require(
+            ~(record.fingerprint() ^ record.sinceNs()) == record.checksum() &&
+            bars.add(record.fingerprint(), record.sinceNs()), "the record of a barred command is intact");
     }
 
     private void onAsset(final DirectBuffer buffer, final int body)

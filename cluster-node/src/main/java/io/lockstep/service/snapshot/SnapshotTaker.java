@@ -44,6 +44,7 @@ import io.lockstep.sbe.snapshot.AssetRecordEncoder;
 import io.lockstep.sbe.snapshot.BalanceRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordEncoder;
+import io.lockstep.sbe.snapshot.CommandBarRecordEncoder;
 import io.lockstep.sbe.snapshot.ControlRecordEncoder;
 import io.lockstep.sbe.snapshot.CountdownRecordEncoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordEncoder;
@@ -76,6 +77,7 @@ import io.lockstep.sbe.snapshot.VerdictRecordEncoder;
 import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
+import io.lockstep.service.verdict.CommandBars;
 import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
@@ -162,6 +164,7 @@ public final class SnapshotTaker implements StateVisitor
             verdicts.logs().forEach(this::take);
         }
         take(verdicts.proofCounters);
+        take(verdicts.bars);
 
         final long writtenCount = recordCount;
         claim(SnapshotEndEncoder.BLOCK_LENGTH);
@@ -208,6 +211,19 @@ public final class SnapshotTaker implements StateVisitor
                 .sessionId(sessionId)
                 .counter(counter)
                 .checksum(~(sessionId ^ counter));
+            claim.commit();
+        }
+    }
+
+    private void take(final CommandBars bars)
+    {
+        for (int i = 0; i < bars.size(); i++)
+        {
+            claim(CommandBarRecordEncoder.BLOCK_LENGTH);
+            new CommandBarRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .fingerprint(bars.fingerprint(i))
+                .sinceNs(bars.sinceNs(i))
+                .checksum(~(bars.fingerprint(i) ^ bars.sinceNs(i)));
             claim.commit();
         }
     }

@@ -25,7 +25,7 @@ public final class UnbarCommand extends InstanceCommand
     private Path node;
 
     @Option(names = "--principal", paramLabel = "ID", defaultValue = "admin",
-        description = "One of the node's principals, with the role ADMIN but not GATEWAY. Default: ${DEFAULT-VALUE}")
+        description = "One of the node's principals, with the role ADMIN. Default: ${DEFAULT-VALUE}")
     private String principal;
 
     @Override
