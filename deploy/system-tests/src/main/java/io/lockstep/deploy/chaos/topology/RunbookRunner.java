@@ -6,6 +6,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.util.Threads;
 import io.lockstep.util.UncheckedIo;
@@ -69,7 +70,6 @@ public final class RunbookRunner
         recover("a fatal command", stoppedMs, first,
             first.output("report", "grep -ho 'lockstep restore .*' " + DATA_DIR + "/fatal-*.txt").get(0));
 
-        topology.awaitReady(topology.statusPages().keySet());
         NODES.forEach((node) -> topology.host(node).run("systemctl stop lockstep-node; rm -r " + DATA_DIR));
         actions.set(0);
         recover("the loss of all disks", progress.elapsedMs(), topology.host(Instance.STANDBY), "lockstep promote");
@@ -78,7 +78,8 @@ public final class RunbookRunner
         first.run("lockstep unbar");
         try (BlockingClient client = topology.endpoints().connect("admin"))
         {
-            require("the command is applied after the fix", client.send(RunbookRunner::setFees).applied());
+            require("the command reaches the core after the fix",
+                RejectCode.UNKNOWN_INSTRUMENT == client.send(RunbookRunner::setFees).rejectCode());
         }
     }
 
@@ -89,7 +90,7 @@ public final class RunbookRunner
 
     private static long setFees(final ExchangeCommands to)
     {
-        return to.setFees(new FeesRequest().feeGroupId(77).makerFeePpm(7).takerFeePpm(7));
+        return to.setFees(new FeesRequest().feeGroupId(77).instrumentId(987_654).makerFeePpm(7).takerFeePpm(7));
     }
 
     private static boolean hasReport(final SystemdHost host)
@@ -97,7 +98,7 @@ public final class RunbookRunner
         return host.file(DATA_DIR).toFile().list((dir, name) -> name.matches("fatal-.*txt")).length > 0;
     }
 
-    /** Puts a class before the node's jar in which SetFees calls a method that does not exist. */
+    /** Puts a class before the node's jar that throws for an unknown market. The warm-up never names one. */
     private static void plant(final SystemdHost host)
     {
         UncheckedIo.run(() ->
@@ -109,7 +110,7 @@ public final class RunbookRunner
             try (ZipFile zip = new ZipFile(host.file(HOME + jar).toFile()))
             {
                 final String code = new String(zip.getInputStream(zip.getEntry(PATCHED)).readAllBytes(), ISO_8859_1);
-                Files.writeString(target, code.replace("onFeesChanged", "plantedFailed"), ISO_8859_1);
+                Files.writeString(target, code.replace("UNKNOWN_INSTRUMENT", "PLANTED_FATAL_CODE"), ISO_8859_1);
             }
         });
         host.run("sed -i 1iplanted " + CLASS_PATH);
@@ -149,6 +150,7 @@ public final class RunbookRunner
         begun.join();
         act(topology.host(Instance.BRIDGE), "lockstep open");
         final long openMs = progress.elapsedMs();
+        topology.awaitReady(topology.statusPages().keySet());
         topology.smoke();
         progress.say(String.format(Locale.ROOT,
             "after %s: %d actions, %.1f minutes until open, %.1f minutes until a settled trade",
@@ -156,7 +158,8 @@ public final class RunbookRunner
         try (BlockingClient client = topology.endpoints().connect("admin"))
         {
             require("the acknowledged deposit is kept", client.send(RunbookRunner::deposit).duplicate());
-            require("the fatal command is rejected", !client.send(RunbookRunner::setFees).applied());
+            require("the fatal command is barred",
+                RejectCode.INVALID_COMBINATION == client.send(RunbookRunner::setFees).rejectCode());
         }
     }
 
