@@ -75,7 +75,7 @@ final class RejectExplainer
         {
             return ApprovalRejectExplainer.error(movement, model);
         }
-        if (DETAILS.containsKey(reject))
+        if (DETAILS.containsKey(reject) && !(RejectCode.SAME_PERSON == reject && command instanceof MoveMoney))
         {
             return RejectCodeMapper.errorOf(reject, request, DETAILS.get(reject));
         }

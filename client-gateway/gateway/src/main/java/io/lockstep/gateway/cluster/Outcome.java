@@ -1,6 +1,8 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.projection.PayoutTexts;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.List;
  * @param affectedOrders the number of orders that a bulk command cancelled; otherwise 0.
  * @param isReplay whether it is a duplicate only because an earlier copy of the same request had the effect.
  * @param withdrawalStatus the state of a two-phase withdrawal after a hold; otherwise null.
+ * @param siteEpoch the epoch of the site that has answered a money command; otherwise 0.
+ * @param payoutState as the SiteReport has it; {@code NONE} without one.
  */
 public record Outcome(
     Kind kind,
@@ -37,8 +41,22 @@ public record Outcome(
     long logPosition,
     int affectedOrders,
     boolean isReplay,
-    WithdrawalStatus withdrawalStatus)
+    WithdrawalStatus withdrawalStatus,
+    long siteEpoch,
+    PayoutState payoutState)
 {
+    /** An outcome without a SiteReport. */
+    public Outcome(
+        final Kind kind, final RejectCode reject, final String detail, final long eventSeq, final long clusterTimeNs,
+        final OrderInfo order, final List<FillReport> fills, final long available, final long held,
+        final boolean isDuplicate, final long stateHash, final long logPosition, final int affectedOrders,
+        final boolean isReplay, final WithdrawalStatus withdrawalStatus)
+    {
+        this(
+            kind, reject, detail, eventSeq, clusterTimeNs, order, fills, available, held, isDuplicate, stateHash,
+            logPosition, affectedOrders, isReplay, withdrawalStatus, 0, PayoutState.NONE);
+    }
+
     /** The current state of a two-phase withdrawal. */
     public enum WithdrawalStatus
     {
@@ -106,5 +124,13 @@ public record Outcome(
         return new Outcome(
             Kind.APPLIED, RejectCode.NONE, null, eventSeq, clusterTimeNs, order, fills, OrderInfo.NONE,
             OrderInfo.NONE, isDuplicate, 0, 0, 0, false, null);
+    }
+
+    /** The outcome of a money command whose result the cluster does not tell. */
+    static Outcome withheld(final long siteEpoch, final PayoutState state)
+    {
+        return new Outcome(
+            Kind.UNKNOWN, RejectCode.NONE, PayoutTexts.whyWithheld(state), 0, 0, null, List.of(), OrderInfo.NONE,
+            OrderInfo.NONE, false, 0, 0, 0, false, null, siteEpoch, state);
     }
 }

@@ -4,11 +4,13 @@ import io.lockstep.client.ExchangeListener;
 import io.lockstep.gateway.cluster.PendingRequest.FirstCopy;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.projection.PayoutTexts;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.HoldWithdrawalDecoder;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
@@ -315,6 +317,22 @@ final class OutcomeAssembler implements ExchangeListener
     }
 
     @Override
+    public void onSiteReport(final SiteReportDecoder report)
+    {
+        final PendingRequest request = pending.get(report.correlationId());
+        if (null != request)
+        {
+            request.siteEpoch = report.siteEpoch();
+            request.payoutState = report.payoutState();
+            if (null != PayoutTexts.whyWithheld(request.payoutState))
+            {
+                pending.remove(report.correlationId());
+                finisher.accept(request, Outcome.withheld(request.siteEpoch, request.payoutState));
+            }
+        }
+    }
+
+    @Override
     public void onRequestKeyIgnored(final long correlationId)
     {
         final PendingRequest request = pending.get(correlationId);
@@ -350,7 +368,8 @@ final class OutcomeAssembler implements ExchangeListener
             null == first ? result.eventSeq() : first.eventSeq(),
             null == first ? result.clusterTimeNs() : first.clusterTimeNs(), null, List.of(), result.available(),
             result.held(), isApplied && isDuplicate(first, Bool.TRUE == result.duplicate()), 0, 0,
-            result.affectedOrders(), isApplied && isReplay(first), isApplied ? withdrawalStatus(result) : null);
+            result.affectedOrders(), isApplied && isReplay(first), isApplied ? withdrawalStatus(result) : null,
+            request.siteEpoch, request.payoutState);
         onOutcome(request, isApplied && request.command.awaitsModel());
     }
 

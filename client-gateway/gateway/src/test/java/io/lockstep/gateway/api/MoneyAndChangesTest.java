@@ -82,7 +82,8 @@ class MoneyAndChangesTest
     {
         assertEquals(
             "{\"success\":true,\"message\":\"ok\",\"request_id\":\"t-1\",\"user_id\":1001,\"asset\":\"USDT\"," +
-            "\"amount\":\"5.00000000\",\"duplicate\":false,\"event_seq\":10,\"avail\":\"9.00000000\"," +
+            "\"amount\":\"5.00000000\",\"duplicate\":false,\"event_seq\":10," +
+            "\"site_epoch\":0,\"avail\":\"9.00000000\"," +
             "\"frozen\":\"5.00000000\",\"to_user_id\":1002}",
             http.json(prefix + "transfer", TRANSFER, http.cashier).body());
         http.cluster.assertSent((client) -> client.transfer(transfer()));
@@ -116,11 +117,13 @@ class MoneyAndChangesTest
     void shouldWithdrawInTwoPhases(final String prefix)
     {
         assertTrue(http.json(prefix + "withdraw_hold", HOLD, http.cashier).body().endsWith(
-            "\"duplicate\":false,\"event_seq\":10,\"avail\":\"9.00000000\",\"frozen\":\"5.00000000\"}"));
+            "\"duplicate\":false,\"event_seq\":10," +
+            "\"site_epoch\":0,\"avail\":\"9.00000000\",\"frozen\":\"5.00000000\"}"));
         final String completion = "{\"request_id\":\"w-1\",\"user_id\":1001}";
         assertEquals(
             "{\"success\":true,\"message\":\"ok\",\"request_id\":\"w-1\",\"user_id\":1001,\"settled\":true," +
-            "\"duplicate\":false,\"event_seq\":10}",
+            "\"duplicate\":false,\"event_seq\":10," +
+            "\"site_epoch\":0}",
             http.json(prefix + "withdraw_settle", completion, http.cashier).body());
         assertTrue(http.json(prefix + "withdraw_release", completion, http.cashier).body()
             .contains("\"settled\":false"));
@@ -169,7 +172,8 @@ class MoneyAndChangesTest
     {
         final String body = http.json("/api/v1/admin/balance-adjustments", ADJUST, http.admin).body();
         assertEquals(
-            "{\"success\":true,\"duplicate\":false,\"eventSeq\":10,\"transferId\":\"a-1\",\"accountId\":1001," +
+            "{\"success\":true,\"duplicate\":false,\"eventSeq\":10,\"siteEpoch\":0," +
+            "\"transferId\":\"a-1\",\"accountId\":1001," +
             "\"asset\":\"BTC\",\"amount\":\"-0.50000000\",\"note\":\"ticket-9\",\"available\":\"9.00000000\"," +
             "\"held\":\"5.00000000\"}",
             body);

@@ -310,6 +310,7 @@ public final class AdminChangeResource
             .thenApply((outcome) ->
             {
                 final JsonWriter json = AdminParams.applied(outcome)
+                    .field("siteEpoch", outcome.siteEpoch())
                     .field("transferId", transferId)
                     .field("accountId", accountId)
                     .field("asset", asset.code())

@@ -164,7 +164,8 @@ class LegacyAndAdminTest
             0, false, null);
         assertEquals(
             "{\"success\":true,\"message\":\"ok\",\"request_id\":\"r-1\",\"user_id\":1002,\"asset\":\"USDT\"," +
-            "\"amount\":\"100000.00000000\",\"duplicate\":true,\"event_seq\":10,\"avail\":\"100000.00000000\"," +
+            "\"amount\":\"100000.00000000\",\"duplicate\":true,\"event_seq\":10," +
+            "\"site_epoch\":0,\"avail\":\"100000.00000000\"," +
             "\"frozen\":\"0.00000005\"}",
             http.json(path, TRANSFER, http.cashier).body());
         http.cluster.assertSent((client) -> isDeposit ?
