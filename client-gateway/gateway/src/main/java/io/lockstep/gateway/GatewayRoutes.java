@@ -21,6 +21,7 @@ import io.lockstep.gateway.api.admin.ApiKeyResource;
 import io.lockstep.gateway.api.admin.ApprovalResource;
 import io.lockstep.gateway.api.admin.ClosureResource;
 import io.lockstep.gateway.api.admin.InterventionResource;
+import io.lockstep.gateway.api.admin.SiteResource;
 import io.lockstep.gateway.api.backoffice.AuditResource;
 import io.lockstep.gateway.api.backoffice.CustomerHistoryResource;
 import io.lockstep.gateway.api.backoffice.CustomerResource;
@@ -137,6 +138,7 @@ public final class GatewayRoutes
         new KeyPageResource(keys, apiKeys).addTo(router);
         new AdminChangeResource(port).addTo(router);
         new ClosureResource(port).addTo(router);
+        new SiteResource(port).addTo(router);
         new ApprovalResource(port, epochMicros).addTo(router);
         new InterventionResource(port).addTo(router);
         new CustomerResource(port, keys::find).addTo(router);

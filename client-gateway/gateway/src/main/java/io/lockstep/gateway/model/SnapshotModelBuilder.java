@@ -23,6 +23,7 @@ import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
+import io.lockstep.sbe.snapshot.ApprovalExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
@@ -40,9 +41,12 @@ import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingOrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingWithdrawalRecordDecoder;
+import io.lockstep.sbe.snapshot.SiteRecordDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
+import io.lockstep.sbe.snapshot.TransferRuleRecordDecoder;
+import io.lockstep.sbe.snapshot.UnconfirmedHoldRecordDecoder;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
@@ -125,8 +129,15 @@ public final class SnapshotModelBuilder
                 state.referenceData.with(new ControlRecordDecoder().wrap(buffer, body, length, version).closure());
             case ApprovalRuleRecordDecoder.TEMPLATE_ID ->
                 onApprovalRule(new ApprovalRuleRecordDecoder().wrap(buffer, body, length, version));
-            case ApprovalRecordDecoder.TEMPLATE_ID ->
-                state.approvals.put(new ApprovalRecordDecoder().wrap(buffer, body, length, version).approval());
+            case ApprovalRecordDecoder.TEMPLATE_ID -> state.approvals.put(
+                ApprovalView.of(new ApprovalRecordDecoder().wrap(buffer, body, length, version).approval()));
+            case ApprovalExtrasRecordDecoder.TEMPLATE_ID ->
+                state.approvals.restore(new ApprovalExtrasRecordDecoder().wrap(buffer, body, length, version));
+            case TransferRuleRecordDecoder.TEMPLATE_ID ->
+                state.approvals.restore(new TransferRuleRecordDecoder().wrap(buffer, body, length, version));
+            case UnconfirmedHoldRecordDecoder.TEMPLATE_ID ->
+                onUnconfirmedHold(new UnconfirmedHoldRecordDecoder().wrap(buffer, body, length, version));
+            case SiteRecordDecoder.TEMPLATE_ID -> onSite(new SiteRecordDecoder().wrap(buffer, body, length, version));
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(orderRates.wrap(buffer, body, length, version));
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(limits.wrap(buffer, body, length, version));
             case FillLimitRecordDecoder.TEMPLATE_ID ->
@@ -268,8 +279,21 @@ public final class SnapshotModelBuilder
 
     private void onApprovalRule(final ApprovalRuleRecordDecoder record)
     {
-        state.approvals.put(
-            new ApprovalRegistry.Rule(record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove()));
+        state.approvals.put(new ApprovalRegistry.Rule(
+            record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove(), ApprovalRegistry.NO_THRESHOLD,
+            ApprovalRegistry.NO_THRESHOLD));
+    }
+
+    private void onUnconfirmedHold(final UnconfirmedHoldRecordDecoder record)
+    {
+        state.withdrawals.mark(record.accountId(), record.transferId(), true);
+    }
+
+    private void onSite(final SiteRecordDecoder record)
+    {
+        state.siteEpoch = record.siteEpoch();
+        state.isFenced = Bool.TRUE == record.fenced();
+        state.apiKeys.areLocked(Bool.TRUE == record.keysLocked());
     }
 
     private void onOrderLimits(final OrderLimitsRecordDecoder record)

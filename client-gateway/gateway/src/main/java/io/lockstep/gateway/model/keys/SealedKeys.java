@@ -28,6 +28,18 @@ public final class SealedKeys
     /** Oldest first. A save walks this list while keys are added. */
     private final List<KeyDigest> digests = new ArrayList<>();
     private BiConsumer<SealedKey, SealedKey> listener;
+    private volatile boolean areLocked;
+
+    /** After a restore, no key may act until the lost revocations are applied. */
+    public boolean areLocked()
+    {
+        return areLocked;
+    }
+
+    public void areLocked(final boolean value)
+    {
+        areLocked = value;
+    }
 
     /** The listener gets a key's old state, which may be null, and its new one. */
     public void listen(final BiConsumer<SealedKey, SealedKey> newListener)

@@ -22,8 +22,6 @@ final class AdminSubcommand implements Callable<Integer>
     private static final String OUT = "--out";
     private static final String DRY_RUN = "--dry-run";
     private static final String FEATURE_LEVEL = "feature-level";
-    private static final AdminArgument REASON =
-        AdminArgument.of("reason", "[--reason TEXT]", "For the audit trail; at most 128 bytes.");
     private static final AdminArgument CURSOR =
         AdminArgument.of("cursor", "[--cursor CURSOR]", "Go on where an earlier list ended.");
 
@@ -47,7 +45,8 @@ final class AdminSubcommand implements Callable<Integer>
         route.arguments.forEach(command::add);
         if (route.isChange())
         {
-            command.add(REASON);
+            command.add(AdminArgument.of("reason", route.needsReason ? "--reason TEXT" : "[--reason TEXT]",
+                "For the audit trail; at most 128 bytes."));
         }
         if (route.isPaged)
         {
