@@ -139,7 +139,7 @@ public final class GatewayRoutes
         new AdminChangeResource(port).addTo(router);
         new ClosureResource(port).addTo(router);
         new SiteResource(port).addTo(router);
-        new ApprovalResource(port, epochMicros).addTo(router);
+        new ApprovalResource(port, keys, epochMicros).addTo(router);
         new InterventionResource(port).addTo(router);
         new CustomerResource(port, keys::find).addTo(router);
         new CustomerHistoryResource(port, history).addTo(router);

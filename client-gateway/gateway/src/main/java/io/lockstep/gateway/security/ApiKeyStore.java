@@ -174,6 +174,13 @@ public final class ApiKeyStore
             .sorted(Comparator.comparing(ApiKey::key)).toList();
     }
 
+    /** The cluster's ADMIN and CASHIER keys that are in force. */
+    public List<ApiKey> staff()
+    {
+        return null == replica ? List.of() :
+            replica.sealedKeys().staff().stream().map(this::find).filter(Objects::nonNull).toList();
+    }
+
     /** As {@link #all}, but the first {@code count} keys from a {@link KeyDigest#rank} on. It decrypts only those. */
     public List<ApiKey> page(final long accountId, final long fromRank, final int count)
     {

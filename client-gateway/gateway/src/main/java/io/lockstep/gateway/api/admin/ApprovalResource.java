@@ -12,12 +12,14 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.ApprovalRegistry;
 import io.lockstep.gateway.model.ApprovalView;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ApprovalKind;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -37,10 +39,12 @@ public final class ApprovalResource
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
+    private final ApiKeyStore keys;
     private final LongSupplier epochMicros;
 
-    public ApprovalResource(final AsyncClusterClient port, final LongSupplier epochMicros)
+    public ApprovalResource(final AsyncClusterClient port, final ApiKeyStore keys, final LongSupplier epochMicros)
     {
+        this.keys = keys;
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
         this.epochMicros = epochMicros;
@@ -135,14 +139,17 @@ public final class ApprovalResource
         return cluster.read(call, (model) ->
         {
             final JsonWriter json = new JsonWriter().beginArray();
-            model.approvals().approvals().stream().filter((approval) -> !approval.hasExpired(nowNs))
-                .forEach((approval) -> approval(call, json, approval, model.referenceData()));
+            final List<ApprovalView> open = model.approvals().approvals();
+            final KeyLabels labels = new KeyLabels(open.isEmpty() ? List.of() : keys.staff(), open);
+            open.stream().filter((approval) -> !approval.hasExpired(nowNs))
+                .forEach((approval) -> approval(call, json, approval, labels, model.referenceData()));
             return json.endArray();
         }).thenAccept(call::reply);
     }
 
     private static void approval(
-        final HttpCall call, final JsonWriter json, final ApprovalView approval, final ReferenceData data)
+        final HttpCall call, final JsonWriter json, final ApprovalView approval, final KeyLabels labels,
+        final ReferenceData data)
     {
         final Asset asset = data.asset(approval.assetId());
         json.beginObject()
@@ -151,6 +158,7 @@ public final class ApprovalResource
             .field("status", approval.status().name())
             .field("requestedBy", call.shownKey(approval.requestedBy()))
             .field("time", TimeUnit.NANOSECONDS.toMillis(approval.requestTimeNs()));
+        labels.write(json, approval);
         if (ApprovalKind.KEY == approval.kind())
         {
             json.field("key", call.shownKey(approval.reason())).endObject();
