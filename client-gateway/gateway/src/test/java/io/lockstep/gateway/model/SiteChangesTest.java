@@ -67,7 +67,7 @@ class SiteChangesTest
             for (final int last : ends.subList(ends.indexOf(first), ends.size()))
             {
                 final ReadModel model = advance(new ReadModel(), first);
-                final ModelWriter writer = new ModelWriter(model, 1);
+                final ModelWriter writer = new ModelWriter(model, 300);
                 final List<byte[]> parts = new ArrayList<>();
                 for (boolean isMore = true; isMore; advance(model, last))
                 {

@@ -165,8 +165,8 @@ class LegacyAndAdminTest
         assertEquals(
             "{\"success\":true,\"message\":\"ok\",\"request_id\":\"r-1\",\"user_id\":1002,\"asset\":\"USDT\"," +
             "\"amount\":\"100000.00000000\",\"duplicate\":true,\"event_seq\":10," +
-            "\"site_epoch\":0,\"avail\":\"100000.00000000\"," +
-            "\"frozen\":\"0.00000005\"}",
+            "\"site_epoch\":0,\"avail\":\"100000.00000000\",\"frozen\":\"0.00000005\"" +
+            (isDeposit ? "}" : ",\"inherited\":false}"),
             http.json(path, TRANSFER, http.cashier).body());
         http.cluster.assertSent((client) -> isDeposit ?
             client.deposit(1002, EventScript.USDT, 10_000_000_000_000L, "r-1") :
