@@ -16,7 +16,6 @@ import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
-import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.instrument.ReferenceData;
@@ -27,7 +26,6 @@ import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ClosureReason;
-import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
@@ -35,7 +33,6 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
-import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -70,6 +67,7 @@ public final class ExchangeStateMachine
     private final AdminCommandHandler administration;
     private final ApiKeyHandler apiKeys;
     private final Requester requester = new Requester();
+    private final CreationHandler creations;
     private final SiteHandler site;
     private final ClosureHandler closures;
     private final ApprovalHandler approvals;
@@ -91,6 +89,7 @@ public final class ExchangeStateMachine
         final ApprovalGate gate = new ApprovalGate(state, requester, events);
         apiKeys = new ApiKeyHandler(state, gate, events, outcome);
         money = new MoneyCommandHandler(state, requester, gate, events, outcome);
+        creations = new CreationHandler(state, events, outcome);
         site = new SiteHandler(state, requester, gate, events, outcome);
         closures = new ClosureHandler(state, engine, site, events, outcome);
         approvals = new ApprovalHandler(state, requester, gate, money, site, events, outcome);
@@ -215,50 +214,13 @@ public final class ExchangeStateMachine
     /** Creates an asset. The command is a duplicate if an identical asset exists. */
     public CommandOutcome createAsset(final Asset asset)
     {
-        if (!beginChange())
-        {
-            return outcome;
-        }
-        if (asset.equals(state.referenceData.asset(asset.assetId())))
-        {
-            return outcome.duplicate();
-        }
-        final RejectCode code = state.referenceData.checkAsset(asset);
-        if (RejectCode.NONE != code)
-        {
-            return reject(code, NULL_VALUE, 0, asset.assetId());
-        }
-        state.referenceData.add(asset);
-        events.onAssetCreated(asset);
-        return outcome;
+        return beginChange() ? creations.createAsset(asset) : outcome;
     }
 
     /** Creates an instrument. The command is a duplicate if an identical instrument exists. */
     public CommandOutcome createInstrument(final InstrumentDefinition definition)
     {
-        if (!beginChange())
-        {
-            return outcome;
-        }
-        final Instrument known = state.referenceData.instrument(definition.instrumentId());
-        if (null != known && known.definition().equals(definition))
-        {
-            return outcome.duplicate();
-        }
-        RejectCode code =
-            state.referenceData.checkInstrument(definition, Feature.DISTINCT_SYMBOLS.isOn(state.featureLevel));
-        if (RejectCode.NONE == code && !state.ubs.hasRoomFor(ExchangeState.REVENUE_BALANCES))
-        {
-            code = RejectCode.BUSY;
-        }
-        if (RejectCode.NONE != code)
-        {
-            return reject(code, NULL_VALUE, definition.instrumentId(), 0);
-        }
-        final Instrument instrument = state.referenceData.add(definition);
-        state.open(instrument);
-        events.onInstrumentCreated(instrument);
-        return outcome;
+        return beginChange() ? creations.createInstrument(definition) : outcome;
     }
 
     /**
@@ -267,31 +229,7 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome createAccount(final long accountId, final int feeGroupId)
     {
-        if (!begin())
-        {
-            return outcome;
-        }
-        final Account known = state.ubs.account(accountId);
-        if (null != known)
-        {
-            return known.feeGroupId() == feeGroupId && state.revenue != known.accountIndex() ?
-                outcome.duplicate() : reject(RejectCode.ALREADY_EXISTS, accountId);
-        }
-        if (accountId < 1 || accountId > ExchangeLimits.MAX_ID || feeGroupId < 0)
-        {
-            return reject(RejectCode.INVALID_REFERENCE_DATA, accountId);
-        }
-        if (ClosureReason.RESTORE == state.closure && !requester.isOperator)
-        {
-            // The id may belong to an account that the restore lost.
-            return reject(RejectCode.EXCHANGE_CLOSED, accountId);
-        }
-        if (state.ubs.accountCount() >= ExchangeLimits.MAX_ACCOUNTS)
-        {
-            return reject(RejectCode.BUSY, accountId);
-        }
-        events.onAccountCreated(state.ubs.createAccount(accountId, feeGroupId));
-        return outcome;
+        return begin() ? creations.createAccount(accountId, feeGroupId, requester) : outcome;
     }
 
     private CommandOutcome reject(final RejectCode code, final long accountId)

@@ -1,25 +1,18 @@
 package io.lockstep.service.events;
 
-import io.lockstep.core.Approval;
-import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.BalanceChange;
-import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
-import io.lockstep.core.types.ApiKeyAction;
-import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
-import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
-import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.sbe.EventChain;
@@ -34,21 +27,15 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.event.AccountChangedEncoder;
 import io.lockstep.sbe.event.AccountCreatedEncoder;
-import io.lockstep.sbe.event.ApiKeyChangedEncoder;
-import io.lockstep.sbe.event.ApiKeyRevokedEncoder;
-import io.lockstep.sbe.event.ApprovalChangedEncoder;
-import io.lockstep.sbe.event.ApprovalRuleChangedEncoder;
 import io.lockstep.sbe.event.AssetCreatedEncoder;
 import io.lockstep.sbe.event.BalanceChangedEncoder;
 import io.lockstep.sbe.event.CancelRequestedEncoder;
-import io.lockstep.sbe.event.ClosureChangedEncoder;
 import io.lockstep.sbe.event.CommandRejectedEncoder;
 import io.lockstep.sbe.event.FeesChangedEncoder;
 import io.lockstep.sbe.event.GenesisRecordedEncoder;
 import io.lockstep.sbe.event.InstrumentCreatedEncoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedEncoder;
 import io.lockstep.sbe.event.InstrumentUpdatedEncoder;
-import io.lockstep.sbe.event.ListenKeyChangedEncoder;
 import io.lockstep.sbe.event.OrderAcceptedEncoder;
 import io.lockstep.sbe.event.OrderClosedEncoder;
 import io.lockstep.sbe.event.OrderFollowingEncoder;
@@ -69,15 +56,12 @@ import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
 import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
-import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.EventLayoutCheck;
 import io.lockstep.service.codec.EventWordPacker;
-import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.codec.WireValues;
 import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.status.ServiceStatus;
-import org.agrona.sbe.MessageEncoderFlyweight;
 
 import static io.lockstep.service.codec.EventWordPacker.join;
 import static org.agrona.UnsafeApi.putLong;
@@ -88,7 +72,7 @@ import static org.agrona.UnsafeApi.putLong;
  * Frequent events are written as 64-bit words at the offsets of their SBE encoders. The encoders themselves would check
  * bounds and reload their buffer for every field.
  */
-public final class EventEncoder implements ExchangeEvents
+public final class EventEncoder extends ControlEventEncoder
 {
     private final GenesisRecordedEncoder genesisRecorded = new GenesisRecordedEncoder();
     private final AssetCreatedEncoder assetCreated = new AssetCreatedEncoder();
@@ -107,13 +91,7 @@ public final class EventEncoder implements ExchangeEvents
     private final BalanceChangedEncoder balanceChanged = new BalanceChangedEncoder();
     private final OrderReducedEncoder orderReduced = new OrderReducedEncoder();
     private final OrderRenamedEncoder orderRenamed = new OrderRenamedEncoder();
-    private final ClosureChangedEncoder closureChanged = new ClosureChangedEncoder();
-    private final ApprovalRuleChangedEncoder approvalRuleChanged = new ApprovalRuleChangedEncoder();
-    private final ApprovalChangedEncoder approvalChanged = new ApprovalChangedEncoder();
     private final OrderLimitsChangedEncoder orderLimitsChanged = new OrderLimitsChangedEncoder();
-    private final ApiKeyChangedEncoder apiKeyChanged = new ApiKeyChangedEncoder();
-    private final ApiKeyRevokedEncoder apiKeyRevoked = new ApiKeyRevokedEncoder();
-    private final ListenKeyChangedEncoder listenKeyChanged = new ListenKeyChangedEncoder();
     private final OrderOptionsSetEncoder orderOptionsSet = new OrderOptionsSetEncoder();
     private final OrderPeggedEncoder orderPegged = new OrderPeggedEncoder();
     private final CancelRequestedEncoder cancelRequested = new CancelRequestedEncoder();
@@ -122,7 +100,6 @@ public final class EventEncoder implements ExchangeEvents
     private final StateHashTakenEncoder stateHashTaken = new StateHashTakenEncoder();
     private final RequestId noRequestId = new RequestId();
     private final CommandContext command;
-    private final EventPublisher events;
     private final ServiceStatus status;
 
     static
@@ -132,16 +109,9 @@ public final class EventEncoder implements ExchangeEvents
 
     public EventEncoder(final CommandContext command, final EventPublisher events, final ServiceStatus status)
     {
+        super(events);
         this.command = command;
-        this.events = events;
         this.status = status;
-    }
-
-    /** Opens an event for an SBE encoder. Returns the offset of its body in the publisher's buffer. */
-    private int openInBuffer(final int templateId, final int blockLength)
-    {
-        events.open(templateId, blockLength);
-        return EventPublisher.BODY_OFFSET;
     }
 
     @Override
@@ -340,121 +310,6 @@ public final class EventEncoder implements ExchangeEvents
             .maxIcebergOrders(limits.maxIcebergOrders())
             .maxOrderLists(limits.maxOrderLists())
             .maxAmendments(limits.maxAmendments());
-    }
-
-    @Override
-    public void onApiKeyChanged(final ApiKeyState key, final ApiKeyAction action)
-    {
-        final int body = openInBuffer(ApiKeyChangedEncoder.TEMPLATE_ID, ApiKeyChangedEncoder.BLOCK_LENGTH);
-        apiKeyChanged.wrap(events.buffer(), body)
-            .digestHigh(key.digestHigh)
-            .digestLow(key.digestLow)
-            .accountId(key.accountId)
-            .keyVersion(key.version)
-            .issuedTimeNs(key.issuedTimeNs)
-            .permissions(key.permissions)
-            .sealedBytes(key.sealedLength)
-            .action(io.lockstep.sbe.common.ApiKeyAction.get((short)action.code()))
-            .reserved((short)0);
-        AsciiFields.put(events.buffer(), body + ApiKeyChangedEncoder.nameEncodingOffset(), key.name);
-        AsciiFields.put(events.buffer(), body + ApiKeyChangedEncoder.issuedByEncodingOffset(), key.issuedBy);
-        SealedFields.put(
-            events.buffer(), body + ApiKeyChangedEncoder.sealedKeyEncodingOffset(),
-            ApiKeyChangedEncoder.sealedKeyLength(), key);
-    }
-
-    @Override
-    public void onApiKeyRevoked(final ApiKeyState key)
-    {
-        final int body = openInBuffer(ApiKeyRevokedEncoder.TEMPLATE_ID, ApiKeyRevokedEncoder.BLOCK_LENGTH);
-        apiKeyRevoked.wrap(events.buffer(), body)
-            .digestHigh(key.digestHigh)
-            .digestLow(key.digestLow)
-            .accountId(key.accountId);
-        AsciiFields.put(events.buffer(), body + ApiKeyRevokedEncoder.nameEncodingOffset(), key.name);
-    }
-
-    @Override
-    public void onListenKeyChanged(final ApiKeyState key)
-    {
-        final int body = openInBuffer(ListenKeyChangedEncoder.TEMPLATE_ID, ListenKeyChangedEncoder.BLOCK_LENGTH);
-        listenKeyChanged.wrap(events.buffer(), body)
-            .digestHigh(key.digestHigh)
-            .digestLow(key.digestLow)
-            .openedTimeNs(key.listenOpenedTimeNs)
-            .expireTimeNs(key.listenExpireTimeNs);
-    }
-
-    @Override
-    public void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
-    {
-        putClosure(reason, idFloor, lastTradeId, false);
-    }
-
-    private ClosureChangedEncoder putClosure(
-        final ClosureReason reason, final long idFloor, final long lastTradeId, final boolean isExtended)
-    {
-        final int body = open(closureChanged, ClosureChangedEncoder.chainHashEncodingOffset(), isExtended);
-        return closureChanged.wrap(events.buffer(), body)
-            .idFloor(idFloor)
-            .lastTradeId(lastTradeId)
-            .reason(io.lockstep.sbe.common.ClosureReason.get((short)reason.code()))
-            .reserved1((short)0)
-            .reserved2(0)
-            .reserved3(0);
-    }
-
-    @Override
-    public void onApprovalRuleChanged(final int assetId, final ApprovalRule rule)
-    {
-        final int body = open(
-            approvalRuleChanged, ApprovalRuleChangedEncoder.chainHashEncodingOffset(), rule.hasTransferRule());
-        approvalRuleChanged.wrap(events.buffer(), body)
-            .adjustmentsAbove(rule.adjustmentsAbove)
-            .withdrawalsAbove(rule.withdrawalsAbove)
-            .assetId(assetId)
-            .reserved(0);
-        if (rule.hasTransferRule())
-        {
-            approvalRuleChanged.depositsAbove(rule.depositsAbove).transfersAbove(rule.transfersAbove);
-        }
-    }
-
-    @Override
-    public void onSiteChanged(
-        final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
-        final ClosureReason closure, final long lastTradeId)
-    {
-        putClosure(closure, 0, lastTradeId, true)
-            .siteEpoch(epoch)
-            .accountId(accountId)
-            .siteChange(io.lockstep.sbe.common.SiteChange.get((short)change.code()));
-        AsciiFields.put(
-            events.buffer(), EventPublisher.BODY_OFFSET + ClosureChangedEncoder.transferIdEncodingOffset(), transferId);
-    }
-
-    /** Opens an event with or without its fields of schema version 1, and returns the offset of its body. */
-    private int open(final MessageEncoderFlyweight event, final int hashOffset, final boolean isExtended)
-    {
-        if (!isExtended)
-        {
-            return openInBuffer(event.sbeTemplateId(), hashOffset + EventChain.HASH_LENGTH);
-        }
-        events.openExtended(event.sbeTemplateId(), 1, event.sbeBlockLength(), hashOffset);
-        return EventPublisher.BODY_OFFSET;
-    }
-
-    @Override
-    public void onApprovalChanged(final Approval approval)
-    {
-        final int body = open(approvalChanged, ApprovalChangedEncoder.chainHashEncodingOffset(), approval.isExtended());
-        approvalChanged.wrap(events.buffer(), body);
-        ApprovalCodec.put(approvalChanged.approval(), approval);
-        if (approval.isExtended())
-        {
-            approvalChanged.toAccountId(approval.toAccountId)
-                .depositsAbove(approval.depositsAbove).transfersAbove(approval.transfersAbove);
-        }
     }
 
     @Override
