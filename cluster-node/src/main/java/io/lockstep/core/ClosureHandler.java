@@ -39,14 +39,15 @@ final class ClosureHandler
     {
         final RejectCode code = null == reason || ClosureReason.NONE == reason ? RejectCode.INVALID_ENUM_VALUE :
             idFloor < 0 || idFloor > ExchangeLimits.MAX_ID_FLOOR ? RejectCode.INVALID_REFERENCE_DATA :
-            ClosureReason.RESTORE == reason && !requester.isNode && state.isBoundByRules(requester) ?
-            RejectCode.UNAUTHORISED : RejectCode.NONE;
+            ClosureReason.RESTORE == reason && reason != state.closure && !requester.isNode &&
+            state.isBoundByRules(requester) ? RejectCode.UNAUTHORISED : RejectCode.NONE;
         if (RejectCode.NONE != code)
         {
             events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, 0, 0, NO_REQUEST_ID);
             return outcome.reject(code);
         }
-        final boolean isCorrection = ClosureReason.RESTORE == state.closure && requester.isCorrection;
+        final boolean isCorrection =
+            ClosureReason.RESTORE == state.closure && requester.isCorrection && !state.lacksToken(requester);
         // A restore always takes effect: the backup may come from a site that was superseded afterwards.
         final boolean isNewReason = ClosureReason.RESTORE == reason || isCorrection ?
             reason != state.closure : reason.code() > state.closure.code();

@@ -85,6 +85,12 @@ final class ExchangeState
             requester.sessionId != site.correctorSessionId;
     }
 
+    /** Whether the corrections of a restore are unfinished, and the sender alone may not give them up. */
+    boolean lacksToken(final Requester requester)
+    {
+        return site.areKeysLocked && isBoundByRules(requester);
+    }
+
     /** Whether a command may come from an API key whose revocation a restore has lost. */
     boolean isDistrusted(final Requester requester)
     {

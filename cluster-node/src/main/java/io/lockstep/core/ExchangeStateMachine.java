@@ -542,7 +542,16 @@ public final class ExchangeStateMachine
 
     public CommandOutcome openExchange()
     {
-        return beginChange() ? closures.open() : outcome;
+        return beginEndOfRestore() ? closures.open() : outcome;
+    }
+
+    private boolean beginEndOfRestore()
+    {
+        if (beginChange() && state.lacksToken(requester))
+        {
+            reject(RejectCode.UNAUTHORISED, NULL_VALUE);
+        }
+        return RejectCode.NONE == outcome.code();
     }
 
     public ClosureReason closure()
@@ -564,7 +573,7 @@ public final class ExchangeStateMachine
 
     public CommandOutcome unlockKeys()
     {
-        return beginChange() ? site.unlockKeys() : outcome;
+        return beginEndOfRestore() ? site.unlockKeys() : outcome;
     }
 
     /** @param isKnown false when the command had an unknown enum code for {@code isFenced}. */

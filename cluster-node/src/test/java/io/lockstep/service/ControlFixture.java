@@ -20,6 +20,7 @@ import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetPayoutFenceEncoder;
 import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.TransferEncoder;
+import io.lockstep.sbe.client.UnlockKeysEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ApprovalDecoder;
@@ -155,6 +156,7 @@ final class ControlFixture
         final RestoreToken token = RestoreToken.random();
         restore(token);
         assertEquals(RejectCode.NONE, send(operator, claim(token)));
+        send(operator, new UnlockKeysEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).limit());
     }
 
     int claim(final RestoreToken token)

@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** What a restored or promoted exchange does with the requests and the holds of the history before it. */
 class SiteEpochTest
 {
-    private static final RestoreToken TOKEN = RestoreToken.parse(RestoreToken.random().text());
+    private static final RestoreToken TOKEN = RestoreToken.random();
     private static final String APPLIED = "site:NONE NONE";
 
     private final ControlFixture exchange = new ControlFixture();
@@ -85,6 +85,7 @@ class SiteEpochTest
         assertEquals("NONE", exchange.told(exchange.withdraw(5, "kept")));
         exchange.restore(TOKEN);
         assertEquals("site:UNCONFIRMED", exchange.told(earlierWithdrawal("lost")));
+        assertEquals("site:UNCONFIRMED", exchange.told(exchange.withdraw(5, "lost")));
         exchange.correct(exchange.withdraw(5, "lost"));
         open();
         exchange.send(exchange.withdraw(5, "new"));
@@ -123,10 +124,11 @@ class SiteEpochTest
         assertEquals("UNAUTHORISED", exchange.told(exchange.close(ClosureReason.RESTORE, 0)));
         exchange.restore(TOKEN);
         assertEquals("INVALID_REFERENCE_DATA", exchange.told(exchange.claim(RestoreToken.random())));
-        assertEquals(RejectCode.APPROVAL_REQUIRED, exchange.correct(exchange.adjust(5, "a")));
+        assertEquals(RejectCode.UNAUTHORISED, exchange.correct(exchange.adjust(5, "a")));
+        assertEquals("UNAUTHORISED", exchange.told(exchange.open()));
 
         assertEquals("NONE", exchange.told(exchange.claim(TOKEN)));
-        assertEquals(RejectCode.APPROVAL_REQUIRED, exchange.send(exchange.service.trader("operator", "ADMIN", ""),
+        assertEquals(RejectCode.UNAUTHORISED, exchange.send(exchange.service.trader("operator", "ADMIN", ""),
             exchange.attributed("root", "restore:", exchange.adjust(5, "b"))));
         exchange.restart();
         assertEquals(RejectCode.NONE, exchange.correct(exchange.adjust(5, "c")));

@@ -240,8 +240,8 @@ public final class TestClient implements AutoCloseable, EgressListener
         final DirectBuffer last = answers.get(answers.size() - 1);
         if (SiteReportDecoder.TEMPLATE_ID == messageHeader.wrap(last, 0).templateId())
         {
-            return PayoutState.NO_STANDBY ==
-                new SiteReportDecoder().wrapAndApplyHeader(last, 0, messageHeader).payoutState();
+            final PayoutState state = new SiteReportDecoder().wrapAndApplyHeader(last, 0, messageHeader).payoutState();
+            return PayoutState.NO_STANDBY == state || PayoutState.UNCONFIRMED == state;
         }
         return ExecutionReportDecoder.TEMPLATE_ID != messageHeader.templateId() ||
             Bool.TRUE == report(last).lastOfCommand();

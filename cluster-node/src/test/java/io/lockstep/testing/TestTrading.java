@@ -75,7 +75,7 @@ public final class TestTrading
         return replies.get(replies.size() - 1);
     }
 
-    /** Returns null if the payout fence withholds the result. */
+    /** Returns null if a SiteReport stands in place of the result. */
     private RejectCode code(final int blockLength)
     {
         final DirectBuffer reply = one(blockLength);

@@ -15,6 +15,7 @@ import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.proof.ProofEnvelope;
 import io.lockstep.sbe.proof.ProofSigner;
+import io.lockstep.service.egress.PayoutFence;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -39,6 +40,7 @@ final class LeaderSession implements AutoCloseable
     private long keptAliveNs = System.nanoTime();
     private long correlationId;
     private long requestedPosition;
+    private long requestedNs;
     private RejectCode result;
 
     LeaderSession(
@@ -67,6 +69,7 @@ final class LeaderSession implements AutoCloseable
         }
         else if (StandbyAckRequestDecoder.TEMPLATE_ID == message.templateId())
         {
+            requestedNs = System.nanoTime();
             requestedPosition =
                 new StandbyAckRequestDecoder().wrapAndApplyHeader(buffer, offset, message).logPosition();
         }
@@ -93,7 +96,7 @@ final class LeaderSession implements AutoCloseable
     }
 
     /**
-     * Returns the log position whose acknowledgement the leader has last requested, or 0.
+     * Returns the log position for whose acknowledgement a result may be waiting, or 0.
      *
      * @throws IllegalStateException if the session has ended.
      */
@@ -109,7 +112,7 @@ final class LeaderSession implements AutoCloseable
         {
             keptAliveNs = System.nanoTime();
         }
-        return requestedPosition;
+        return System.nanoTime() - requestedNs < PayoutFence.TIMEOUT_NS ? requestedPosition : 0;
     }
 
     private int attribute(final String reason)

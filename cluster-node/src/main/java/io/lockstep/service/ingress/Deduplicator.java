@@ -309,10 +309,12 @@ final class Deduplicator
         }
     }
 
-    /** Whether a money command from before a restore has no verdict yet, because a correction may still apply it. */
+    /** Whether a rejected money command has no verdict yet, because the correction of a restore may apply it. */
     boolean awaitsCorrections(final RejectCode code)
     {
-        return RejectCode.STALE_REQUEST == code && core.site().areKeysLocked && !core.isCorrection();
+        return core.site().areKeysLocked && Scope.MONEY == identity.scope() && !core.isCorrection() &&
+            (RejectCode.STALE_REQUEST == code || RejectCode.EXCHANGE_CLOSED == code ||
+            RejectCode.UNKNOWN_ACCOUNT == code || RejectCode.UNKNOWN_ASSET == code);
     }
 
     /** After a restore, a correction may yet apply the very transfer that is rejected now. */

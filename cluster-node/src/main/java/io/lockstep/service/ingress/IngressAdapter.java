@@ -218,7 +218,7 @@ public final class IngressAdapter
         isAttributed = RejectCode.NONE == code && CommandKind.ATTRIBUTED_COMMAND == decoder.kind();
         if (isAttributed)
         {
-            code = checkLevel(attribution.wrap(decoder, buffer));
+            code = checkClaim(checkLevel(attribution.wrap(decoder, buffer)));
         }
         messages.options().clear();
         if (RejectCode.NONE == code && decoder.kind().hasOrderFields())
@@ -242,6 +242,17 @@ public final class IngressAdapter
                 key.wrapReject(decoder, buffer, core.featureLevel());
         }
         return RejectCode.NONE;
+    }
+
+    /** A correction from a session that lacks the restore's token must not pass as an ordinary command. */
+    private RejectCode checkClaim(final RejectCode code)
+    {
+        if (RejectCode.NONE != code || 0 == core.site().tokenDigest || ClosureReason.RESTORE != core.closure())
+        {
+            return code;
+        }
+        attribution.describe(core.requester());
+        return core.requester().isCorrection && !core.isCorrection() ? RejectCode.UNAUTHORISED : code;
     }
 
     /** After a restore, an operator may cancel the orders that were closed in the lost history. */

@@ -93,7 +93,7 @@ final class ControlGenerator
         script.add(workload.command(Command.Kind.CLOSE, new Command.NewClosure(ClosureReason.RESTORE, 0))
             .from(Sender.PREPARER));
         script.add(workload.command(Command.Kind.BEGIN_EPOCH, 1L));
-        script.add(workload.command(Command.Kind.CLAIM, chance.of(1L, 2L)));
+        script.add(workload.command(Command.Kind.CLAIM, chance.of(1L, 1L, 1L, 2L)));
         script.add(workload.cashier().money(Command.Kind.DEPOSIT).from(Sender.key(keys.name())));
         script.add(workload.command(chance.of(Command.Kind.UNLOCK_KEYS, Command.Kind.TICK), ""));
         script.add(workload.command(Command.Kind.OPEN, ""));

@@ -16,7 +16,6 @@ import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SiteChange;
 import io.lockstep.sbe.FeatureLevel;
-import io.lockstep.sbe.proof.RestoreToken;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -44,6 +43,7 @@ class LoneActorTest
     private static final int CASHIER = 4;
     private static final int ADMIN = 8;
     private static final int ASSET = 1;
+    private static final long TOKEN_DIGEST = 77;
 
     private final Chance chance = new Chance(SEED);
     /** The shortest sequence for each kind of breach. */
@@ -94,7 +94,7 @@ class LoneActorTest
             final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
             final ClosureReason closure, final long lastTradeId)
         {
-            breach = SiteChange.FENCE_LIFTED == change ? change.name() : breach;
+            breach = SiteChange.FENCE_LIFTED == change || SiteChange.KEYS_UNLOCKED == change ? change.name() : breach;
         }
     }
 
@@ -163,6 +163,7 @@ class LoneActorTest
     private void reset()
     {
         nowNs += ModelApprovals.DAY_NS;
+        send(Sender.PREPARER, Kind.CLAIM, TOKEN_DIGEST);
         send(Sender.PREPARER, Kind.OPEN, "");
         keys.forEach((key) -> send(Sender.PREPARER, Kind.REVOKE_KEY, key.digest));
         keys.clear();
@@ -188,7 +189,7 @@ class LoneActorTest
         if (core.featureLevel >= 8 && chance.oneIn(30))
         {
             send(Sender.PREPARER, Kind.CLOSE, new Command.NewClosure(ClosureReason.RESTORE, 0));
-            assertTrue(send(Sender.PREPARER, Kind.BEGIN_EPOCH, RestoreToken.random().digest()));
+            assertTrue(send(Sender.PREPARER, Kind.BEGIN_EPOCH, TOKEN_DIGEST));
         }
         if (0 == (credential.permissions & ADMIN) || 0 != (credential.permissions & CASHIER) && chance.oneIn(4))
         {

@@ -27,9 +27,9 @@ final class ModelClosure
         Refused.when(null == asked || ClosureReason.NONE == asked, RejectCode.INVALID_ENUM_VALUE);
         Refused.when(idFloor < 0 || idFloor > MAX_ID_FLOOR, RejectCode.INVALID_REFERENCE_DATA);
         Refused.when(
-            ClosureReason.RESTORE == asked && !Sender.PREPARER.equals(sender) && site.needsSecondPerson(),
-            RejectCode.UNAUTHORISED);
-        final boolean mayWeaken = ClosureReason.RESTORE == reason && sender.isCorrection();
+            ClosureReason.RESTORE == asked && asked != reason && !Sender.PREPARER.equals(sender) &&
+            site.needsSecondPerson(), RejectCode.UNAUTHORISED);
+        final boolean mayWeaken = ClosureReason.RESTORE == reason && sender.isCorrection() && !site.lacksToken();
         final ClosureReason next = ClosureReason.OPERATOR == asked && isClosed() && !mayWeaken ? reason : asked;
         if (next == reason && idFloor <= Math.min(orders.nextOrderId, orders.nextTradeId))
         {
@@ -53,6 +53,7 @@ final class ModelClosure
         {
             return Answer.duplicate();
         }
+        Refused.when(site.lacksToken(), RejectCode.UNAUTHORISED);
         reason = ClosureReason.NONE;
         events.add(FullEventText.closure(reason, 0, orders.nextTradeId - 1));
         site.onOpen();

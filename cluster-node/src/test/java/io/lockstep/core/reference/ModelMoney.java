@@ -107,7 +107,8 @@ final class ModelMoney
         {
             Refused.when(declines.stream().anyMatch(decline -> decline.accountId == command.accountId &&
                 decline.transferId.equals(command.transferId.toString())), RejectCode.APPROVAL_DECLINED);
-            Refused.when(BalanceReason.DEPOSIT != kind && command.requestTimeNs < catalog.closure.site.requestFloorNs,
+            Refused.when(BalanceReason.DEPOSIT != kind &&
+                (command.hasKeyBeforeRestore || command.requestTimeNs < catalog.closure.site.requestFloorNs),
                 RejectCode.STALE_REQUEST);
         }
     }

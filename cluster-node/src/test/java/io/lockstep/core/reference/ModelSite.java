@@ -34,6 +34,11 @@ final class ModelSite
             exchange.closure.sender.sessionId() != correctorSessionId;
     }
 
+    boolean lacksToken()
+    {
+        return areKeysLocked && needsSecondPerson();
+    }
+
     Answer beginEpoch(final long digest)
     {
         Refused.when(0 == digest || ClosureReason.RESTORE != exchange.closure.reason, RejectCode.INVALID_COMBINATION);
@@ -61,6 +66,7 @@ final class ModelSite
         {
             return Answer.duplicate();
         }
+        Refused.when(lacksToken(), RejectCode.UNAUTHORISED);
         areKeysLocked = false;
         requestFloorNs = exchange.nowNs();
         exchange.catalog.accounts.values().forEach(

@@ -2,9 +2,13 @@ package io.lockstep.sbe.proof;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /** The secret that the preparation of a restore makes. It frees the corrections from the second person. */
 public record RestoreToken(long high, long low)
@@ -20,8 +24,18 @@ public record RestoreToken(long high, long low)
         return new RestoreToken(random.nextLong(), random.nextLong());
     }
 
-    /** @throws IllegalArgumentException unless the text is that of {@link #text()}. */
-    public static RestoreToken parse(final String text)
+    /**
+     * Returns the token in a folder, if it has one.
+     *
+     * @throws IllegalArgumentException unless the file has the {@link #text()} of a token.
+     */
+    public static Optional<RestoreToken> read(final Path folder) throws IOException
+    {
+        final Path file = folder.resolve(FILE);
+        return Files.notExists(file) ? Optional.empty() : Optional.of(parse(Files.readString(file)));
+    }
+
+    private static RestoreToken parse(final String text)
     {
         if (!text.matches("\\p{XDigit}{32}\\s*"))
         {

@@ -4,6 +4,7 @@ import io.lockstep.client.AccountRequest;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.tools.Reply;
 
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * Applies the open corrections of a record to the closed exchange. It may be interrupted and run again: the exchange's
@@ -78,6 +80,26 @@ final class CorrectionApplier
         return REASON_PREFIX + " correction " + id + " of record " + record.folder().getFileName();
     }
 
+    /** Returns false if the token is of another restore, or the exchange has been open since. */
+    boolean claim(final RestoreToken token)
+    {
+        return call("corrections", (to) -> to.claimRestore(token)).applied();
+    }
+
+    void unlockKeys()
+    {
+        final Reply reply = call("no correction is open", ExchangeCommands::unlockKeys);
+        if (!reply.applied())
+        {
+            throw new LossException("the API keys stay locked: " + reply.code());
+        }
+    }
+
+    private Reply call(final String reason, final ToLongFunction<ExchangeCommands> command)
+    {
+        return sender.send((commands) -> commands.attributed(requestedBy, reason, command));
+    }
+
     static String undone(final LossRecord record)
     {
         return record.name() + " was made for a restore that has been undone. Run loss record for this one. Then " +
@@ -89,11 +111,13 @@ final class CorrectionApplier
     {
         if (ClosureReason.OPERATOR == restored.closure())
         {
-            final RejectCode code = sender.send((commands) -> commands.attributed(
-                requestedBy, "corrections", (to) -> to.closeExchange(ClosureReason.RESTORE, 0))).rejectCode();
+            final RejectCode code =
+                call("corrections", (to) -> to.closeExchange(ClosureReason.RESTORE, 0)).rejectCode();
             if (RejectCode.NONE != code)
             {
-                throw new LossException("the exchange cannot be closed for corrections: " + code);
+                throw new LossException("the exchange cannot be closed for corrections: " + code +
+                    (RejectCode.UNAUTHORISED == code ? ". Once a restored exchange has opened, an approval rule " +
+                    "binds corrections too: make them by hand with a second person, and waive them" : ""));
             }
         }
         else if (ClosureReason.RESTORE != restored.closure())
@@ -198,9 +222,11 @@ final class CorrectionApplier
             // The approval has expired, or was declined meanwhile.
             case UNKNOWN_APPROVAL -> CorrectionLog.Outcome.DUPLICATE;
             case UNAUTHORISED -> throw new LossException("the cluster answers UNAUTHORISED to " + correction.action() +
-                ": the key must have the roles ADMIN and CASHIER, and not GATEWAY");
+                ": the key must have the roles ADMIN and CASHIER, and not GATEWAY. Under an approval rule, " +
+                "loss.dir must also have the prepared backup's " + RestoreToken.FILE + ". Run apply again");
             case UNKNOWN_MESSAGE -> unsupported(correction);
-            default -> CorrectionLog.Outcome.FAILED;
+            default -> CorrectionAction.REPEAT_REJECT == correction.action() ?
+                CorrectionLog.Outcome.APPLIED : CorrectionLog.Outcome.FAILED;
         };
     }
 

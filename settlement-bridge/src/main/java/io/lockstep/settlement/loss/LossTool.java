@@ -2,6 +2,7 @@ package io.lockstep.settlement.loss;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -286,7 +287,7 @@ public final class LossTool
     {
         openLocked(bridge);
         requireName(requestedBy);
-        if (records.hasOpenCorrections())
+        if (records.hasOpenCorrections() || RestoreToken.read(records.directory()).isPresent())
         {
             try (ClusterHistorySource cluster = new ClusterHistorySource(configuration);
                 RestoredHistory restored = RestoredHistory.read(records.directory(), cluster, Long.MAX_VALUE))
@@ -310,6 +311,7 @@ public final class LossTool
             .listener(listener))))
         {
             final CorrectionApplier applier = new CorrectionApplier(restored, sender, requestedBy);
+            final boolean isClaimed = RestoreToken.read(records.directory()).filter(applier::claim).isPresent();
             for (final LossRecord record : records.all())
             {
                 final boolean isOpen = Files.exists(record.folder().resolve(LossRecord.OPEN));
@@ -323,6 +325,10 @@ public final class LossTool
                         .map((count) -> count.getValue() + " " + count.getKey().name().toLowerCase(Locale.ROOT))
                         .collect(Collectors.joining(", ")));
                 }
+            }
+            if (isClaimed && !records.hasOpenCorrections())
+            {
+                applier.unlockKeys();
             }
         }
         finally

@@ -3,17 +3,14 @@ package io.lockstep.settlement.operations;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.NoOpListener;
-import io.lockstep.client.RequestKey;
 import io.lockstep.projection.PayoutTexts;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.common.Bool;
-import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -132,7 +129,9 @@ final class CashierClient extends NoOpListener implements AutoCloseable
         // The client would replace a request time of 0 with the current time, which differs on every resend. So such a
         // request gets an idempotency key, like one without a timestamp.
         return it.hasTimestamp() && ExchangeCommands.NOW != it.requestTimeNs() ? move(client, it) :
-            client.idempotent(keyOf(it), (commands) -> move(commands, it));
+            client.idempotent(OperationKeys.of(
+            it.isDeposit(), it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs()),
+            (commands) -> move(commands, it));
     }
 
     private static long move(final ExchangeCommands commands, final BalanceOperation it)
@@ -140,18 +139,6 @@ final class CashierClient extends NoOpListener implements AutoCloseable
         return it.isDeposit() ?
             commands.deposit(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs()) :
             commands.withdraw(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs());
-    }
-
-    /**
-     * Returns the idempotency key of a request without a timestamp of its own. The key derives from the request's
-     * fields only, because each duplicate of the record has a different Kafka timestamp.
-     */
-    private static RequestKey keyOf(final BalanceOperation it)
-    {
-        final String fields = "balance.operations " + it.isDeposit() + ' ' + it.userId() + ' ' + it.assetId() + ' ' +
-            it.amount() + ' ' + it.requestId();
-        return RequestKey.of(
-            it.requestTimeNs(), ClientOrderIdReuse.AS_COMMAND, fields.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Returns the operation with this correlation id, or null for a late reply to one that was resent. */

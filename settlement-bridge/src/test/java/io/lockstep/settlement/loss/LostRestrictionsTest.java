@@ -15,6 +15,7 @@ import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.event.ApprovalChangedEncoder;
+import io.lockstep.settlement.operations.OperationKeys;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -140,6 +142,48 @@ class LostRestrictionsTest
             final List<String> open = restore.apply(record);
 
             assertTrue(open.get(open.size() - 1).contains("HALT_TRADING: FAILED, it waits"), open::toString);
+        }
+    }
+
+    @Test
+    void shouldSetALostTransferRuleAndALostFence() throws IOException
+    {
+        try (RestoreFixture restore =
+            lose(List.of((to) -> to.setTransferRule(71, 5, 6), (to) -> to.setPayoutFence(true))))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+            assertTrue(restore.send((to) -> to.setTransferRule(71, 5, 6)).duplicate());
+            assertTrue(restore.send((to) -> to.setPayoutFence(true)).duplicate());
+        }
+    }
+
+    @Test
+    void shouldRejectTheCopyOfAKafkaRecordWithoutATimestamp() throws IOException
+    {
+        try (RestoreFixture restore =
+            lose(List.of((to) -> to.createAccount(7_001, 0), (to) -> to.deposit(7_001, 71, 10, "in"))))
+        {
+            restore.apply(restore.recordAll());
+            final Correction reject = Correction.of("1.1,9,REPEAT_REJECT,7001,,,rejected,assetId=71 units=5");
+            restore.send((all) -> all.attributed("alice", "restore:", (to) -> reject.action().send(to, reject, null)));
+            restore.send(ExchangeCommands::openExchange);
+
+            assertEquals(List.of(RejectCode.STALE_REQUEST, RejectCode.NONE), Stream.of("rejected", "new").map((id) ->
+                restore.send((to) -> to.idempotent(OperationKeys.of(false, 7_001, 71, 5, id, restore.nowNs()),
+                (keyed) -> keyed.withdraw(7_001, 71, 5, id))).rejectCode()).toList());
+        }
+    }
+
+    @Test
+    void shouldRestoreAKeyUnderTheRuleOfItsTime() throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of((to) -> to.setApprovalRule(71, 9, 9),
+            (to) -> to.putApiKey(new ApiKeyRequest().action(ApiKeyAction.CREATE).digest(1, 1).name("staff")
+                .permissions(8).keyVersion(1).sealed(new byte[]{1})), (to) -> to.setApprovalRule(71, 5, 5))))
+        {
+            final CorrectionLog log = new CorrectionLog(restore.recordAll());
+            assertEquals("[CREATE_ASSET, CREATE_ASSET, SET_APPROVAL_RULE, RESTORE_KEY, SET_APPROVAL_RULE]",
+                log.openIds().stream().map((id) -> log.correction(id).action()).toList().toString());
         }
     }
 

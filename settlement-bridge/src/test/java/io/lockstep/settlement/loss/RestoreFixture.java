@@ -108,6 +108,11 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         return sender.send(command);
     }
 
+    long nowNs()
+    {
+        return restored.nowNs();
+    }
+
     void pass(final Duration duration)
     {
         restored.restartAt(restored.nowNs() + duration.toNanos());

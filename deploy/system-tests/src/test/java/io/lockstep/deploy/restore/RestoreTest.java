@@ -114,15 +114,15 @@ class RestoreTest
         assertRecordNamesEveryChange(output);
         assertContains(output, "the node data in " + instance.data("node2"));
         assertOldDataIsKept();
-        assertEquals("9300", usdt());
-        assertContains(withdraw("second", "5000").toString(), "EXCHANGE_CLOSED");
-        assertContains(order(seller, "SELL").toString(), "EXCHANGE_CLOSED");
-        assertContains(move("transfer_in", "early", BUYER, "USDT", "1").toString(), "EXCHANGE_CLOSED");
+        assertContains(http.signed(leaked, "GET", "/api/v3/account").toString(), "-1001", "loss apply");
+        assertContains(withdraw("second", "5000").toString(), "-1001");
         local(0, "close");
         assertContains(local(2, "close", "--reason", "restore: running"), "must not begin with");
         assertContains(local(1, "open", "--no-trading"), "corrections are outstanding");
         assertContains(local(1, "open"), "corrections are outstanding");
         local(0, "open", "--no-trading", "--force");
+        assertEquals("9300", usdt());
+        assertContains(withdraw("second", "5000").toString(), "EXCHANGE_CLOSED");
         assertContains(local(1, "open"), "corrections are outstanding");
         local(0, "loss", "apply");
         local(0, "open", "--no-trading");
@@ -139,6 +139,7 @@ class RestoreTest
         refuseAPreparedBackupThatIsInstalledTwice();
 
         refuseABackupCopiedByHand();
+        lockstep(0, "drill", backup.toString());
     }
 
     private void openForBusiness()
@@ -157,6 +158,8 @@ class RestoreTest
         ok(move("transfer_in", "in-1", BUYER, "USDT", "9300"));
         ok(move("transfer_in", "in-2", SELLER, "BTC", "10"));
         ok(move("transfer_in", "in-3", SUSPECT, "BTC", "10"));
+        // The corrections of the lost trades are adjustments, which then need the restore's token.
+        admin("POST", "approval-rules", "asset", "USDT", "adjustmentsAbove", "0");
     }
 
     private void changeAfterTheBackup() throws Exception
@@ -168,8 +171,10 @@ class RestoreTest
             Map.of("bootstrap.servers", "127.0.0.1:" + instance.settings().ports().kafka()),
             new StringSerializer(), new StringSerializer()))
         {
-            producer.send(new ProducerRecord<>("balance.operations", Json.write(Map.of("type", "TransferIn", "data",
-                Map.of("request_id", "by-kafka", "user_id", BUYER, "asset_id", 2, "amount", 700_000_000))))).get();
+            producer.send(new ProducerRecord<>("balance.operations", 0, "", Json.write(Map.of("type", "TransferOut",
+                "data", Map.of("request_id", "too-much", "user_id", BUYER, "asset_id", 2, "amount", 1L << 50))))).get();
+            producer.send(new ProducerRecord<>("balance.operations", 0, "", Json.write(Map.of("type", "TransferIn",
+                "data", Map.of("request_id", "by-kafka", "user_id", BUYER, "asset_id", 2, "amount", 700_000_000)))));
         }
         assertTrue(Await.until(TIMEOUT_MS, () -> "4207".equals(usdt())), "the deposit arrives");
         newcomer = account(NEWCOMER);
@@ -181,6 +186,7 @@ class RestoreTest
         final Path record = Path.of(output.lines().filter((line) -> line.startsWith("record: ")).findFirst()
             .orElseThrow().substring("record: ".length()));
         assertContains(Files.readString(record.resolve("money.csv")), "paid-out", "by-kafka");
+        assertContains(Files.readString(record.resolve("corrections.csv")), "REPEAT_REJECT", "too-much");
         assertContains(Files.readString(record.resolve("trades.csv")), "" + BUYER, "" + SELLER);
         assertContains(Files.readString(record.resolve("changes.csv")),
             "" + SUSPECT, "SUSPENDED", "" + NEWCOMER, auditNames.get(newcomer), auditNames.get(leaked));

@@ -131,7 +131,7 @@ public final class LocalRestore
         final Stream<Path> kept = processes((name) -> name.startsWith(Instance.NODE) || Instance.STANDBY.equals(name))
             .stream().map((name) -> new SetAsideFolder(instance.data(name), manifest.id()).path());
         BridgeRestore.run(
-            new ProcessProperties(new ExchangeParts(sources, instance).writeBridgeConfig()), manifest, hasStores,
+            new ProcessProperties(new ExchangeParts(sources, instance).writeBridgeConfig()), prepared, hasStores,
             Stream.concat(oldData.stream(), kept.filter(NodeDataCopier::hasRecordings)).toList(), progress);
         DirectoryTree.delete(instance.restoreMark());
         discardPrepared();

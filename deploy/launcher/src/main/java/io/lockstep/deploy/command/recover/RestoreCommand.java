@@ -202,7 +202,7 @@ public final class RestoreCommand extends InstanceCommand
             throw new CommandFailure("the running nodes do not have restore " + manifest.id() +
                 "; first run for each: " + step(folder, "--node"));
         }
-        BridgeRestore.run(properties, manifest, true, oldData, progress);
+        BridgeRestore.run(properties, new PreparedBackup(folder, manifest), true, oldData, progress);
         options.advise(progress, "Next: start the bridge, and run for each gateway: " + step(folder, "--gateway"));
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.deploy.command.recover;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +26,8 @@ class BridgeRestoreTest
         final ProcessProperties bridge =
             new ProcessProperties(Files.writeString(dir.resolve("bridge.properties"), "journal.dir=" + journal));
         final Runnable step = () -> BridgeRestore.run(
-            bridge, new RestoreManifest("id", "backup", 1, 1, 1, 1), true, List.of(), new Progress(System.out));
+            bridge, new PreparedBackup(journal, new RestoreManifest("id", "backup", 1, 1, 1, 1)),
+            true, List.of(), new Progress(System.out));
         Files.createDirectories(journal.resolve("before-id.part"));
         Files.createDirectories(journal.resolve("generation-1"));
 
