@@ -121,7 +121,7 @@ public final class BackupPreparer implements Runnable
         final RestoreManifest manifest;
         try (node)
         {
-            node.open(null == cutter ? (archive) -> { } : cutter::cut);
+            node.open(null == cutter ? (archive) -> {} : cutter::cut);
             progress.accept("loading the snapshot and replaying the log");
             node.start(new PreparingService(
                 node.status(), node.logEnd(), isShortened ? cutter::shorten : null, mustCancelAhead));

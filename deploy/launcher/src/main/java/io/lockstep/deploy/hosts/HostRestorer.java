@@ -273,7 +273,7 @@ public final class HostRestorer
         final int exitCode = runner.applyAsInt(List.of(
             LOCKSTEP, "loss", "apply", "--config", Role.BRIDGE.settingsFile(), "--key-file", HostFiles.ADMIN_KEY));
         requireSuccess(OPEN == exitCode ? 0 : exitCode);
-        step(Role.BRIDGE, id, () -> { });
+        step(Role.BRIDGE, id, () -> {});
         return exitCode;
     }
 
