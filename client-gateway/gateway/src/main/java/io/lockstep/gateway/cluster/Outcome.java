@@ -45,18 +45,6 @@ public record Outcome(
     long siteEpoch,
     PayoutState payoutState)
 {
-    /** An outcome without a SiteReport. */
-    public Outcome(
-        final Kind kind, final RejectCode reject, final String detail, final long eventSeq, final long clusterTimeNs,
-        final OrderInfo order, final List<FillReport> fills, final long available, final long held,
-        final boolean isDuplicate, final long stateHash, final long logPosition, final int affectedOrders,
-        final boolean isReplay, final WithdrawalStatus withdrawalStatus)
-    {
-        this(
-            kind, reject, detail, eventSeq, clusterTimeNs, order, fills, available, held, isDuplicate, stateHash,
-            logPosition, affectedOrders, isReplay, withdrawalStatus, 0, PayoutState.NONE);
-    }
-
     /** The current state of a two-phase withdrawal. */
     public enum WithdrawalStatus
     {
@@ -110,7 +98,7 @@ public record Outcome(
     {
         return new Outcome(
             kind, RejectCode.NONE, detail, 0, 0, null, List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, 0,
-            false, null);
+            false, null, 0, PayoutState.NONE);
     }
 
     /** The outcome of an applied command on an order. */
@@ -123,7 +111,7 @@ public record Outcome(
     {
         return new Outcome(
             Kind.APPLIED, RejectCode.NONE, null, eventSeq, clusterTimeNs, order, fills, OrderInfo.NONE,
-            OrderInfo.NONE, isDuplicate, 0, 0, 0, false, null);
+            OrderInfo.NONE, isDuplicate, 0, 0, 0, false, null, 0, PayoutState.NONE);
     }
 
     /** The outcome of a money command whose result the cluster does not tell. */

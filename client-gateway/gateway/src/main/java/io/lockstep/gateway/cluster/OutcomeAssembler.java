@@ -10,6 +10,7 @@ import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.HoldWithdrawalDecoder;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
@@ -268,7 +269,7 @@ final class OutcomeAssembler implements ExchangeListener
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, null == first ? last.eventSeq() : first.eventSeq(), timeNs,
             request.order, request.fills, OrderInfo.NONE, OrderInfo.NONE, isDuplicate(first, isRepeat), 0, 0, 0,
-            isReplay(first), null);
+            isReplay(first), null, 0, PayoutState.NONE);
     }
 
     /** A resend by this gateway is not a duplicate for the client, which sent its request once. */
@@ -403,7 +404,7 @@ final class OutcomeAssembler implements ExchangeListener
         {
             finisher.accept(request, new Outcome(
                 Outcome.Kind.APPLIED, RejectCode.NONE, null, report.eventSeq(), 0, null, List.of(), OrderInfo.NONE,
-                OrderInfo.NONE, false, report.stateHash(), report.logPosition(), 0, false, null));
+                OrderInfo.NONE, false, report.stateHash(), report.logPosition(), 0, false, null, 0, PayoutState.NONE));
         }
     }
 

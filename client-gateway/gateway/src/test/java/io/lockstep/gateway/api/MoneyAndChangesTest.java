@@ -8,6 +8,7 @@ import io.lockstep.client.TransferRequest;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.RejectCode;
@@ -60,7 +61,7 @@ class MoneyAndChangesTest
     {
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 0, null, List.of(), available, held, false, 0, 0,
-            affectedOrders, false, null);
+            affectedOrders, false, null, 0, PayoutState.NONE);
     }
 
     /** The next request is parsed with what these commands change. */
