@@ -222,15 +222,15 @@ public final class BackupPreparer implements Runnable
                     "all processes and event consumers must be of release 0.6.0 or later");
             }
             session.closeExchange(id, idFloor);
-                if (Feature.SITE_EPOCHS.isOn(node.status().featureLevel()))
-                {
-                    session.beginEpoch(dataDir.resolve(RestoreToken.FILE));
-                }
-                else
-                {
-                    progress.accept("WARNING: the backup is below feature level " + Feature.SITE_EPOCHS.level() +
-                        ", so it gets no epoch: copies of rejected withdrawals can be paid, and holds do not wait");
-                }
+            if (Feature.SITE_EPOCHS.isOn(node.status().featureLevel()))
+            {
+                session.beginEpoch(node.dataDir().resolve(RestoreToken.FILE));
+            }
+            else
+            {
+                progress.accept("WARNING: the backup is below feature level " + Feature.SITE_EPOCHS.level() +
+                    ", so it gets no epoch: copies of rejected withdrawals can be paid, and holds do not wait");
+            }
         }
         progress.accept("the exchange is closed; new order ids and trade ids begin at " + idFloor);
         return new RestoreManifest(

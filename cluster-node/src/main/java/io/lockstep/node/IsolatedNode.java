@@ -54,6 +54,7 @@ final class IsolatedNode implements AutoCloseable
     private final Principals principals = Principals.withRandomSecrets(PRINCIPAL_ID);
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final Consumer<String> progress;
+    private final Path dataDir;
     private final NodeContexts contexts;
     private MediaDriver mediaDriver;
     private Archive archive;
@@ -73,7 +74,13 @@ final class IsolatedNode implements AutoCloseable
     IsolatedNode(final Path dataDir, final Consumer<String> progress)
     {
         this.progress = progress;
+        this.dataDir = dataDir;
         contexts = new NodeContexts(configuration(dataDir), principals, threads, this::onError, this::onTermination);
+    }
+
+    Path dataDir()
+    {
+        return dataDir;
     }
 
     private static NodeConfiguration configuration(final Path dataDir)
