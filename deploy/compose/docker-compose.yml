@@ -198,8 +198,7 @@ secrets:
     file: ./keys/gateway.key
   bridge-key:
     file: ./keys/bridge.key
-  # The bridge's key for balance.operations. Its name and its default serve the set-ups of earlier releases.
   admin-key:
-    file: ./keys/${LOCKSTEP_OPERATIONS_KEY:-admin.key}
+    file: ./keys/admin.key
   api-keys:
     file: ./keys/api-keys.properties

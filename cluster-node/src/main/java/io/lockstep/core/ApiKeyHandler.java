@@ -62,10 +62,6 @@ final class ApiKeyHandler
         assign(action, key);
         store(number);
         events.onApiKeyChanged(stored, action);
-        if (isIssued && isKnown)
-        {
-            gate.onSecretWithdrawn(key.name);
-        }
         if (isIssued)
         {
             gate.onKeyIssued(key.name, ApiKeyAction.RESTORE == action ? key.issuedBy : null);
@@ -158,10 +154,6 @@ final class ApiKeyHandler
         store(number);
         events.onApiKeyRevoked(stored);
         gate.onKeyRevoked(stored.name);
-        if (0 != (stored.permissions & STAFF_PERMISSIONS))
-        {
-            gate.onSecretWithdrawn(stored.name);
-        }
         return outcome;
     }
 

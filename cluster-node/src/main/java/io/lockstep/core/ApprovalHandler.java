@@ -20,7 +20,6 @@ final class ApprovalHandler
     private final Requester requester;
     private final ApprovalGate gate;
     private final MoneyCommandHandler money;
-    private final SiteHandler site;
     private final ExchangeEvents events;
     private final CommandOutcome outcome;
     private final MoneyCommand adjustment = new MoneyCommand();
@@ -30,7 +29,6 @@ final class ApprovalHandler
         final Requester requester,
         final ApprovalGate gate,
         final MoneyCommandHandler money,
-        final SiteHandler site,
         final ExchangeEvents events,
         final CommandOutcome outcome)
     {
@@ -39,34 +37,32 @@ final class ApprovalHandler
         this.requester = requester;
         this.gate = gate;
         this.money = money;
-        this.site = site;
         this.events = events;
         this.outcome = outcome;
     }
 
-    /** See {@link Approvals#setRule}. */
-    CommandOutcome setRule(final ApprovalKind kind, final int assetId, final long firstAbove, final long secondAbove)
+    CommandOutcome setRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
         if (null == state.referenceData.asset(assetId))
         {
             return reject(RejectCode.UNKNOWN_ASSET, assetId);
         }
-        if (!isThreshold(firstAbove) || !isThreshold(secondAbove))
+        if (!isThreshold(adjustmentsAbove) || !isThreshold(withdrawalsAbove))
         {
             return reject(RejectCode.INVALID_AMOUNT, assetId);
         }
-        final ApprovalRule old = approvals.rule(assetId);
-        final long oldFirst = ApprovalKind.RULE == kind ? old.adjustmentsAbove : old.depositsAbove;
-        final long oldSecond = ApprovalKind.RULE == kind ? old.withdrawalsAbove : old.transfersAbove;
-        if (oldFirst == firstAbove && oldSecond == secondAbove)
+        final long oldAdjustments = approvals.adjustmentsAbove(assetId);
+        final long oldWithdrawals = approvals.withdrawalsAbove(assetId);
+        if (oldAdjustments == adjustmentsAbove && oldWithdrawals == withdrawalsAbove)
         {
             return outcome.duplicate();
         }
-        if ((isLooser(firstAbove, oldFirst) || isLooser(secondAbove, oldSecond)) && !state.isCorrection(requester))
+        if ((isLooser(adjustmentsAbove, oldAdjustments) || isLooser(withdrawalsAbove, oldWithdrawals)) &&
+            !state.isCorrection(requester))
         {
-            return reject(gate.requestRule(kind, assetId, firstAbove, secondAbove), assetId);
+            return reject(gate.requestRule(assetId, adjustmentsAbove, withdrawalsAbove), assetId);
         }
-        applyRule(kind, assetId, firstAbove, secondAbove);
+        applyRule(assetId, adjustmentsAbove, withdrawalsAbove);
         return outcome;
     }
 
@@ -80,10 +76,10 @@ final class ApprovalHandler
         return NULL_VALUE != oldThreshold && (NULL_VALUE == threshold || threshold > oldThreshold);
     }
 
-    private void applyRule(final ApprovalKind kind, final int assetId, final long firstAbove, final long secondAbove)
+    private void applyRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
-        approvals.setRule(kind, assetId, firstAbove, secondAbove);
-        events.onApprovalRuleChanged(assetId, approvals.rule(assetId));
+        approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove);
+        events.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
     }
 
     CommandOutcome decline(final long approvalId)
@@ -98,10 +94,6 @@ final class ApprovalHandler
         {
             // Without this record the key would be a person of its own. To decline a key, revoke it.
             return reject(RejectCode.INVALID_COMBINATION, 0);
-        }
-        if (gate.isStrict() && approval.kind.needsResend() && !money.decline(approval.accountId, approval.transferId))
-        {
-            return reject(RejectCode.BUSY, 0);
         }
         gate.end(approval, ApprovalStatus.DECLINED);
         return outcome;
@@ -124,27 +116,15 @@ final class ApprovalHandler
         {
             return reject(RejectCode.SAME_PERSON, approval.assetId);
         }
-        if (approval.kind.needsResend())
+        if (ApprovalKind.WITHDRAWAL == approval.kind || ApprovalKind.WITHDRAWAL_HOLD == approval.kind)
         {
             return permit(approval);
         }
         if (ApprovalKind.RULE == approval.kind)
         {
-            applyRule(approval.kind, approval.assetId, approval.amount, approval.withdrawalsAbove);
+            applyRule(approval.assetId, approval.amount, approval.withdrawalsAbove);
         }
-        else if (ApprovalKind.TRANSFER_RULE == approval.kind)
-        {
-            applyRule(approval.kind, approval.assetId, approval.depositsAbove, approval.transfersAbove);
-        }
-        else if (ApprovalKind.FENCE == approval.kind)
-        {
-            site.setFence(false, true);
-        }
-        else if (ApprovalKind.ADJUSTMENT == approval.kind)
-        {
-            adjust(approval);
-        }
-        if (RejectCode.NONE == outcome.code())
+        if (ApprovalKind.ADJUSTMENT != approval.kind || RejectCode.NONE == adjust(approval).code())
         {
             gate.end(approval, ApprovalStatus.APPLIED);
         }
@@ -162,7 +142,6 @@ final class ApprovalHandler
             return outcome.duplicate();
         }
         approval.status = ApprovalStatus.PERMITTED;
-        approval.approverId = gate.isStrict() ? requester.personId : 0;
         approval.expireTimeNs = state.nowNs + ExchangeLimits.APPROVAL_TIMEOUT_NS;
         events.onApprovalChanged(approval);
         return outcome;

@@ -60,12 +60,7 @@ final class StateHasher implements StateVisitor
             .mix(d.maxPrice()).mix(d.lotSize()).mix(d.minQuantity()).mix(d.maxQuantity()).mix(d.minNotional())
             .mix(d.maxNotional()).mix(d.referencePrice()).mix(d.maxOpenOrders()).mix(d.makerFeePpm())
             .mix(d.takerFeePpm()).mix(d.priceBandBps()).mix(d.status().code()).mix(instrument.status().code())
-            .mix(instrument.steps().ticks(instrument.lastTradePrice())).mix(instrument.makerFeePpm())
-            .mix(instrument.takerFeePpm());
-        if (!instrument.isLastPriceInTicks())
-        {
-            mix(54).mix(instrument.lastTradePrice()).mix(instrument.operatorPrice());
-        }
+            .mix(instrument.lastTradePriceTicks()).mix(instrument.makerFeePpm()).mix(instrument.takerFeePpm());
         if (null != instrument.statusBeforeHalt())
         {
             mix(36).mix(instrument.statusBeforeHalt().code());
@@ -183,26 +178,9 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final ApprovalRule rule)
+    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
-        mix(33).mix(assetId).mix(rule.adjustmentsAbove).mix(rule.withdrawalsAbove);
-        if (rule.hasTransferRule())
-        {
-            mix(47).mix(rule.depositsAbove).mix(rule.transfersAbove);
-        }
-    }
-
-    @Override
-    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
-    {
-        mix(48);
-    }
-
-    @Override
-    public void onSite(final SiteState site)
-    {
-        mix(49).mix(site.epoch).mix(site.requestFloorNs).mix(site.inheritedUntilNs).mix(site.tokenDigest)
-            .mix(site.correctorSessionId).mix(site.isFenced ? 1 : 0).mix(site.areKeysLocked ? 1 : 0);
+        mix(33).mix(assetId).mix(adjustmentsAbove).mix(withdrawalsAbove);
     }
 
     @Override
@@ -212,11 +190,6 @@ final class StateHasher implements StateVisitor
             .mix(approval.assetId).mix(approval.amount).mix(approval.withdrawalsAbove).mix(approval.requestTimeNs)
             .mix(approval.expireTimeNs).mix(approval.personId).mix(approval.keyPersonId).mix(approval.transferId)
             .mix(approval.note).mix(approval.requestedBy.hash());
-        if (approval.isExtended() || 0 != approval.approverId)
-        {
-            mix(46).mix(approval.approverId).mix(approval.toAccountId).mix(approval.depositsAbove)
-                .mix(approval.transfersAbove);
-        }
         for (final long word : approval.reason)
         {
             mix(word);
@@ -257,13 +230,8 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(
-        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
+    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
     {
         mix(12).mix(trailingBps).mix(isFollowing ? 1 : 0).mix(bestTicks);
-        if (0 != bestRemainder)
-        {
-            mix(55).mix(bestRemainder);
-        }
     }
 }

@@ -113,18 +113,15 @@ final class StateWalker
         }
         for (int assetId = 1; assetId < referenceData.assetIdLimit(); assetId++)
         {
-            if (null != referenceData.asset(assetId) && approvals.rule(assetId).isSet())
+            if (null != referenceData.asset(assetId) && approvals.hasRule(assetId))
             {
-                visitor.onApprovalRule(assetId, approvals.rule(assetId));
+                visitor.onApprovalRule(
+                    assetId, approvals.adjustmentsAbove(assetId), approvals.withdrawalsAbove(assetId));
             }
         }
         for (int i = 0; i < approvals.size(); i++)
         {
             visitor.onApproval(approvals.at(i));
-        }
-        if (0 != state.site.epoch || state.site.isFenced)
-        {
-            visitor.onSite(state.site);
         }
     }
 
@@ -200,7 +197,7 @@ final class StateWalker
     {
         if (0 != order.trailingBps())
         {
-            visitor.onTrailingStop(order.trailingBps(), false, Quantities.NULL_VALUE, 0);
+            visitor.onTrailingStop(order.trailingBps(), false, Quantities.NULL_VALUE);
         }
         visitor.onOrder(order);
     }
@@ -240,9 +237,7 @@ final class StateWalker
         for (int next = waiting.firstTrailing(side); Order.NONE != next; next = waiting.nextTrailing(order))
         {
             order.at(next);
-            final long bestPrice = waiting.bestPrice(order);
-            final long bestTicks = order.steps().ticks(bestPrice);
-            visitor.onTrailingStop(order.trailingBps(), true, bestTicks, bestPrice - order.steps().price(bestTicks));
+            visitor.onTrailingStop(order.trailingBps(), true, waiting.bestTicks(order));
             visitor.onOrder(order);
         }
     }
@@ -291,10 +286,6 @@ final class StateWalker
             withdrawals.copyId(record, transferId);
             visitor.onPendingWithdrawal(
                 withdrawals.accountId(record), transferId, withdrawals.assetId(record), withdrawals.amount(record));
-            if (withdrawals.isUnconfirmed(record))
-            {
-                visitor.onUnconfirmedHold(withdrawals.accountId(record), transferId);
-            }
         }
     }
 

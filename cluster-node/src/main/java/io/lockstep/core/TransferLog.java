@@ -21,8 +21,6 @@ final class TransferLog
     static final int SETTLED = 1;
     /** A held withdrawal was released. */
     static final int RELEASED = 2;
-    /** The approval of a command with this id was declined. */
-    static final int DECLINED = 3;
 
     private static final int LONGS_PER_RECORD = 10;
     private static final int ACCOUNT_ID = 0;
@@ -84,28 +82,24 @@ final class TransferLog
     /** Returns the index of the command with this id, or NONE. The oldest record has index 0. */
     int find(final long accountId, final RequestId transferId)
     {
-        return find(accountId, transferId, 1 << COMMAND);
+        return find(accountId, transferId, false);
     }
 
     /** Returns the index of the completion of the withdrawal with this id, or NONE. */
     int findCompletion(final long accountId, final RequestId transferId)
     {
-        return find(accountId, transferId, 1 << SETTLED | 1 << RELEASED);
+        return find(accountId, transferId, true);
     }
 
-    boolean isDeclined(final long accountId, final RequestId transferId)
-    {
-        return NONE != find(accountId, transferId, 1 << DECLINED);
-    }
-
-    private int find(final long accountId, final RequestId transferId, final int kindBits)
+    private int find(final long accountId, final RequestId transferId, final boolean isCompletion)
     {
         final long hash = transferId.hash(accountId);
         for (int slot = byTransferId.first(hash); HashIndex.MISSING != slot; slot = byTransferId.next(hash, slot))
         {
             final int index = (int)(positionOf(byTransferId.reference(hash, slot)) - head);
             copyId(index, scratchId);
-            if (accountId(index) == accountId && scratchId.isSame(transferId) && 0 != (kindBits & 1 << kind(index)))
+            if (accountId(index) == accountId && scratchId.isSame(transferId) &&
+                (COMMAND != kind(index)) == isCompletion)
             {
                 return index;
             }

@@ -1,6 +1,5 @@
 package io.lockstep.node;
 
-import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.settings.SettingsException;
 
 import java.io.IOException;
@@ -13,7 +12,7 @@ import java.nio.file.Path;
  */
 final class QuarantineMarker
 {
-    private static final String FILE = NodeDataCopier.DIVERGED_MARK;
+    private static final String FILE = "differs-from-others";
 
     private QuarantineMarker()
     {

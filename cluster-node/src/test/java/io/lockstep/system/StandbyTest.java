@@ -1,7 +1,6 @@
 package io.lockstep.system;
 
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
-import io.lockstep.core.types.ClosureReason;
 import io.lockstep.metrics.testing.Scraped;
 import io.lockstep.node.BackupPreparer;
 import io.lockstep.node.standby.StandbyPromoter;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +29,6 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A standby follows a cluster through failures, a new cluster starts from its copy, and the old one is closed. */
@@ -54,7 +52,6 @@ class StandbyTest
             final TestTrading trading = new TestTrading(client);
             trading.setUp();
             trading.limit(1001, Side.SELL, PRICE, QUANTITY, "before the snapshot");
-            Await.until("the new standby sets the fence", () -> old.node(0).status().isFenced());
             standby.awaitLog();
             standby.copySnapshot(client);
 
@@ -62,12 +59,9 @@ class StandbyTest
             old.kill(source);
             trading.limit(1001, Side.SELL, PRICE, QUANTITY, "without the source");
             standby.awaitLog();
-            awaitWithdrawal(trading, "after-the-failover");
             standby.stop();
             trading.limit(1002, Side.BUY, PRICE, QUANTITY, "without the standby");
-            assertNull(trading.withdraw(1002, TestTrading.USDT, 1, "held-back"));
             standby.start();
-            awaitWithdrawal(trading, "held-back");
             standby.awaitLog();
             assertEquals(1, Scraped.from(standby.metricsUrl()).value("lockstep_standby_state{state=\"FOLLOWING\"}"));
 
@@ -76,7 +70,7 @@ class StandbyTest
 
             assertTrue(lines.get(lines.size() - 1).contains("holds its log up to the closure"), lines.toString());
             final List<byte[]> events = old.recordedEvents(old.awaitReady());
-            assertNull(trading.withdraw(1002, TestTrading.USDT, 1, "held-back"), "a promoted standby acknowledges");
+            assertEquals(RejectCode.EXCHANGE_CLOSED, trading.withdraw(1002, TestTrading.USDT, 1, "after"));
             assertStartsWithAllEvents(replica, events);
         }
     }
@@ -112,15 +106,16 @@ class StandbyTest
             standby.await("the old site is closed", (status) -> 1 == status.nodes() && 0 == status.openNodes());
             assertEquals(
                 1, Scraped.from(standby.metricsUrl()).value("lockstep_standby_old_site_nodes{closed=\"true\"}"));
-            assertEquals(ClosureReason.SUPERSEDED, old.node(0).status().closure());
+            assertEquals(RejectCode.EXCHANGE_CLOSED,
+                new TestTrading(old.connect(TestPrincipals.GATEWAY)).withdraw(1002, TestTrading.USDT, 1, "after"));
 
             // The new cluster takes over the old one's addresses.
             old.kill(0);
             old.wipe(0);
-            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), null, System.out::println);
+            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), System.out::println);
             // The command is repeated after a crash before its last step.
             Files.delete(replica.resolveSibling("successor"));
-            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), null, System.out::println);
+            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), System.out::println);
             old.start(0);
             old.awaitReady();
             standby.stop();
@@ -159,8 +154,6 @@ class StandbyTest
             standby.start();
             new TestTrading(old.connect(TestPrincipals.GATEWAY)).limit(1001, Side.SELL, PRICE, QUANTITY, "last");
             standby.awaitLog();
-            assertEquals(0,
-                standby.configuration().dataDir().toFile().list((dir, name) -> name.startsWith("before-")).length);
 
             final List<byte[]> events = old.recordedEvents(0);
             old.kill(0);
@@ -170,9 +163,8 @@ class StandbyTest
 
     /** With a restart, the new cluster's term is lower than the lost one's. */
     @ParameterizedTest
-    @CsvSource({"false, false", "true, false", "false, true"})
-    void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted, final boolean isStandbyDown)
-        throws IOException
+    @ValueSource(booleans = {false, true})
+    void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted) throws IOException
     {
         try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
         {
@@ -186,24 +178,9 @@ class StandbyTest
             standby.awaitLog();
             cluster.stop(0);
             cluster.wipe(0);
-            if (isStandbyDown)
-            {
-                // The restart reads the copy's final position.
-                standby.stop();
-                standby.start();
-                standby.await("the copy is open", (status) -> status.logPosition() > 0);
-            }
-            else
-            {
-                cluster.start(0);
-                standby.await("the standby notices", (status) -> StandbyState.DIVERGED == status.state());
-            }
+            cluster.start(0);
+            standby.await("the standby notices", (status) -> StandbyState.DIVERGED == status.state());
             final long position = standby.status().logPosition();
-            if (isStandbyDown)
-            {
-                standby.stop();
-                cluster.start(0);
-            }
 
             final TestTrading trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
             trading.setUp();
@@ -222,11 +199,6 @@ class StandbyTest
             StandbyPromoter.promote(standby.configuration(), said::add);
             assertTrue(said.toString().contains("WARNING: the cluster was restored or replaced"), said::toString);
         }
-    }
-
-    private static void awaitWithdrawal(final TestTrading trading, final String transferId)
-    {
-        Await.until(transferId, () -> RejectCode.NONE == trading.withdraw(1002, TestTrading.USDT, 1, transferId));
     }
 
     /** Starts one node at other addresses. */

@@ -329,8 +329,7 @@ public final class EventStreamFixture
             .accountId(accountId).availableDelta(available).heldDelta(held).counterpartyAccountId(counterparty)
             .assetId(assetId).reason(reason).transferId(transferId).note(note);
         change(change.balance(), accountId, assetId, available, held);
-        header.version(0).blockLength(BalanceChangedEncoder.siteEpochEncodingOffset());
-        end(BalanceChangedEncoder.siteEpochEncodingOffset(), change.eventHeader());
+        end(change.encodedLength(), change.eventHeader());
         return this;
     }
 

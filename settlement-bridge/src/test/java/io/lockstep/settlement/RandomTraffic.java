@@ -61,8 +61,7 @@ public final class RandomTraffic
         closure.wrapAndApplyHeader(stream.buffer, 0, stream.header)
             .idFloor(idFloor).lastTradeId(stream.nextTradeId - 1).reason(ClosureReason.OPERATOR);
         stream.nextTradeId = idFloor;
-        stream.header.version(0).blockLength(ClosureChangedEncoder.siteEpochEncodingOffset());
-        stream.end(ClosureChangedEncoder.siteEpochEncodingOffset(), closure.eventHeader());
+        stream.end(closure.encodedLength(), closure.eventHeader());
     }
 
     private EventStreamFixture runUntil(final int count)

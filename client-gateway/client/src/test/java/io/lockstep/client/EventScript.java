@@ -180,9 +180,8 @@ final class EventScript
         }
         else if (0 == seq % 2)
         {
-            buffer = newBuffer(BalanceChangedEncoder.siteEpochEncodingOffset());
+            buffer = newBuffer(BalanceChangedEncoder.BLOCK_LENGTH);
             final BalanceChangedEncoder encoder = new BalanceChangedEncoder().wrapAndApplyHeader(buffer, 0, header);
-            header.version(0).blockLength(BalanceChangedEncoder.siteEpochEncodingOffset());
             encoder.accountId(1001).availableDelta(seq).transferId("t-" + seq);
             eventHeader = encoder.eventHeader();
         }

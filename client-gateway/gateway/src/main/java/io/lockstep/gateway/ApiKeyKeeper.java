@@ -113,12 +113,11 @@ final class ApiKeyKeeper implements AutoCloseable
 
     private void watch(final Consumer<String> onStale)
     {
-        final boolean isLocked = store.isLocked();
-        final String whyStale = isLocked ? ApiKeyStore.LOCKED : store.whyStale();
+        final String whyStale = store.whyStale();
         if (null != whyStale && wasFresh)
         {
             LOGGER.warn("refusing API keys and closing account streams: {}", whyStale);
-            onStale.accept(isLocked ? whyStale : "the gateway has lost touch with the cluster");
+            onStale.accept("the gateway has lost touch with the cluster");
         }
         wasFresh = null == whyStale;
     }

@@ -28,7 +28,7 @@ final class TrailingStops
     private final OffHeapMemory records;
     private final Order order;
     private final Order neighbour;
-    /** Best prices as mantissas, the oldest order's first. Each applies to the orders numbered up to its key. */
+    /** Best prices in ticks, the oldest order's first. Each applies to the orders numbered up to its key. */
     private final SortedLongPairs bests = new SortedLongPairs();
     /**
      * The trailing distances in use, in basis points, ascending. Each distance has a queue of orders; firsts and lasts
@@ -42,7 +42,7 @@ final class TrailingStops
     private int newest;
     private long lastNumber;
     /** A conservative bound: no order triggers before the price reaches this value. */
-    private long nearestPrice;
+    private long nearestTicks;
 
     TrailingStops(final boolean isSell, final BookAllocator memory)
     {
@@ -57,17 +57,17 @@ final class TrailingStops
     {
         bests.truncate(0);
         lastNumber = 0;
-        nearestPrice = isSell ? 0 : Long.MAX_VALUE;
+        nearestTicks = isSell ? 0 : Long.MAX_VALUE;
     }
 
     /** Returns the trigger price of an order, given the best price since it started trailing. */
-    static long triggerPrice(final boolean isSell, final long bestPrice, final int distanceBps)
+    static long triggerTicks(final boolean isSell, final long bestTicks, final int distanceBps)
     {
         final long ppm = (long)distanceBps * (Quantities.PPM / 10_000);
         // Rounded up, so that the price must retrace the whole distance.
-        final long distance = Quantities.shareRoundedUp(bestPrice, ppm);
-        return isSell ? bestPrice - distance :
-            distance > Long.MAX_VALUE - bestPrice ? Long.MAX_VALUE : bestPrice + distance;
+        final long distanceTicks = Quantities.shareRoundedUp(bestTicks, ppm);
+        return isSell ? bestTicks - distanceTicks :
+            distanceTicks > Long.MAX_VALUE - bestTicks ? Long.MAX_VALUE : bestTicks + distanceTicks;
     }
 
     private static long extension(final Order stop)
@@ -86,9 +86,9 @@ final class TrailingStops
         return records.getInt(extension(stop) + YOUNGER);
     }
 
-    long nearestPrice()
+    long nearestTicks()
     {
-        return nearestPrice;
+        return nearestTicks;
     }
 
     int oldest()
@@ -97,23 +97,23 @@ final class TrailingStops
     }
 
     /**
-     * Starts trailing for an order. {@code lastPrice} is the last trade price, or NULL_VALUE to start at the next.
+     * Starts trailing for an order. {@code lastTicks} is the last trade price, or NULL_VALUE before the first trade.
      */
-    void add(final Order added, final long lastPrice)
+    void add(final Order added, final long lastTicks)
     {
         records.putLong(extension(added) + NUMBER, ++lastNumber);
         linkByAge(added);
         linkByDistance(added);
-        if (Quantities.NULL_VALUE != lastPrice)
+        if (Quantities.NULL_VALUE != lastTicks)
         {
-            keepBest(lastPrice);
-            comesNearer(triggerPrice(isSell, lastPrice, added.trailingBps()));
+            keepBest(lastTicks);
+            comesNearer(triggerTicks(isSell, lastTicks, added.trailingBps()));
         }
     }
 
-    private void comesNearer(final long price)
+    private void comesNearer(final long ticks)
     {
-        nearestPrice = isSell ? Math.max(nearestPrice, price) : Math.min(nearestPrice, price);
+        nearestTicks = isSell ? Math.max(nearestTicks, ticks) : Math.min(nearestTicks, ticks);
     }
 
     private void linkByAge(final Order added)
@@ -227,42 +227,36 @@ final class TrailingStops
     }
 
     /** Updates the best prices with the price of a trade. */
-    void onPrice(final long price)
+    void onPrice(final long ticks)
     {
         if (NO_ORDER == oldest)
         {
             return;
         }
-        final boolean isNewBest = !hasBest(lastNumber) || isBetter(price, newestBest());
-        keepBest(price);
+        final boolean isNewBest = 0 == bests.size() || isBetter(ticks, newestBest());
+        keepBest(ticks);
         if (isNewBest)
         {
-            nearestPrice = triggerPrice(isSell, bests.value(0), distances[0]);
+            nearestTicks = triggerTicks(isSell, bests.value(0), distances[0]);
         }
     }
 
     /** Replaces all stored best prices that are no better than this price. */
-    private void keepBest(final long price)
+    private void keepBest(final long ticks)
     {
-        while (bests.size() > 0 && !isBetter(newestBest(), price))
+        while (bests.size() > 0 && !isBetter(newestBest(), ticks))
         {
             bests.truncate(bests.size() - 1);
         }
-        if (!hasBest(lastNumber))
+        if (0 == bests.size() || bests.key(bests.size() - 1) < lastNumber)
         {
-            bests.put(lastNumber, price);
+            bests.put(lastNumber, ticks);
         }
     }
 
-    /** An order that has started after an operator's price has no best price yet, although older orders have one. */
-    private boolean hasBest(final long number)
+    private boolean isBetter(final long ticks, final long other)
     {
-        return bests.size() > 0 && bests.key(bests.size() - 1) >= number;
-    }
-
-    private boolean isBetter(final long price, final long other)
-    {
-        return isSell ? price > other : price < other;
+        return isSell ? ticks > other : ticks < other;
     }
 
     private long newestBest()
@@ -270,20 +264,20 @@ final class TrailingStops
         return bests.value(bests.size() - 1);
     }
 
-    /** Returns the best price since an order started trailing, or NULL_VALUE if it has seen no trade. */
-    long bestPrice(final Order stop)
+    /** Returns the best price since an order started trailing, or NULL_VALUE before the first trade. */
+    long bestTicks(final Order stop)
     {
-        final long number = records.getLong(extension(stop) + NUMBER);
-        return hasBest(number) ? bests.value(bests.ceilingIndex(number)) : Quantities.NULL_VALUE;
+        return 0 == bests.size() ? Quantities.NULL_VALUE :
+            bests.value(bests.ceilingIndex(records.getLong(extension(stop) + NUMBER)));
     }
 
     /**
      * Returns the order to trigger at this price: the oldest among those with the smallest distance. If there is none,
-     * returns 0 and leaves {@link #nearestPrice} short of the price.
+     * returns 0 and leaves {@link #nearestTicks} short of the price.
      */
-    int firstReached(final long price)
+    int firstReached(final long ticks)
     {
-        if (isSell ? price > nearestPrice : price < nearestPrice)
+        if (isSell ? ticks > nearestTicks : ticks < nearestTicks)
         {
             return NO_ORDER;
         }
@@ -291,14 +285,14 @@ final class TrailingStops
         long nearest = isSell ? 0 : Long.MAX_VALUE;
         for (int queue = 0; queue < queueCount; queue++)
         {
-            final long trigger = triggerPrice(isSell, bestPrice(order.at(firsts[queue])), distances[queue]);
-            if (isSell ? price <= trigger : price >= trigger)
+            final long trigger = triggerTicks(isSell, bestTicks(order.at(firsts[queue])), distances[queue]);
+            if (isSell ? ticks <= trigger : ticks >= trigger)
             {
                 return firsts[queue];
             }
             nearest = isSell ? Math.max(nearest, trigger) : Math.min(nearest, trigger);
         }
-        nearestPrice = nearest;
+        nearestTicks = nearest;
         return NO_ORDER;
     }
 
@@ -315,6 +309,6 @@ final class TrailingStops
             bests.truncate(bests.size() - 1);
         }
         bests.put(lastNumber, best);
-        comesNearer(triggerPrice(isSell, best, restored.trailingBps()));
+        comesNearer(triggerTicks(isSell, best, restored.trailingBps()));
     }
 }

@@ -1,7 +1,7 @@
 package io.lockstep.core.instrument;
 
-/** Notified of every change of an instrument's last trade price, as a mantissa. */
+/** Notified of every change of an instrument's last trade price. */
 public interface PriceListener
 {
-    void onPrice(long price);
+    void onPrice(long priceTicks);
 }

@@ -2,9 +2,7 @@ package io.lockstep.node.standby;
 
 import io.lockstep.node.storage.StorageContext;
 import io.lockstep.restore.DurableFiles;
-import io.lockstep.restore.NodeDataCopier;
 import org.agrona.IoUtil;
-import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.io.IOException;
@@ -19,12 +17,10 @@ import java.util.stream.Stream;
  */
 record StandbyFolder(Path dir)
 {
-    private static final String CONTINUED = "continued";
-
     /** The complete copy: a node's data directory. It is missing until the first copy is complete. */
     Path replica()
     {
-        return dir.resolve(NodeDataCopier.REPLICA);
+        return dir.resolve("replica");
     }
 
     /** A new copy while it is incomplete. */
@@ -48,7 +44,7 @@ record StandbyFolder(Path dir)
             DurableFiles.rename(replica(), replaced());
         }
         DurableFiles.move(seed(), replica());
-        retireReplaced();
+        IoUtil.delete(replaced().toFile(), false);
     }
 
     /** Completes an {@link #adoptSeed} that was interrupted. */
@@ -58,36 +54,7 @@ record StandbyFolder(Path dir)
         {
             adoptSeed();
         }
-        retireReplaced();
-    }
-
-    /** Notes whether the cluster is known to continue the history of a copy. */
-    static void markContinued(final Path copy, final boolean isContinued) throws IOException
-    {
-        if (isContinued)
-        {
-            Files.writeString(copy.resolve(CONTINUED), "");
-        }
-        else
-        {
-            Files.deleteIfExists(copy.resolve(CONTINUED));
-        }
-    }
-
-    /** A copy that could not be compared with the cluster may be all that is left of another history. */
-    private void retireReplaced()
-    {
-        if (Files.exists(replaced().resolve(CONTINUED)))
-        {
-            IoUtil.delete(replaced().toFile(), false);
-        }
-        else if (Files.exists(replaced()))
-        {
-            final Path kept = dir.resolve("before-" + System.currentTimeMillis());
-            DurableFiles.move(replaced(), kept);
-            LoggerFactory.getLogger(StandbyFolder.class)
-                .warn("the earlier copy is kept in {}, because it could not be compared with the cluster", kept);
-        }
+        IoUtil.delete(replaced().toFile(), false);
     }
 
     private Path replaced()
@@ -102,24 +69,6 @@ record StandbyFolder(Path dir)
             .listFiles((folder, name) -> name.endsWith(".rec"));
         return Stream.ofNullable(segments).flatMap(Arrays::stream).mapToLong(File::lastModified).max()
             .orElse(System.currentTimeMillis());
-    }
-
-    /** Whether this standby is new, and has yet to set the cluster's payout fence. */
-    boolean isFenceDue()
-    {
-        return Files.exists(dir.resolve("fence-due"));
-    }
-
-    void isFenceDue(final boolean isDue)
-    {
-        if (isDue)
-        {
-            DurableFiles.write(dir.resolve("fence-due"), "");
-        }
-        else
-        {
-            IoUtil.deleteIfExists(dir.resolve("fence-due").toFile());
-        }
     }
 
     void requestPromotion()

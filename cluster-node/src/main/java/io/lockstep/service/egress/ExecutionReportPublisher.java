@@ -1,10 +1,8 @@
 package io.lockstep.service.egress;
 
 import io.lockstep.core.Approval;
-import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
-import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.Trade;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
@@ -21,7 +19,6 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
-import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.sbe.ReplyOptions;
@@ -124,11 +121,6 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     public ReportQueryRouter newQueryRouter()
     {
         return new ReportQueryRouter(command, sessions, egress);
-    }
-
-    public PayoutFence newPayoutFence(final ExchangeStateMachine core)
-    {
-        return new PayoutFence(command, sessions, egress, core);
     }
 
     public void beginCommand(final long clusterTimeNs)
@@ -235,7 +227,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long price)
+    public void onOrderFollowing(final Order order, final long priceTicks)
     {
         // No report: the owner still sees an untriggered stop.
     }
@@ -343,7 +335,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
     {
         if (isEncoding)
         {
@@ -482,8 +474,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onInstrumentUpdated(
-        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
+    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
     {
     }
 
@@ -518,14 +509,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onApprovalRuleChanged(final int assetId, final ApprovalRule rule)
-    {
-    }
-
-    @Override
-    public void onSiteChanged(
-        final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
-        final ClosureReason closure, final long lastTradeId)
+    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
     }
 

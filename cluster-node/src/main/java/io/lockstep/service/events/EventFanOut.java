@@ -1,7 +1,6 @@
 package io.lockstep.service.events;
 
 import io.lockstep.core.Approval;
-import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
@@ -19,7 +18,6 @@ import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
-import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
@@ -60,11 +58,10 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
-    public void onInstrumentUpdated(
-        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
+    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
     {
-        first.onInstrumentUpdated(definition, lastPrice, isPriceSet);
-        second.onInstrumentUpdated(definition, lastPrice, isPriceSet);
+        first.onInstrumentUpdated(definition, lastPrice);
+        second.onInstrumentUpdated(definition, lastPrice);
     }
 
     @Override
@@ -165,19 +162,10 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
-    public void onApprovalRuleChanged(final int assetId, final ApprovalRule rule)
+    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
-        first.onApprovalRuleChanged(assetId, rule);
-        second.onApprovalRuleChanged(assetId, rule);
-    }
-
-    @Override
-    public void onSiteChanged(
-        final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
-        final ClosureReason closure, final long lastTradeId)
-    {
-        first.onSiteChanged(change, epoch, accountId, transferId, closure, lastTradeId);
-        second.onSiteChanged(change, epoch, accountId, transferId, closure, lastTradeId);
+        first.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
+        second.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
     }
 
     @Override
@@ -223,17 +211,17 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long price)
+    public void onOrderFollowing(final Order order, final long priceTicks)
     {
-        first.onOrderFollowing(order, price);
-        second.onOrderFollowing(order, price);
+        first.onOrderFollowing(order, priceTicks);
+        second.onOrderFollowing(order, priceTicks);
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
     {
-        first.onOrderTriggered(order, accountSeq, lastPrice);
-        second.onOrderTriggered(order, accountSeq, lastPrice);
+        first.onOrderTriggered(order, accountSeq, lastPriceTicks);
+        second.onOrderTriggered(order, accountSeq, lastPriceTicks);
     }
 
     @Override

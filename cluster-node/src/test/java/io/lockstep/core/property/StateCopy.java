@@ -1,11 +1,9 @@
 package io.lockstep.core.property;
 
 import io.lockstep.core.Approval;
-import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.MakerProtection;
-import io.lockstep.core.SiteState;
 import io.lockstep.core.StateRestorer;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
@@ -14,7 +12,6 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
-import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
@@ -59,8 +56,7 @@ public final class StateCopy implements StateVisitor
     @Override
     public void onInstrument(final Instrument instrument)
     {
-        restore.instrument(instrument.definition(), instrument.status(), Quantities.NULL_VALUE);
-        restore.lastPrice(instrument.instrumentId(), instrument.lastTradePrice(), instrument.operatorPrice());
+        restore.instrument(instrument.definition(), instrument.status(), instrument.lastTradePriceTicks());
         restore.fees(0, instrument.instrumentId(), instrument.makerFeePpm(), instrument.takerFeePpm());
         if (null != instrument.statusBeforeHalt())
         {
@@ -190,22 +186,9 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final ApprovalRule rule)
+    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
-        restore.approvalRule(ApprovalKind.RULE, assetId, rule.adjustmentsAbove, rule.withdrawalsAbove);
-        restore.approvalRule(ApprovalKind.TRANSFER_RULE, assetId, rule.depositsAbove, rule.transfersAbove);
-    }
-
-    @Override
-    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
-    {
-        restore.unconfirmedHold(accountId, transferId);
-    }
-
-    @Override
-    public void onSite(final SiteState site)
-    {
-        restore.site(site);
+        restore.approvalRule(assetId, adjustmentsAbove, withdrawalsAbove);
     }
 
     @Override
@@ -247,10 +230,8 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(
-        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
+    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
     {
         restore.trailingStop(trailingBps, isFollowing, bestTicks);
-        restore.trailingRemainder(bestRemainder);
     }
 }

@@ -27,15 +27,14 @@ final class Auction
         {
             candidates.addAll(List.of(ask.priceTicks, ask.priceTicks - 1));
         }
-        final long tickSize = instrument.definition.tickSize();
-        final long target = instrument.anchorPrice();
+        final long target = instrument.anchorTicks();
         if (NULL_VALUE != target)
         {
-            candidates.addAll(List.of(target / tickSize, target / tickSize + 1));
+            candidates.add(target);
         }
         final Comparator<Long> best = Comparator.comparing(this::traded).reversed()
             .thenComparing(this::surplus)
-            .thenComparing(ticks -> NULL_VALUE == target ? 0 : Math.abs(ticks * tickSize - target))
+            .thenComparing(ticks -> NULL_VALUE == target ? 0 : Math.abs(ticks - target))
             .thenComparing(Comparator.naturalOrder());
         priceTicks = candidates.stream().min(best).orElse(0L);
         quantity = candidates.isEmpty() ? BigInteger.ZERO : traded(priceTicks);

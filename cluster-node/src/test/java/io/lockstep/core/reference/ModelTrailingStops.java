@@ -2,10 +2,11 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceTrailingStop;
+import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.RejectCode;
 
-import java.math.RoundingMode;
+import java.math.BigInteger;
 import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
@@ -13,6 +14,8 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 /** The reference model's placement of trailing stops. */
 final class ModelTrailingStops
 {
+    private static final BigInteger WHOLE = BigInteger.valueOf(10_000);
+
     private final ModelCatalog catalog;
     private final ModelOrderHandler desk;
 
@@ -40,9 +43,9 @@ final class ModelTrailingStops
         final ModelInstrument instrument = catalog.instrument(command.instrumentId);
         checkDistance(command, stop.trailingBps);
         Refused.when(
-            NULL_VALUE == command.stopPrice && NULL_VALUE == instrument.anchorPrice(), RejectCode.NO_LIQUIDITY);
+            NULL_VALUE == command.stopPrice && NULL_VALUE == instrument.anchorTicks(), RejectCode.NO_LIQUIDITY);
         final ModelOrder order = ModelOrderHandler.order(command, account, instrument, command.side, fields, nowNs);
-        desk.check(trail(order, command, stop.trailingBps, instrument.anchorPrice()), order);
+        desk.check(trail(order, command, stop.trailingBps, instrument.anchorTicks()), order);
         follow(order, command);
         desk.counts.check(List.of(order));
         desk.accept(order);
@@ -65,24 +68,34 @@ final class ModelTrailingStops
 
     /** Makes the order trail. Returns the command to check, which has an assumed stop price if it had none. */
     static PlaceOrder trail(
-        final ModelOrder order, final PlaceOrder command, final int trailingBps, final long fromPrice)
+        final ModelOrder order, final PlaceOrder command, final int trailingBps, final long fromTicks)
     {
         final long tickSize = order.instrument.definition.tickSize();
         final PlaceOrder copy = Mutations.copy(command);
         order.trailingBps = trailingBps;
-        order.trailsFromPrice = NULL_VALUE == command.stopPrice ? fromPrice : command.stopPrice;
+        order.trailsFromTicks = NULL_VALUE == command.stopPrice ? fromTicks : command.stopPrice / tickSize;
         if (NULL_VALUE == command.stopPrice)
         {
-            copy.stopPrice = assumedStopTicks(order, fromPrice) * tickSize;
+            copy.stopPrice = assumedStopTicks(order, fromTicks) * tickSize;
         }
         return copy;
     }
 
-    /** Never where the instrument has no prices. */
-    static long assumedStopTicks(final ModelOrder order, final long fromPrice)
+    static BigInteger distance(final ModelOrder order, final long fromTicks)
     {
-        return order.instrument.allowed(IncomingOrders.isRising(order) ?
-            order.instrument.ticks(fromPrice, order.trailingBps, RoundingMode.CEILING) :
-            order.instrument.ticks(fromPrice, -order.trailingBps, RoundingMode.FLOOR));
+        return BigInteger.valueOf(fromTicks).multiply(BigInteger.valueOf(order.trailingBps))
+            .add(WHOLE).subtract(BigInteger.ONE).divide(WHOLE);
+    }
+
+    /** Never where the instrument has no prices. */
+    static long assumedStopTicks(final ModelOrder order, final long fromTicks)
+    {
+        final InstrumentDefinition definition = order.instrument.definition;
+        final BigInteger from = BigInteger.valueOf(fromTicks);
+        final BigInteger distance = distance(order, fromTicks);
+        return (IncomingOrders.isRising(order) ?
+            from.add(distance).min(BigInteger.valueOf(definition.maxPrice() / definition.tickSize())) :
+            from.subtract(distance).max(BigInteger.valueOf(definition.minPrice() / definition.tickSize())))
+            .longValueExact();
     }
 }

@@ -8,7 +8,6 @@ import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RejectCode;
 
 import java.math.BigInteger;
-import java.math.RoundingMode;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -180,9 +179,9 @@ final class OrderChecks
             return CloseReason.NO_LIQUIDITY;
         }
         final long stopTicks = order.stopTicks;
-        order.trailsFromPrice = NULL_VALUE == stopTicks ? instrument.lastPrice : instrument.price(stopTicks);
+        order.trailsFromTicks = NULL_VALUE == stopTicks ? instrument.lastTradeTicks : stopTicks;
         order.stopTicks = isConditional && NULL_VALUE == stopTicks ?
-            ModelTrailingStops.assumedStopTicks(order, instrument.lastPrice) : stopTicks;
+            ModelTrailingStops.assumedStopTicks(order, instrument.lastTradeTicks) : stopTicks;
         final BigInteger notional = notional(order, trial);
         final BigInteger hold = hold(order, trial);
         order.stopTicks = stopTicks;
@@ -263,8 +262,8 @@ final class OrderChecks
         }
         final BigInteger atStop = 0 == order.trailingBps || !limits.isLevel6() ?
             instrument.notional(order.stopTicks, order.lots) :
-            instrument.notional(1, order.lots)
-                .multiply(instrument.ticks(order.trailsFromPrice, order.trailingBps, RoundingMode.CEILING));
+            instrument.notional(order.trailsFromTicks, order.lots).add(
+                instrument.notional(ModelTrailingStops.distance(order, order.trailsFromTicks).longValue(), order.lots));
         return atStop.add(atStop.add(TWENTY).subtract(BigInteger.ONE).divide(TWENTY));
     }
 

@@ -85,7 +85,7 @@ final class Settlement implements Matching.Effects
             else
             {
                 instrument.followers.remove(order);
-                order.reachedPrice = instrument.lastPrice;
+                order.reachedTicks = instrument.lastTradeTicks;
                 instrument.reached.add(order);
             }
         }

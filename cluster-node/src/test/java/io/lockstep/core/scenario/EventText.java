@@ -90,11 +90,9 @@ public final class EventText extends NoEvents
     }
 
     @Override
-    public void onInstrumentUpdated(
-        final InstrumentDefinition d, final long lastPrice, final boolean isPriceSet)
+    public void onInstrumentUpdated(final InstrumentDefinition d, final long lastPrice)
     {
-        lines.add(isPriceSet ? "REFERENCE_PRICE " + d.instrumentId() + " " + lastPrice :
-            "UPDATED " + d.instrumentId() + " tick " + d.tickSize() + " from " + d.minPrice() + " to " +
+        lines.add("UPDATED " + d.instrumentId() + " tick " + d.tickSize() + " from " + d.minPrice() + " to " +
             d.maxPrice() + ", lot " + d.lotSize() + " from " + d.minQuantity() + " to " + d.maxQuantity() +
             (Quantities.NULL_VALUE == lastPrice ? "" : ", last " + lastPrice));
     }
@@ -118,9 +116,9 @@ public final class EventText extends NoEvents
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
     {
-        lines.add("TRIGGERED #" + order.orderId() + " by " + lastPrice);
+        lines.add("TRIGGERED #" + order.orderId() + " by " + lastPriceTicks);
     }
 
     @Override
@@ -252,10 +250,10 @@ public final class EventText extends NoEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long price)
+    public void onOrderFollowing(final Order order, final long priceTicks)
     {
         lines.add("FOLLOWING #" + order.orderId() + " by " + order.trailingBps() + " from " +
-            (Quantities.NULL_VALUE == price ? "-" : price));
+            (Quantities.NULL_VALUE == priceTicks ? "-" : priceTicks));
     }
 
     @Override

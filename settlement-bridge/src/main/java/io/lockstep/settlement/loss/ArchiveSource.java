@@ -6,10 +6,8 @@ import io.lockstep.sbe.archive.EventFile;
 import io.lockstep.sbe.archive.EventFileName;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.source.SettlementEvent;
-import io.lockstep.util.Threads;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,11 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -37,23 +30,18 @@ final class ArchiveSource
     private final EventArchive archive;
     private final List<EventFileName> names;
     private final Consumer<String> onUnreadable;
-    private final Duration timeout;
-    private IOException hang;
     private EventFileName cachedName;
     private List<SettlementEvent> cachedEvents;
 
     /**
      * @param onUnreadable is told the reason whenever a needed file cannot be read.
-     * @param timeout for the listing, and for each file.
      * @throws IOException if the folder is not mounted, or cannot be listed.
      */
-    ArchiveSource(final EventArchive archive, final Consumer<String> onUnreadable, final Duration timeout)
-        throws IOException
+    ArchiveSource(final EventArchive archive, final Consumer<String> onUnreadable) throws IOException
     {
-        this.timeout = timeout;
         this.archive = archive;
         this.onUnreadable = onUnreadable;
-        names = inTime(archive::files).stream()
+        names = archive.files().stream()
             .map((file) -> EventFileName.parse(file.getFileName().toString())).filter(Objects::nonNull).toList();
     }
 
@@ -85,30 +73,6 @@ final class ArchiveSource
         return chains;
     }
 
-    /** A call on a hung mount cannot be interrupted, so its thread is abandoned, and no further call is made. */
-    private <T> T inTime(final Callable<T> call) throws IOException
-    {
-        if (null == hang)
-        {
-            final FutureTask<T> task = new FutureTask<>(call);
-            Threads.daemon("archive-reader", task).start();
-            try
-            {
-                return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            }
-            catch (final ExecutionException ex)
-            {
-                throw new IOException(ex.getCause().getMessage(), ex);
-            }
-            catch (final TimeoutException | InterruptedException ex)
-            {
-                hang = new IOException("events.archive.dir: " + archive.dir() + " has not answered within " +
-                    timeout.toSeconds() + " s", ex);
-            }
-        }
-        throw hang;
-    }
-
     /** Returns no events if the file is unreadable. */
     private List<SettlementEvent> events(final EventFileName name, final long chainId)
     {
@@ -118,7 +82,7 @@ final class ArchiveSource
             cachedEvents = new ArrayList<>();
             try
             {
-                final EventFile file = inTime(() -> archive.read(name));
+                final EventFile file = archive.read(name);
                 while (file.next())
                 {
                     final byte[] bytes = new byte[file.length()];
@@ -136,7 +100,7 @@ final class ArchiveSource
     }
 
     /** Consecutive files of one history. An unreadable one leaves a gap. */
-    final class Chain implements FileStore
+    final class Chain implements EventStore
     {
         private final List<EventFileName> files;
         private final long chainId;
@@ -153,15 +117,14 @@ final class ArchiveSource
             }
         }
 
-        @Override
-        public Stream<Checkpoint> fileStarts()
+        /** The first event of each file, newest first and without its position. */
+        Stream<Checkpoint> fileStarts()
         {
             return files.stream().sorted(Comparator.comparingLong(EventFileName::firstSeq).reversed())
                 .map((name) -> new Checkpoint(name.firstSeq(), 0, name.firstHash()));
         }
 
-        @Override
-        public long firstSeq()
+        long firstSeq()
         {
             return files.get(0).firstSeq();
         }

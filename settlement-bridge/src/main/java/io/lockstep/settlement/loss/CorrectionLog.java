@@ -46,7 +46,7 @@ final class CorrectionLog
     private final Map<String, String> failures = new HashMap<>();
     private final Set<String> proposed;
     private boolean isUntouched = true;
-    private String lastAppliedId;
+    private boolean hasApplied;
 
     CorrectionLog(final LossRecord record) throws IOException
     {
@@ -74,7 +74,7 @@ final class CorrectionLog
         {
             open.remove(id);
             isUntouched = false;
-            lastAppliedId = Outcome.APPLIED == outcome ? id : lastAppliedId;
+            hasApplied |= Outcome.APPLIED == outcome;
         }
     }
 
@@ -86,13 +86,7 @@ final class CorrectionLog
 
     boolean hasApplied()
     {
-        return null != lastAppliedId;
-    }
-
-    /** Null if none was applied. */
-    String lastAppliedId()
-    {
-        return lastAppliedId;
+        return hasApplied;
     }
 
     List<String> openIds()

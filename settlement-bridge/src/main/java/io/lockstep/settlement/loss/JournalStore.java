@@ -29,10 +29,9 @@ final class JournalStore implements EventStore, AutoCloseable
                 last = SinkPosition.after(event);
             }
         }
-        catch (final RuntimeException ex)
+        catch (final JournalDamagedException ex)
         {
-            // Chronicle reports some damage with exceptions of its own.
-            damage = ex instanceof JournalDamagedException ? ex.getMessage() : ex.toString();
+            damage = ex.getMessage();
         }
     }
 

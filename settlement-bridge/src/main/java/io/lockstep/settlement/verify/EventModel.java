@@ -88,11 +88,6 @@ public final class EventModel
         }
     }
 
-    SiteModel site()
-    {
-        return money.site();
-    }
-
     RestoreTracker restores()
     {
         return restores;

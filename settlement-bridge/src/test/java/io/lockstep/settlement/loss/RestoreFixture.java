@@ -108,11 +108,6 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         return sender.send(command);
     }
 
-    long nowNs()
-    {
-        return restored.nowNs();
-    }
-
     void pass(final Duration duration)
     {
         restored.restartAt(restored.nowNs() + duration.toNanos());
@@ -221,7 +216,7 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         return log.openIds().stream().map(log::describe).toList();
     }
 
-    RestoredHistory history()
+    private RestoredHistory history()
     {
         return RestoredHistory.read(records.directory(), this, Long.MAX_VALUE);
     }

@@ -85,7 +85,7 @@ class ReplicatedAnswersTest
         while (true)
         {
             try (BalanceOperationsConsumer operations = new BalanceOperationsConsumer(
-                configuration, () -> false, (why) -> {}, (point) ->
+                configuration, () -> false, (point) ->
             {
             }))
             {

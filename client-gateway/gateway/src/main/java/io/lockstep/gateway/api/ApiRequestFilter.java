@@ -390,7 +390,6 @@ public final class ApiRequestFilter implements RequestDispatcher
         {
             throw ApiErrors.noKey();
         }
-        keys.requireUnlocked();
         if (needsFreshKeys)
         {
             keys.requireFresh();

@@ -19,10 +19,8 @@ public record Caller(Lane lane, long clientId)
     {
         /** Requests that change nothing. */
         QUERY,
-        /** Orders, amendments, deposits and transfers. */
+        /** Orders, amendments and transfers. */
         TRADE,
-        /** Withdrawals, whose results may wait for the standby. */
-        PAYOUT,
         /** Cancels of every kind, including the dead man's switch. */
         CANCEL,
         /** Administration other than halts. */

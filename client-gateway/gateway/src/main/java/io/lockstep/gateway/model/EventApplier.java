@@ -9,7 +9,6 @@ import io.lockstep.projection.EventListener;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.BalanceLegDecoder;
 import io.lockstep.sbe.common.Bool;
-import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
@@ -151,12 +150,7 @@ final class EventApplier implements EventListener
         book.openingPrice(event.referencePrice());
         if (isNewTo(book))
         {
-            book.effectiveLastPrice(InstrumentUpdatedDecoder.exactLastPriceNullValue() == event.exactLastPrice() ?
-                event.lastPrice() : event.exactLastPrice());
-            if (InstrumentUpdatedDecoder.newReferencePriceNullValue() != event.newReferencePrice())
-            {
-                book.setReferencePrice(event.newReferencePrice());
-            }
+            book.fittedLastPrice(event.lastPrice());
         }
     }
 
@@ -182,47 +176,20 @@ final class EventApplier implements EventListener
     @Override
     public void onClosureChanged(final ClosureChangedDecoder event)
     {
-        switch (event.siteChange())
-        {
-            case EPOCH_BEGUN ->
-            {
-                state.siteEpoch = event.siteEpoch();
-                state.apiKeys.areLocked(true);
-                state.withdrawals.markAll(this::isNewTo, true);
-            }
-            case KEYS_UNLOCKED -> state.apiKeys.areLocked(false);
-            case FENCE_SET -> state.isFenced = true;
-            case FENCE_LIFTED -> state.isFenced = false;
-            case HOLDS_CONFIRMED -> onHoldsConfirmed(event);
-            default -> state.referenceData = state.referenceData.with(event.reason());
-        }
-    }
-
-    private void onHoldsConfirmed(final ClosureChangedDecoder event)
-    {
-        if (ClosureChangedDecoder.accountIdNullValue() == event.accountId())
-        {
-            state.withdrawals.markAll(this::isNewTo, false);
-        }
-        else if (isNewTo(event.accountId()))
-        {
-            state.withdrawals.mark(event.accountId(), event.transferId(), false);
-        }
+        state.referenceData = state.referenceData.with(event.reason());
     }
 
     @Override
     public void onApprovalRuleChanged(final ApprovalRuleChangedDecoder event)
     {
-        state.approvals.put(new ApprovalRegistry.Rule(
-            event.assetId(), event.adjustmentsAbove(), event.withdrawalsAbove(), event.depositsAbove(),
-            event.transfersAbove()));
+        state.approvals.put(
+            new ApprovalRegistry.Rule(event.assetId(), event.adjustmentsAbove(), event.withdrawalsAbove()));
     }
 
     @Override
     public void onApprovalChanged(final ApprovalChangedDecoder event)
     {
-        state.approvals.put(
-            ApprovalView.of(event.approval()).with(event.toAccountId(), event.depositsAbove(), event.transfersAbove()));
+        state.approvals.put(event.approval());
     }
 
     @Override
@@ -270,9 +237,7 @@ final class EventApplier implements EventListener
             leg(event.accountId(), event.assetId(), event.balance());
             state.accountOf(event.accountId()).money()
                 .changed(state.moneyPools, event, state.eventSeq, state.clusterTimeNs);
-            // During a restore only a correction can hold money, and it repeats a hold of the lost history.
-            state.withdrawals.changed(event, state.eventSeq, state.clusterTimeNs,
-                0 != state.siteEpoch && ClosureReason.RESTORE == state.referenceData.closure());
+            state.withdrawals.changed(event, state.eventSeq, state.clusterTimeNs);
             if (0 != event.availableDelta())
             {
                 state.listener.onMoney(event.accountId(), event.assetId(), event.availableDelta());

@@ -36,7 +36,6 @@ public final class ApiKey
     private final Set<Permission> issued;
     private final Set<Permission> permissions;
     private final KeyOptions options;
-    private final String label;
 
     /** Creates an HMAC-SHA256 key with default options. The account may be {@link #NO_ACCOUNT}. */
     public ApiKey(final String key, final String secret, final long accountId, final Set<Permission> permissions)
@@ -51,7 +50,7 @@ public final class ApiKey
         final Set<Permission> permissions,
         final KeyOptions options)
     {
-        this(key, credential, accountId, copyOf(permissions), copyOf(permissions), options, null);
+        this(key, credential, accountId, copyOf(permissions), copyOf(permissions), options);
     }
 
     private ApiKey(
@@ -60,10 +59,8 @@ public final class ApiKey
         final long accountId,
         final Set<Permission> issued,
         final Set<Permission> permissions,
-        final KeyOptions options,
-        final String label)
+        final KeyOptions options)
     {
-        this.label = label;
         this.key = key;
         this.digest = KeyDigest.of(key);
         this.credential = credential;
@@ -106,24 +103,12 @@ public final class ApiKey
 
     public ApiKey with(final Credential newCredential)
     {
-        return new ApiKey(key, newCredential, accountId, issued, permissions, options, label);
+        return new ApiKey(key, newCredential, accountId, issued, permissions, options);
     }
 
     public ApiKey with(final KeyOptions newOptions)
     {
-        return new ApiKey(key, credential, accountId, issued, permissions, newOptions, label);
-    }
-
-    /** Only for a key that is being created or unsealed. Otherwise its holder could take another person's name. */
-    public ApiKey labelled(final String text)
-    {
-        return new ApiKey(key, credential, accountId, issued, permissions, options, text);
-    }
-
-    /** Who holds the key, in its issuer's words; null if it has no label. */
-    public String label()
-    {
-        return label;
+        return new ApiKey(key, credential, accountId, issued, permissions, newOptions);
     }
 
     /** Withdraws all other permissions. The key keeps its {@link #name()}, and so stays the same person. */
@@ -131,7 +116,7 @@ public final class ApiKey
     {
         final Set<Permission> kept = permissions();
         kept.retainAll(allowed);
-        return new ApiKey(key, credential, accountId, issued, kept, options, label);
+        return new ApiKey(key, credential, accountId, issued, kept, options);
     }
 
     /** The key's public identifier, as sent in the X-MBX-APIKEY header. */

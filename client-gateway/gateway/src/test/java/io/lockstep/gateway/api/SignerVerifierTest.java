@@ -11,7 +11,6 @@ import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.security.TestReplica;
-import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,8 +73,7 @@ class SignerVerifierTest
             "127.0.0.1", 0, 1, new ConnectionLimits(4, 0, 1_024), filter, null, ConnectionUpgrade.NONE))
         {
             cluster.answer = (command) -> new Outcome(
-                Outcome.Kind.REJECTED, answer, null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null,
-                0, PayoutState.NONE);
+                Outcome.Kind.REJECTED, answer, null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null);
             final String query = HttpFixture.withTime("recvWindow=60000");
             final HttpResponse<String> response = CLIENT.send(HttpRequest.newBuilder()
                 .uri(URI.create("http://127.0.0.1:" + server.port() + path + '?' + query + "&signature=" +

@@ -126,10 +126,6 @@ public final class LocalExchange
             }
         }
         new Credentials().createMissing(instance);
-        if (runningNames().isEmpty())
-        {
-            new Credentials().addCashierIfMissing(instance);
-        }
     }
 
     /** Turns FIX on or off. Running gateways restart if that is a change. */

@@ -99,7 +99,6 @@ public final class InterventionResource
                 .field("accountId", accountId)
                 .field("transferId", transferId)
                 .field("decision", decision)
-                .field("siteEpoch", outcome.siteEpoch())
                 .endObject())
             .thenAccept(call::reply);
     }

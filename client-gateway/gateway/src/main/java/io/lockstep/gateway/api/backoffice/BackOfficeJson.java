@@ -105,8 +105,7 @@ record BackOfficeJson(HttpCall call, ReferenceData names)
         json.field("accountId", withdrawal.accountId())
             .field("transferId", withdrawal.transferId())
             .field("asset", asset.code())
-            .field("amount", withdrawal.amount(), asset.scale())
-            .field("unconfirmed", withdrawal.isUnconfirmed());
+            .field("amount", withdrawal.amount(), asset.scale());
         optional(json, "time", call.time(withdrawal.timeNs()));
     }
 

@@ -19,7 +19,6 @@ final class AdminRoute
     List<String> columns = List.of();
     boolean isPaged;
     boolean returnsSecret;
-    boolean needsReason;
 
     AdminRoute(final String name, final String method, final String path, final String description)
     {

@@ -40,9 +40,7 @@ public record ChaosOptions(
     {
     }
 
-    /** @param launcher null for this one. */
-    public record Site(int rounds, int rate, long blindMs, boolean hasStores, boolean hasPayouts, Path launcher)
-        implements Preset
+    public record Site(int rounds, int rate, long blindMs, boolean hasStores) implements Preset
     {
     }
 

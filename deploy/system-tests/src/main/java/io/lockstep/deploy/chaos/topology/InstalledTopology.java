@@ -109,7 +109,7 @@ public final class InstalledTopology extends Topology
         awaitReady(statusPages().keySet());
         if (null == release)
         {
-            smoke();
+            commands.lockstep("smoke", "--dir", exchangeDir.dir().toString());
         }
         else
         {
@@ -213,19 +213,13 @@ public final class InstalledTopology extends Topology
             .map((process) -> mainProcess(process.name())).toList();
     }
 
-    /** Trades through the first gateway, and waits until the trade is settled. */
-    void smoke()
-    {
-        commands.lockstep("smoke", "--dir", exchangeDir.dir().toString());
-    }
-
     /** Runs a command of the installed {@code lockstep} on a process's host. It must succeed. */
     public void lockstep(final String process, final String arguments)
     {
         host(process).run("lockstep " + arguments);
     }
 
-    void awaitReady(final Collection<String> processes)
+    private void awaitReady(final Collection<String> processes)
     {
         final WaitReporter waiting = new WaitReporter(progress::say);
         for (final String process : processes)
@@ -239,7 +233,7 @@ public final class InstalledTopology extends Topology
         }
     }
 
-    void onEachHost(final Consumer<SystemdHost> action)
+    private void onEachHost(final Consumer<SystemdHost> action)
     {
         try
         {
@@ -253,7 +247,7 @@ public final class InstalledTopology extends Topology
         }
     }
 
-    SystemdHost host(final String process)
+    private SystemdHost host(final String process)
     {
         return hosts.get(InstalledProcess.named(process).host());
     }
