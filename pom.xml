@@ -296,7 +296,7 @@
       <!-- Mutation testing of the classes that decide identity, permission, approval and money. -->
       <id>mutation</id>
       <properties>
-        <mutation.core>io.lockstep.core.ApiKeyHandler,io.lockstep.core.Approval*,io.lockstep.core.ClosureHandler,io.lockstep.core.MoneyCommandHandler,io.lockstep.core.ubs.*,io.lockstep.service.ingress.*</mutation.core>
+        <mutation.core>io.lockstep.core.ApiKeyHandler,io.lockstep.core.Approval*,io.lockstep.core.ClosureHandler,io.lockstep.core.SiteHandler,io.lockstep.service.egress.PayoutFence,io.lockstep.core.MoneyCommandHandler,io.lockstep.core.ubs.*,io.lockstep.service.ingress.*</mutation.core>
         <mutation.gateway>io.lockstep.gateway.security.ApiKeyStore,io.lockstep.gateway.security.KeySealer,io.lockstep.gateway.security.KeyFileReconciler,io.lockstep.gateway.security.KeyFileJournal,io.lockstep.gateway.api.SignerVerifier,io.lockstep.gateway.api.ApiRequestFilter,io.lockstep.gateway.security.ApiKey,io.lockstep.gateway.security.SignedPayload,io.lockstep.gateway.security.HmacSecret,io.lockstep.gateway.security.PublicKeyCredential,io.lockstep.gateway.security.RecvWindowValidator</mutation.gateway>
       </properties>
       <build>

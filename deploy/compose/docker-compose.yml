@@ -198,7 +198,8 @@ secrets:
     file: ./keys/gateway.key
   bridge-key:
     file: ./keys/bridge.key
+  # The bridge's key for balance.operations. Its name and its default serve the set-ups of earlier releases.
   admin-key:
-    file: ./keys/admin.key
+    file: ./keys/${LOCKSTEP_OPERATIONS_KEY:-admin.key}
   api-keys:
     file: ./keys/api-keys.properties

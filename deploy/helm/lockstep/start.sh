@@ -21,4 +21,8 @@ if [[ "${2:-}" == added ]]; then
   own="api.keys.import=false"$'\n'"$own"
 fi
 { cat "/etc/lockstep/$1.properties"; echo "$own"; } > "$settings"
+if [[ "$1" == bridge && ! -e /run/secrets/cashier-key && -e /run/secrets/admin-key ]]; then
+  # The Secret of an earlier release has no cashier.
+  sed -i '/^operations\.key\.file=/s/cashier-key$/admin-key/' "$settings"
+fi
 exec /opt/lockstep/bin/run "$1" "$settings"

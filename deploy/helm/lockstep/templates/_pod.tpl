@@ -101,6 +101,10 @@ spec:
       sources:
       - secret:
           name: {{ .root.Values.keys }}
+          {{- if eq .process "bridge" }}
+          # The Secret has cashier.key or, if it is from an earlier release, admin.key.
+          optional: true
+          {{- end }}
           items:
           {{- range $path, $key := .keys }}
           - {key: {{ $key }}, path: {{ $path }}}

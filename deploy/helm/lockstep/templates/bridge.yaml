@@ -10,7 +10,7 @@ spec:
   selector:
     matchLabels: {{- include "lockstep.labels" (list . "bridge") | nindent 6 }}
   template:
-    {{- $keys := dict "bridge-key" "bridge.key" "admin-key" "admin.key" }}
+    {{- $keys := dict "bridge-key" "bridge.key" "cashier-key" "cashier.key" "admin-key" "admin.key" }}
     {{- include "lockstep.pod" (dict "root" . "process" "bridge" "port" 3011 "keys" $keys) | nindent 4 }}
   volumeClaimTemplates:
   - metadata: {name: data}

@@ -65,7 +65,7 @@ data:
     cluster.key.file=/run/secrets/bridge-key
     aeron.dir=/dev/shm/lockstep-bridge
     journal.dir=/var/lib/lockstep/journal
-    operations.key.file=/run/secrets/admin-key
+    operations.key.file=/run/secrets/cashier-key
     {{- if .Values.eventArchive }}
     events.archive.dir=/var/lib/lockstep-archive
     {{- end }}

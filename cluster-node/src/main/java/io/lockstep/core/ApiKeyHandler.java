@@ -62,6 +62,10 @@ final class ApiKeyHandler
         assign(action, key);
         store(number);
         events.onApiKeyChanged(stored, action);
+        if (isIssued && isKnown)
+        {
+            gate.onSecretWithdrawn(key.name);
+        }
         if (isIssued)
         {
             gate.onKeyIssued(key.name, ApiKeyAction.RESTORE == action ? key.issuedBy : null);
@@ -154,6 +158,10 @@ final class ApiKeyHandler
         store(number);
         events.onApiKeyRevoked(stored);
         gate.onKeyRevoked(stored.name);
+        if (0 != (stored.permissions & STAFF_PERMISSIONS))
+        {
+            gate.onSecretWithdrawn(stored.name);
+        }
         return outcome;
     }
 

@@ -28,6 +28,13 @@ public final class Approval
     public long amount;
     /** For a rule, the threshold of withdrawals. */
     public long withdrawalsAbove;
+    /** For a transfer rule, its thresholds. */
+    public long depositsAbove = NULL_VALUE;
+    public long transfersAbove = NULL_VALUE;
+    /** The payee of a transfer. */
+    public long toAccountId = NULL_VALUE;
+    /** The person who gave a permit at feature level 8 or above; otherwise 0. */
+    public long approverId;
     public long requestTimeNs;
     /** NULL_VALUE for a key. */
     public long expireTimeNs;
@@ -48,6 +55,10 @@ public final class Approval
         assetId = 0;
         amount = NULL_VALUE;
         withdrawalsAbove = NULL_VALUE;
+        depositsAbove = NULL_VALUE;
+        transfersAbove = NULL_VALUE;
+        toAccountId = NULL_VALUE;
+        approverId = 0;
         expireTimeNs = NULL_VALUE;
         keyPersonId = requester.personId;
         return this;
@@ -66,6 +77,10 @@ public final class Approval
         assetId = other.assetId;
         amount = other.amount;
         withdrawalsAbove = other.withdrawalsAbove;
+        depositsAbove = other.depositsAbove;
+        transfersAbove = other.transfersAbove;
+        toAccountId = other.toAccountId;
+        approverId = other.approverId;
         requestTimeNs = other.requestTimeNs;
         expireTimeNs = other.expireTimeNs;
         personId = other.personId;
@@ -77,8 +92,15 @@ public final class Approval
     boolean isSameRequest(final Approval other)
     {
         return kind == other.kind && accountId == other.accountId && assetId == other.assetId &&
-            amount == other.amount && withdrawalsAbove == other.withdrawalsAbove &&
+            amount == other.amount && withdrawalsAbove == other.withdrawalsAbove && toAccountId == other.toAccountId &&
+            depositsAbove == other.depositsAbove && transfersAbove == other.transfersAbove &&
             transferId.isSame(other.transferId) && note.isSame(other.note);
+    }
+
+    /** Whether it has terms that the released composite cannot hold. */
+    public boolean isExtended()
+    {
+        return ApprovalKind.TRANSFER == kind || ApprovalKind.TRANSFER_RULE == kind;
     }
 
     boolean hasExpired(final long nowNs)

@@ -8,6 +8,7 @@ import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Name;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -39,9 +40,9 @@ final class ApprovalGate
     {
         final ApprovalKind kind = BalanceReason.ADJUSTMENT == reason ? ApprovalKind.ADJUSTMENT :
             BalanceReason.WITHDRAWAL == reason ? ApprovalKind.WITHDRAWAL :
-            BalanceReason.WITHDRAWAL_HOLD == reason ? ApprovalKind.WITHDRAWAL_HOLD : null;
-        final long threshold = null == kind ? NULL_VALUE : ApprovalKind.ADJUSTMENT == kind ?
-            approvals.adjustmentsAbove(command.assetId) : approvals.withdrawalsAbove(command.assetId);
+            BalanceReason.WITHDRAWAL_HOLD == reason ? ApprovalKind.WITHDRAWAL_HOLD :
+            BalanceReason.DEPOSIT == reason ? ApprovalKind.DEPOSIT : ApprovalKind.TRANSFER;
+        final long threshold = approvals.rule(command.assetId).threshold(kind);
         if (NULL_VALUE == threshold || Math.abs(command.amount) <= threshold)
         {
             return RejectCode.NONE;
@@ -50,6 +51,7 @@ final class ApprovalGate
         request.accountId = command.accountId;
         request.assetId = command.assetId;
         request.amount = command.amount;
+        request.toAccountId = ApprovalKind.TRANSFER == kind ? command.toAccountId : NULL_VALUE;
         if (ApprovalKind.ADJUSTMENT == kind)
         {
             request.note.set(command.note);
@@ -58,12 +60,43 @@ final class ApprovalGate
     }
 
     /** Records a rule that needs approval, and returns the reject code. */
-    RejectCode requestRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    RejectCode requestRule(final ApprovalKind kind, final int assetId, final long firstAbove, final long secondAbove)
     {
-        request.clear(ApprovalKind.RULE, requester).assetId = assetId;
-        request.amount = adjustmentsAbove;
-        request.withdrawalsAbove = withdrawalsAbove;
+        request.clear(kind, requester).assetId = assetId;
+        if (ApprovalKind.RULE == kind)
+        {
+            request.amount = firstAbove;
+            request.withdrawalsAbove = secondAbove;
+        }
+        else
+        {
+            request.depositsAbove = firstAbove;
+            request.transfersAbove = secondAbove;
+        }
         return admitRequest();
+    }
+
+    /** The request names the first asset with a rule, because released consumers expect an asset. */
+    RejectCode requestFenceLift()
+    {
+        request.clear(ApprovalKind.FENCE, requester);
+        while (!approvals.rule(request.assetId).isSet())
+        {
+            request.assetId++;
+        }
+        return admitRequest();
+    }
+
+    /** Otherwise one administrator could issue a cashier's key, and use it before or after revoking it. */
+    RejectCode checkKeyMayMoveMoney()
+    {
+        return !isStrict() ? RejectCode.NONE : isRequesterRevoked() ? RejectCode.UNKNOWN_API_KEY :
+            null != approvals.ofKey(requester.personId) ? RejectCode.SAME_PERSON : RejectCode.NONE;
+    }
+
+    boolean isStrict()
+    {
+        return Feature.STRICT_APPROVALS.isOn(state.featureLevel);
     }
 
     private RejectCode admitRequest()
@@ -134,7 +167,28 @@ final class ApprovalGate
             {
                 request.reason[i] = i < Name.WORDS ? key.word(i) : 0;
             }
-            add(null == issuer ? requester.personId : Requester.personId(issuer, true));
+            final boolean isOwn = null == issuer || isStrict() && !state.isCorrection(requester);
+            add(isOwn ? requester.personId : Requester.personId(issuer, true));
+        }
+    }
+
+    /**
+     * Ends what a staff key has requested or permitted, because its old secret may have leaked. A permit from below
+     * feature level 8 does not name its approver, so it ends too.
+     */
+    void onSecretWithdrawn(final Name key)
+    {
+        final long personId = Requester.personId(key, true);
+        for (int i = approvals.size() - 1; i >= 0 && isStrict(); i--)
+        {
+            final Approval approval = approvals.at(i);
+            final boolean isItsPermit = ApprovalStatus.PERMITTED == approval.status &&
+                (personId == approval.approverId || 0 == approval.approverId);
+            if (ApprovalKind.KEY != approval.kind &&
+                (isItsPermit || personId == approval.personId || personId == approval.keyPersonId))
+            {
+                end(approval, ApprovalStatus.EXPIRED);
+            }
         }
     }
 

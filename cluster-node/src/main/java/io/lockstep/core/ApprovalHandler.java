@@ -20,6 +20,7 @@ final class ApprovalHandler
     private final Requester requester;
     private final ApprovalGate gate;
     private final MoneyCommandHandler money;
+    private final SiteHandler site;
     private final ExchangeEvents events;
     private final CommandOutcome outcome;
     private final MoneyCommand adjustment = new MoneyCommand();
@@ -29,6 +30,7 @@ final class ApprovalHandler
         final Requester requester,
         final ApprovalGate gate,
         final MoneyCommandHandler money,
+        final SiteHandler site,
         final ExchangeEvents events,
         final CommandOutcome outcome)
     {
@@ -37,32 +39,34 @@ final class ApprovalHandler
         this.requester = requester;
         this.gate = gate;
         this.money = money;
+        this.site = site;
         this.events = events;
         this.outcome = outcome;
     }
 
-    CommandOutcome setRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    /** See {@link Approvals#setRule}. */
+    CommandOutcome setRule(final ApprovalKind kind, final int assetId, final long firstAbove, final long secondAbove)
     {
         if (null == state.referenceData.asset(assetId))
         {
             return reject(RejectCode.UNKNOWN_ASSET, assetId);
         }
-        if (!isThreshold(adjustmentsAbove) || !isThreshold(withdrawalsAbove))
+        if (!isThreshold(firstAbove) || !isThreshold(secondAbove))
         {
             return reject(RejectCode.INVALID_AMOUNT, assetId);
         }
-        final long oldAdjustments = approvals.adjustmentsAbove(assetId);
-        final long oldWithdrawals = approvals.withdrawalsAbove(assetId);
-        if (oldAdjustments == adjustmentsAbove && oldWithdrawals == withdrawalsAbove)
+        final ApprovalRule old = approvals.rule(assetId);
+        final long oldFirst = ApprovalKind.RULE == kind ? old.adjustmentsAbove : old.depositsAbove;
+        final long oldSecond = ApprovalKind.RULE == kind ? old.withdrawalsAbove : old.transfersAbove;
+        if (oldFirst == firstAbove && oldSecond == secondAbove)
         {
             return outcome.duplicate();
         }
-        if ((isLooser(adjustmentsAbove, oldAdjustments) || isLooser(withdrawalsAbove, oldWithdrawals)) &&
-            !state.isCorrection(requester))
+        if ((isLooser(firstAbove, oldFirst) || isLooser(secondAbove, oldSecond)) && !state.isCorrection(requester))
         {
-            return reject(gate.requestRule(assetId, adjustmentsAbove, withdrawalsAbove), assetId);
+            return reject(gate.requestRule(kind, assetId, firstAbove, secondAbove), assetId);
         }
-        applyRule(assetId, adjustmentsAbove, withdrawalsAbove);
+        applyRule(kind, assetId, firstAbove, secondAbove);
         return outcome;
     }
 
@@ -76,10 +80,10 @@ final class ApprovalHandler
         return NULL_VALUE != oldThreshold && (NULL_VALUE == threshold || threshold > oldThreshold);
     }
 
-    private void applyRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    private void applyRule(final ApprovalKind kind, final int assetId, final long firstAbove, final long secondAbove)
     {
-        approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove);
-        events.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
+        approvals.setRule(kind, assetId, firstAbove, secondAbove);
+        events.onApprovalRuleChanged(assetId, approvals.rule(assetId));
     }
 
     CommandOutcome decline(final long approvalId)
@@ -94,6 +98,10 @@ final class ApprovalHandler
         {
             // Without this record the key would be a person of its own. To decline a key, revoke it.
             return reject(RejectCode.INVALID_COMBINATION, 0);
+        }
+        if (gate.isStrict() && approval.kind.needsResend() && !money.decline(approval.accountId, approval.transferId))
+        {
+            return reject(RejectCode.BUSY, 0);
         }
         gate.end(approval, ApprovalStatus.DECLINED);
         return outcome;
@@ -116,15 +124,27 @@ final class ApprovalHandler
         {
             return reject(RejectCode.SAME_PERSON, approval.assetId);
         }
-        if (ApprovalKind.WITHDRAWAL == approval.kind || ApprovalKind.WITHDRAWAL_HOLD == approval.kind)
+        if (approval.kind.needsResend())
         {
             return permit(approval);
         }
         if (ApprovalKind.RULE == approval.kind)
         {
-            applyRule(approval.assetId, approval.amount, approval.withdrawalsAbove);
+            applyRule(approval.kind, approval.assetId, approval.amount, approval.withdrawalsAbove);
         }
-        if (ApprovalKind.ADJUSTMENT != approval.kind || RejectCode.NONE == adjust(approval).code())
+        else if (ApprovalKind.TRANSFER_RULE == approval.kind)
+        {
+            applyRule(approval.kind, approval.assetId, approval.depositsAbove, approval.transfersAbove);
+        }
+        else if (ApprovalKind.FENCE == approval.kind)
+        {
+            site.setFence(false, true);
+        }
+        else if (ApprovalKind.ADJUSTMENT == approval.kind)
+        {
+            adjust(approval);
+        }
+        if (RejectCode.NONE == outcome.code())
         {
             gate.end(approval, ApprovalStatus.APPLIED);
         }
@@ -142,6 +162,7 @@ final class ApprovalHandler
             return outcome.duplicate();
         }
         approval.status = ApprovalStatus.PERMITTED;
+        approval.approverId = gate.isStrict() ? requester.personId : 0;
         approval.expireTimeNs = state.nowNs + ExchangeLimits.APPROVAL_TIMEOUT_NS;
         events.onApprovalChanged(approval);
         return outcome;

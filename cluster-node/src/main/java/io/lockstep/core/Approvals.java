@@ -5,16 +5,13 @@ import io.lockstep.core.types.ExchangeLimits;
 
 import java.util.Arrays;
 
-import static io.lockstep.core.types.Quantities.NULL_VALUE;
-
 /**
  * The approval rules by asset, and the open approvals in id order. Lookups are linear, because people make and decide
  * approvals. Records are pooled.
  */
 final class Approvals
 {
-    private final long[] adjustmentsAbove = new long[ExchangeLimits.MAX_ASSETS + 1];
-    private final long[] withdrawalsAbove = new long[ExchangeLimits.MAX_ASSETS + 1];
+    private final ApprovalRule[] rules = new ApprovalRule[ExchangeLimits.MAX_ASSETS + 1];
     private final Approval[] records = new Approval[ExchangeLimits.MAX_APPROVALS];
     private int size;
     private int ruleCount;
@@ -22,25 +19,12 @@ final class Approvals
 
     Approvals()
     {
-        Arrays.fill(adjustmentsAbove, NULL_VALUE);
-        Arrays.fill(withdrawalsAbove, NULL_VALUE);
+        Arrays.setAll(rules, (assetId) -> new ApprovalRule());
     }
 
-    /** NULL_VALUE if no adjustment of the asset needs approval. */
-    long adjustmentsAbove(final int assetId)
+    ApprovalRule rule(final int assetId)
     {
-        return adjustmentsAbove[assetId];
-    }
-
-    /** NULL_VALUE if no withdrawal of the asset needs approval. */
-    long withdrawalsAbove(final int assetId)
-    {
-        return withdrawalsAbove[assetId];
-    }
-
-    boolean hasRule(final int assetId)
-    {
-        return NULL_VALUE != adjustmentsAbove[assetId] || NULL_VALUE != withdrawalsAbove[assetId];
+        return rules[assetId];
     }
 
     boolean hasRules()
@@ -48,12 +32,22 @@ final class Approvals
         return ruleCount > 0;
     }
 
-    void setRule(final int assetId, final long adjustments, final long withdrawals)
+    /** Sets the thresholds of a RULE or a TRANSFER_RULE, in the order of its command. */
+    void setRule(final ApprovalKind kind, final int assetId, final long firstAbove, final long secondAbove)
     {
-        ruleCount -= hasRule(assetId) ? 1 : 0;
-        adjustmentsAbove[assetId] = adjustments;
-        withdrawalsAbove[assetId] = withdrawals;
-        ruleCount += hasRule(assetId) ? 1 : 0;
+        final ApprovalRule rule = rules[assetId];
+        ruleCount -= rule.isSet() ? 1 : 0;
+        if (ApprovalKind.RULE == kind)
+        {
+            rule.adjustmentsAbove = firstAbove;
+            rule.withdrawalsAbove = secondAbove;
+        }
+        else
+        {
+            rule.depositsAbove = firstAbove;
+            rule.transfersAbove = secondAbove;
+        }
+        ruleCount += rule.isSet() ? 1 : 0;
     }
 
     int size()

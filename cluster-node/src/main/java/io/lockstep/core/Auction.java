@@ -20,6 +20,9 @@ final class Auction
     private final Books books;
     private final Order bid;
     private final Order ask;
+    private long tickSize;
+    private long anchorPrice;
+    /** The tick nearest to the anchor price; of two, the lower. */
     private long anchorTicks;
     private long priceTicks;
     private long lots;
@@ -62,7 +65,10 @@ final class Auction
             return;
         }
 
-        anchorTicks = instrument.anchorPriceTicks();
+        tickSize = instrument.tickSize();
+        anchorPrice = instrument.anchorPrice();
+        anchorTicks = NULL_VALUE == anchorPrice ? NULL_VALUE :
+            anchorPrice / tickSize + (anchorPrice % tickSize > tickSize / 2 ? 1 : 0);
         long askTicks = asks.bestTicks();
         long bidTicks = bids.bestTicks();
         long demandLots = bids.volumeLots(bids.level(bidTicks));
@@ -113,7 +119,8 @@ final class Auction
 
     private boolean isNearer(final long ticks)
     {
-        return NULL_VALUE != anchorTicks && Math.abs(ticks - anchorTicks) < Math.abs(priceTicks - anchorTicks);
+        return NULL_VALUE != anchorPrice &&
+            Math.abs(ticks * tickSize - anchorPrice) < Math.abs(priceTicks * tickSize - anchorPrice);
     }
 
     /** Trades the quantity that {@link #find} computed, always matching the best bid with the best ask. */

@@ -22,4 +22,6 @@ public final class BalanceChange
     public long availableDelta;
     /** Change of the held amount, in minor units. */
     public long heldDelta;
+    /** See {@link SiteState#epoch}. */
+    public long siteEpoch;
 }

@@ -1,5 +1,6 @@
 package io.lockstep.core;
 
+import io.lockstep.core.command.Requester;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
@@ -15,31 +16,38 @@ final class ClosureHandler
 
     private final ExchangeState state;
     private final MatchingEngine engine;
+    private final SiteHandler site;
     private final ExchangeEvents events;
     private final CommandOutcome outcome;
 
     ClosureHandler(
         final ExchangeState state,
         final MatchingEngine engine,
+        final SiteHandler site,
         final ExchangeEvents events,
         final CommandOutcome outcome)
     {
         this.state = state;
         this.engine = engine;
+        this.site = site;
         this.events = events;
         this.outcome = outcome;
     }
 
-    /** @param isCorrection only a correction may weaken a closure, from RESTORE to OPERATOR. */
-    CommandOutcome close(final ClosureReason reason, final long idFloor, final boolean isCorrection)
+    /** Only a correction may weaken a closure, from RESTORE to OPERATOR. */
+    CommandOutcome close(final ClosureReason reason, final long idFloor, final Requester requester)
     {
         final RejectCode code = null == reason || ClosureReason.NONE == reason ? RejectCode.INVALID_ENUM_VALUE :
-            idFloor < 0 || idFloor > ExchangeLimits.MAX_ID_FLOOR ? RejectCode.INVALID_REFERENCE_DATA : RejectCode.NONE;
+            idFloor < 0 || idFloor > ExchangeLimits.MAX_ID_FLOOR ? RejectCode.INVALID_REFERENCE_DATA :
+            ClosureReason.RESTORE == reason && reason != state.closure && !requester.isNode &&
+            state.isBoundByRules(requester) ? RejectCode.UNAUTHORISED : RejectCode.NONE;
         if (RejectCode.NONE != code)
         {
             events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, 0, 0, NO_REQUEST_ID);
             return outcome.reject(code);
         }
+        final boolean isCorrection =
+            ClosureReason.RESTORE == state.closure && requester.isCorrection && !state.lacksToken(requester);
         // A restore always takes effect: the backup may come from a site that was superseded afterwards.
         final boolean isNewReason = ClosureReason.RESTORE == reason || isCorrection ?
             reason != state.closure : reason.code() > state.closure.code();
@@ -51,6 +59,7 @@ final class ClosureHandler
         events.onClosureChanged(state.closure, idFloor, state.nextTradeId - 1);
         state.nextOrderId = Math.max(state.nextOrderId, idFloor);
         state.nextTradeId = Math.max(state.nextTradeId, idFloor);
+        site.onClosureChanged();
         return outcome;
     }
 
@@ -62,6 +71,7 @@ final class ClosureHandler
         }
         state.closure = ClosureReason.NONE;
         events.onClosureChanged(ClosureReason.NONE, 0, state.nextTradeId - 1);
+        site.onClosureChanged();
         for (int instrumentId = 1; instrumentId < state.referenceData.instrumentIdLimit(); instrumentId++)
         {
             final Instrument instrument = state.referenceData.instrument(instrumentId);

@@ -14,6 +14,7 @@ import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
@@ -53,9 +54,10 @@ public interface ExchangeEvents
      * An instrument gets new trading rules. The cancels of the orders that do not fit them follow, in the old ticks and
      * lots.
      *
-     * @param lastPrice mantissa of the last trade price, fitted to the rules; NULL_VALUE before the first trade.
+     * @param lastPrice mantissa of the last price, which need not fit the rules; NULL_VALUE for none.
+     * @param isPriceSet whether the command has set that price, and changed no rule.
      */
-    void onInstrumentUpdated(InstrumentDefinition definition, long lastPrice);
+    void onInstrumentUpdated(InstrumentDefinition definition, long lastPrice, boolean isPriceSet);
 
     /**
      * Fee rates changed. Rates are in parts per million.
@@ -88,7 +90,11 @@ public interface ExchangeEvents
     void onClosureChanged(ClosureReason reason, long idFloor, long lastTradeId);
 
     /** The thresholds of an asset changed. NULL_VALUE stands for none. */
-    void onApprovalRuleChanged(int assetId, long adjustmentsAbove, long withdrawalsAbove);
+    void onApprovalRuleChanged(int assetId, ApprovalRule rule);
+
+    /** The account and the transfer id are those of a ConfirmHolds. The closure is unchanged. */
+    void onSiteChanged(
+        SiteChange change, long epoch, long accountId, RequestId transferId, ClosureReason closure, long lastTradeId);
 
     /** An approval was requested, or its status changed. */
     void onApprovalChanged(Approval approval);
@@ -137,9 +143,9 @@ public interface ExchangeEvents
      * Marks an order as a trailing stop. Emitted after the order is accepted, and again when its stop price activates
      * it.
      *
-     * @param priceTicks price at which trailing starts; NULL_VALUE before activation or before the first trade.
+     * @param price mantissa at which trailing starts; NULL_VALUE before activation, or if it starts at the next trade.
      */
-    void onOrderFollowing(Order order, long priceTicks);
+    void onOrderFollowing(Order order, long price);
 
     /**
      * An order closed without being filled, or was filled with part of its hold left over.
@@ -189,8 +195,8 @@ public interface ExchangeEvents
      */
     void onOrderMoved(Order order, long accountSeq, int holdAsset, long addedAmount, BalanceLeg after);
 
-    /** A trade reached an order's stop price. The order's trades may follow. */
-    void onOrderTriggered(Order order, long accountSeq, long lastPriceTicks);
+    /** A trade at this mantissa reached an order's stop price. The order's trades may follow. */
+    void onOrderTriggered(Order order, long accountSeq, long lastPrice);
 
     void onTrade(Trade trade);
 

@@ -11,6 +11,7 @@ import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 /**
  * The replicated state of the core. Everything that a later command depends on must be here, because snapshots save
@@ -35,6 +36,7 @@ final class ExchangeState
     final SessionRegistry sessions = new SessionRegistry();
     final ApiKeyTable apiKeys = new ApiKeyTable();
     final Approvals approvals = new Approvals();
+    final SiteState site = new SiteState();
     final TransferLog transfers;
     final PendingWithdrawals withdrawals;
     /** Identifies the event chain; 0 before genesis. */
@@ -73,7 +75,20 @@ final class ExchangeState
     /** Whether a command repeats a change that a restore lost. It passed the checks of persons and statuses before. */
     boolean isCorrection(final Requester requester)
     {
-        return ClosureReason.RESTORE == closure && requester.isCorrection;
+        return ClosureReason.RESTORE == closure && requester.isCorrection && !isBoundByRules(requester);
+    }
+
+    /** Whether an approval rule is set, and the sender has not shown that it carries out a restore. */
+    boolean isBoundByRules(final Requester requester)
+    {
+        return Feature.STRICT_APPROVALS.isOn(featureLevel) && approvals.hasRules() &&
+            requester.sessionId != site.correctorSessionId;
+    }
+
+    /** Whether the corrections of a restore are unfinished, and the sender alone may not give them up. */
+    boolean lacksToken(final Requester requester)
+    {
+        return site.areKeysLocked && isBoundByRules(requester);
     }
 
     /** Whether a command may come from an API key whose revocation a restore has lost. */

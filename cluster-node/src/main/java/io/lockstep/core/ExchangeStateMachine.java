@@ -16,17 +16,16 @@ import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.instrument.Asset;
-import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ClosureReason;
-import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
@@ -68,6 +67,8 @@ public final class ExchangeStateMachine
     private final AdminCommandHandler administration;
     private final ApiKeyHandler apiKeys;
     private final Requester requester = new Requester();
+    private final CreationHandler creations;
+    private final SiteHandler site;
     private final ClosureHandler closures;
     private final ApprovalHandler approvals;
     private final CommandPrefetcher prefetcher = new CommandPrefetcher(state);
@@ -88,8 +89,10 @@ public final class ExchangeStateMachine
         final ApprovalGate gate = new ApprovalGate(state, requester, events);
         apiKeys = new ApiKeyHandler(state, gate, events, outcome);
         money = new MoneyCommandHandler(state, requester, gate, events, outcome);
-        closures = new ClosureHandler(state, engine, events, outcome);
-        approvals = new ApprovalHandler(state, requester, gate, money, events, outcome);
+        creations = new CreationHandler(state, events, outcome);
+        site = new SiteHandler(state, requester, gate, events, outcome);
+        closures = new ClosureHandler(state, engine, site, events, outcome);
+        approvals = new ApprovalHandler(state, requester, gate, money, site, events, outcome);
         administration = new AdminCommandHandler(state, bulkCancels, events, outcome);
     }
 
@@ -211,49 +214,13 @@ public final class ExchangeStateMachine
     /** Creates an asset. The command is a duplicate if an identical asset exists. */
     public CommandOutcome createAsset(final Asset asset)
     {
-        if (!beginChange())
-        {
-            return outcome;
-        }
-        if (asset.equals(state.referenceData.asset(asset.assetId())))
-        {
-            return outcome.duplicate();
-        }
-        final RejectCode code = state.referenceData.checkAsset(asset);
-        if (RejectCode.NONE != code)
-        {
-            return reject(code, NULL_VALUE, 0, asset.assetId());
-        }
-        state.referenceData.add(asset);
-        events.onAssetCreated(asset);
-        return outcome;
+        return beginChange() ? creations.createAsset(asset) : outcome;
     }
 
     /** Creates an instrument. The command is a duplicate if an identical instrument exists. */
     public CommandOutcome createInstrument(final InstrumentDefinition definition)
     {
-        if (!beginChange())
-        {
-            return outcome;
-        }
-        final Instrument known = state.referenceData.instrument(definition.instrumentId());
-        if (null != known && known.definition().equals(definition))
-        {
-            return outcome.duplicate();
-        }
-        RejectCode code = state.referenceData.checkInstrument(definition);
-        if (RejectCode.NONE == code && !state.ubs.hasRoomFor(ExchangeState.REVENUE_BALANCES))
-        {
-            code = RejectCode.BUSY;
-        }
-        if (RejectCode.NONE != code)
-        {
-            return reject(code, NULL_VALUE, definition.instrumentId(), 0);
-        }
-        final Instrument instrument = state.referenceData.add(definition);
-        state.open(instrument);
-        events.onInstrumentCreated(instrument);
-        return outcome;
+        return beginChange() ? creations.createInstrument(definition) : outcome;
     }
 
     /**
@@ -262,31 +229,7 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome createAccount(final long accountId, final int feeGroupId)
     {
-        if (!begin())
-        {
-            return outcome;
-        }
-        final Account known = state.ubs.account(accountId);
-        if (null != known)
-        {
-            return known.feeGroupId() == feeGroupId && state.revenue != known.accountIndex() ?
-                outcome.duplicate() : reject(RejectCode.ALREADY_EXISTS, accountId);
-        }
-        if (accountId < 1 || accountId > ExchangeLimits.MAX_ID || feeGroupId < 0)
-        {
-            return reject(RejectCode.INVALID_REFERENCE_DATA, accountId);
-        }
-        if (ClosureReason.RESTORE == state.closure && !requester.isOperator)
-        {
-            // The id may belong to an account that the restore lost.
-            return reject(RejectCode.EXCHANGE_CLOSED, accountId);
-        }
-        if (state.ubs.accountCount() >= ExchangeLimits.MAX_ACCOUNTS)
-        {
-            return reject(RejectCode.BUSY, accountId);
-        }
-        events.onAccountCreated(state.ubs.createAccount(accountId, feeGroupId));
-        return outcome;
+        return begin() ? creations.createAccount(accountId, feeGroupId, requester) : outcome;
     }
 
     private CommandOutcome reject(final RejectCode code, final long accountId)
@@ -473,6 +416,12 @@ public final class ExchangeStateMachine
         return beginChange() ? instrumentUpdates.update(update) : outcome;
     }
 
+    /** Replaces an instrument's last price until its next trade. It is a duplicate if that is the price already. */
+    public CommandOutcome setReferencePrice(final int instrumentId, final long price)
+    {
+        return beginChange() ? instrumentUpdates.setReferencePrice(instrumentId, price) : outcome;
+    }
+
     /**
      * Sets fee rates, in parts per million. A negative maker rate is a rebate.
      *
@@ -588,12 +537,21 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome closeExchange(final ClosureReason reason, final long idFloor)
     {
-        return begin() ? closures.close(reason, idFloor, state.isCorrection(requester)) : outcome;
+        return begin() ? closures.close(reason, idFloor, requester) : outcome;
     }
 
     public CommandOutcome openExchange()
     {
-        return beginChange() ? closures.open() : outcome;
+        return beginEndOfRestore() ? closures.open() : outcome;
+    }
+
+    private boolean beginEndOfRestore()
+    {
+        if (beginChange() && state.lacksToken(requester))
+        {
+            reject(RejectCode.UNAUTHORISED, NULL_VALUE);
+        }
+        return RejectCode.NONE == outcome.code();
     }
 
     public ClosureReason closure()
@@ -601,10 +559,79 @@ public final class ExchangeStateMachine
         return state.closure;
     }
 
+    /** Begins the epoch of a restore or a promotion. The exchange must be closed for a restore. */
+    public CommandOutcome beginEpoch(final long tokenDigest)
+    {
+        return beginChange() ? site.beginEpoch(tokenDigest) : outcome;
+    }
+
+    /** Frees the corrections of the requester's session from the second person, if the digest is the epoch's. */
+    public CommandOutcome claimRestore(final long tokenDigest)
+    {
+        return beginChange() ? site.claim(tokenDigest) : outcome;
+    }
+
+    public CommandOutcome unlockKeys()
+    {
+        return beginEndOfRestore() ? site.unlockKeys() : outcome;
+    }
+
+    /** @param isKnown false when the command had an unknown enum code for {@code isFenced}. */
+    public CommandOutcome setPayoutFence(final boolean isFenced, final boolean isKnown)
+    {
+        return !beginChange() ? outcome :
+            isKnown ? site.setFence(isFenced, false) : reject(RejectCode.INVALID_ENUM_VALUE, NULL_VALUE);
+    }
+
+    /** Confirms one inherited hold, or all of them for NULL_VALUE and an empty id. The outcome has their number. */
+    public CommandOutcome confirmHolds(final long accountId, final RequestId transferId)
+    {
+        return beginChange() ? site.confirmHolds(accountId, transferId) : outcome;
+    }
+
+    /** Callers outside the core must only read it. */
+    public SiteState site()
+    {
+        return state.site;
+    }
+
+    /** Whether the requester repeats a change that a restore has lost. */
+    public boolean isCorrection()
+    {
+        return state.isCorrection(requester);
+    }
+
+    /** Whether a hold is pending, comes from an earlier epoch, and has not been confirmed. */
+    public boolean isUnconfirmed(final long accountId, final RequestId transferId)
+    {
+        final int pending = state.withdrawals.find(accountId, transferId);
+        return PendingWithdrawals.NONE != pending && state.withdrawals.isUnconfirmed(pending);
+    }
+
+    /** Whether a money command was applied in an earlier epoch. */
+    public boolean isInherited(final long accountId, final RequestId transferId)
+    {
+        final int index = state.transfers.find(accountId, transferId);
+        return TransferLog.NONE != index && state.transfers.appliedTimeNs(index) <= state.site.inheritedUntilNs;
+    }
+
+    public int unconfirmedHoldCount()
+    {
+        return state.withdrawals.unconfirmedCount();
+    }
+
+    /** As {@link #setApprovalRule}, for deposits and transfers. */
+    public CommandOutcome setTransferRule(final int assetId, final long depositsAbove, final long transfersAbove)
+    {
+        return beginChange() ?
+            approvals.setRule(ApprovalKind.TRANSFER_RULE, assetId, depositsAbove, transfersAbove) : outcome;
+    }
+
     /** Sets the amounts of an asset above which a second person must approve. NULL_VALUE stands for no threshold. */
     public CommandOutcome setApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
     {
-        return beginChange() ? approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove) : outcome;
+        return beginChange() ?
+            approvals.setRule(ApprovalKind.RULE, assetId, adjustmentsAbove, withdrawalsAbove) : outcome;
     }
 
     /**

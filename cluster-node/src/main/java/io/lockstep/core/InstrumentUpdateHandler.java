@@ -12,6 +12,7 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
+import io.lockstep.feature.Feature;
 import org.agrona.collections.LongArrayList;
 
 import java.util.Arrays;
@@ -52,21 +53,21 @@ final class InstrumentUpdateHandler
     CommandOutcome update(final InstrumentUpdate update)
     {
         final Instrument instrument = state.referenceData.instrument(update.instrumentId());
-        final InstrumentDefinition next = null == instrument ? null : update.applyTo(instrument.definition());
+        final InstrumentDefinition fitted = null == instrument ? null : update.applyTo(instrument.definition());
         final RejectCode code =
-            null == instrument ? RejectCode.UNKNOWN_INSTRUMENT : state.referenceData.checkRules(next);
+            null == instrument ? RejectCode.UNKNOWN_INSTRUMENT : state.referenceData.checkRules(fitted);
         if (RejectCode.NONE != code)
         {
-            events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, update.instrumentId(), 0, NO_REQUEST_ID);
-            return outcome.reject(code);
+            return reject(code, update.instrumentId());
         }
         final InstrumentDefinition old = instrument.definition();
+        final InstrumentDefinition next = fitted.withReferencePrice(remembered(old.referencePrice(), fitted));
         if (next.equals(old))
         {
             return outcome.duplicate();
         }
 
-        events.onInstrumentUpdated(next, next.fit(old.steps().price(instrument.lastTradePriceTicks())));
+        events.onInstrumentUpdated(next, remembered(instrument.lastPrice(), next), false);
         if (next.steps().equals(old.steps()) && next.minPrice() == old.minPrice() && next.maxPrice() == old.maxPrice())
         {
             state.referenceData.redefine(next);
@@ -77,6 +78,37 @@ final class InstrumentUpdateHandler
         cancelUnfit(instrument, next);
         convert(instrument, next);
         return outcome.withAffectedOrders(openBefore - state.orders.openCount());
+    }
+
+    /** The price need not fit the rules, because a correction may restore that of a trade under earlier ones. */
+    CommandOutcome setReferencePrice(final int instrumentId, final long price)
+    {
+        final Instrument instrument = state.referenceData.instrument(instrumentId);
+        if (null == instrument || price <= 0)
+        {
+            return reject(
+                null == instrument ? RejectCode.UNKNOWN_INSTRUMENT : RejectCode.INVALID_REFERENCE_DATA, instrumentId);
+        }
+        if (price == instrument.lastPrice())
+        {
+            return outcome.duplicate();
+        }
+
+        instrument.setPrices(instrument.lastTradePrice(), price);
+        events.onInstrumentUpdated(instrument.definition(), price, true);
+        return outcome;
+    }
+
+    private CommandOutcome reject(final RejectCode code, final int instrumentId)
+    {
+        events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, instrumentId, 0, NO_REQUEST_ID);
+        return outcome.reject(code);
+    }
+
+    /** Returns what a remembered price becomes under new rules. */
+    private long remembered(final long price, final InstrumentDefinition next)
+    {
+        return Feature.EXACT_PRICES.isOn(state.featureLevel) ? price : next.fit(price);
     }
 
     private void cancelUnfit(final Instrument instrument, final InstrumentDefinition next)
@@ -111,24 +143,20 @@ final class InstrumentUpdateHandler
         return NULL_VALUE == quantity || 0 == quantity % next.lotSize();
     }
 
-    /** Whether this is a stop that no trade has reached, but that the rounded last price would trigger. */
+    /** Whether this is a stop that no trade has reached, but that the rounding of level 7 would trigger. */
     private boolean isReachedByRounding(final Order stop, final InstrumentDefinition next)
     {
-        final long lastTicks = stop.instrument().lastTradePriceTicks();
-        if (!stop.isWaiting() || stop.isPending() || NULL_VALUE == lastTicks)
+        final long lastPrice = stop.instrument().triggerPrice();
+        if (!stop.isWaiting() || stop.isPending() || NULL_VALUE == lastPrice)
         {
             return false;
         }
 
         final StopOrderBook waiting = state.books.waiting(stop.instrumentId());
-        final long fromTicks = waiting.isFollowing(stop) ? waiting.bestTicks(stop) : stop.stopPriceTicks();
-        return !waiting.isReached(stop, fromTicks, lastTicks) &&
-            waiting.isReached(stop, fitTicks(fromTicks, stop.steps(), next), fitTicks(lastTicks, stop.steps(), next));
-    }
-
-    private static long fitTicks(final long ticks, final Steps steps, final InstrumentDefinition next)
-    {
-        return next.fit(steps.price(ticks)) / next.tickSize();
+        final long fromPrice =
+            waiting.isFollowing(stop) ? waiting.bestPrice(stop) : stop.steps().price(stop.stopPriceTicks());
+        return !waiting.isReached(stop, fromPrice, lastPrice) &&
+            waiting.isReached(stop, remembered(fromPrice, next), remembered(lastPrice, next));
     }
 
     /** Price levels are keyed by ticks, so all orders leave their books, and return in the same sequence. */
@@ -138,12 +166,12 @@ final class InstrumentUpdateHandler
         final Steps from = instrument.steps();
         final Steps to = next.steps();
         final long[] orderIds = openOrderIds(instrument.instrumentId());
-        final long[] bestTicks = new long[orderIds.length];
+        final long[] bestPrices = new long[orderIds.length];
         for (int i = 0; i < orderIds.length; i++)
         {
             order.at(state.orders.open(orderIds[i]));
             // 0 marks an order that does not trail. The best price of one that does is NULL_VALUE before any trade.
-            bestTicks[i] = waiting.isFollowing(order) ? to.ticks(next.fit(from.price(waiting.bestTicks(order)))) : 0;
+            bestPrices[i] = waiting.isFollowing(order) ? remembered(waiting.bestPrice(order), next) : 0;
             if (!order.isPending())
             {
                 engine.takeOut(order);
@@ -152,12 +180,13 @@ final class InstrumentUpdateHandler
         }
 
         state.referenceData.redefine(next);
+        instrument.setPrices(remembered(instrument.lastTradePrice(), next), instrument.operatorPrice());
         for (int i = 0; i < orderIds.length; i++)
         {
             order.at(state.orders.open(orderIds[i]));
-            if (0 != bestTicks[i])
+            if (0 != bestPrices[i])
             {
-                waiting.restoreTrailing(order, bestTicks[i]);
+                waiting.restoreTrailing(order, bestPrices[i]);
             }
             else if (!order.isWaiting())
             {

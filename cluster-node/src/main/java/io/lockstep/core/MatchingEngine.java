@@ -366,7 +366,7 @@ final class MatchingEngine
         if (0 != order.trailingBps())
         {
             events.onOrderFollowing(
-                order, followsNow ? order.instrument().lastTradePriceTicks() : Quantities.NULL_VALUE);
+                order, followsNow ? order.instrument().triggerPrice() : Quantities.NULL_VALUE);
         }
     }
 

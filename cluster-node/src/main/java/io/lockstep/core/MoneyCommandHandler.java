@@ -78,6 +78,10 @@ final class MoneyCommandHandler
         change.transferId.set(command.transferId);
         change.assetId = command.assetId;
         apply(command, reason, ubs.openBalance(accountIndex, command.assetId));
+        if (0 != state.site.epoch && state.isCorrection(requester))
+        {
+            inherit(command, reason);
+        }
         transfers.add(
             command.accountId, command.transferId, TransferLog.COMMAND, state.nowNs, fingerprint,
             change.after.available(), change.after.held());
@@ -88,6 +92,30 @@ final class MoneyCommandHandler
             receive(command);
         }
         return outcome;
+    }
+
+    /** A correction repeats a withdrawal of a lost history, which may have paid it. */
+    private void inherit(final MoneyCommand command, final BalanceReason reason)
+    {
+        if (BalanceReason.WITHDRAWAL_HOLD == reason)
+        {
+            withdrawals.mark(withdrawals.find(command.accountId, command.transferId), true);
+        }
+        else if (BalanceReason.WITHDRAWAL == reason)
+        {
+            state.site.inheritedUntilNs = state.nowNs;
+        }
+    }
+
+    /** Rejects a transfer id from now on. Returns false if the log of transfers is full. */
+    boolean decline(final long accountId, final RequestId transferId)
+    {
+        final boolean hasRoom = transfers.hasRoomFor(withdrawals.size() + 1);
+        if (hasRoom)
+        {
+            transfers.add(accountId, transferId, TransferLog.DECLINED, state.nowNs, 0, 0, 0);
+        }
+        return hasRoom;
     }
 
     /** Changes the balance and fills in {@link #change}. */
@@ -144,6 +172,7 @@ final class MoneyCommandHandler
         change.reason = reason;
         change.availableDelta = availableDelta;
         change.heldDelta = heldDelta;
+        change.siteEpoch = state.site.epoch;
         change.note.clear();
     }
 
@@ -168,6 +197,11 @@ final class MoneyCommandHandler
         {
             return known;
         }
+        final RejectCode earlier = state.isCorrection(requester) ? RejectCode.NONE : checkRejected(command, reason);
+        if (RejectCode.NONE != earlier)
+        {
+            return earlier;
+        }
         if (command.mayBeForgottenCopy || command.requestTimeNs < state.nowNs - ExchangeLimits.MAX_REQUEST_AGE_NS ||
             command.requestTimeNs > state.nowNs + ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS)
         {
@@ -187,6 +221,18 @@ final class MoneyCommandHandler
         }
         final RejectCode code = checkFunds(command, reason, accountIndex);
         return RejectCode.NONE == code && !hasRoom(reason) ? RejectCode.BUSY : code;
+    }
+
+    /**
+     * Checks for a final reject, which a restore may have lost. A deposit from before the restore passes, because that
+     * is how a payment system brings a lost one back.
+     */
+    private RejectCode checkRejected(final MoneyCommand command, final BalanceReason reason)
+    {
+        final boolean isBeforeRestore =
+            command.hasKeyBeforeRestore || command.requestTimeNs < state.site.requestFloorNs;
+        return transfers.isDeclined(command.accountId, command.transferId) ? RejectCode.APPROVAL_DECLINED :
+            isBeforeRestore && BalanceReason.DEPOSIT != reason ? RejectCode.STALE_REQUEST : RejectCode.NONE;
     }
 
     /** Checks for an earlier use of the transfer id: a resend is a duplicate, and a different command is rejected. */
@@ -209,6 +255,11 @@ final class MoneyCommandHandler
         if (state.isDistrusted(requester))
         {
             return RejectCode.EXCHANGE_CLOSED;
+        }
+        final RejectCode ofKey = gate.checkKeyMayMoveMoney();
+        if (RejectCode.NONE != ofKey)
+        {
+            return ofKey;
         }
         final boolean isAdjustment = BalanceReason.ADJUSTMENT == reason;
         if (BalanceReason.DEPOSIT == reason || (isAdjustment && command.amount > 0))
@@ -257,11 +308,14 @@ final class MoneyCommandHandler
             // After a restore, a hold may belong to a withdrawal that has been paid out.
             final boolean isBlocked = state.isDistrusted(requester) ||
                 !command.isSettle && ClosureReason.RESTORE == state.closure && !state.isCorrection(requester);
-            if (PendingWithdrawals.NONE != pending && !isBlocked)
+            code = PendingWithdrawals.NONE == pending ? checkCompleted(command) :
+                isBlocked ? RejectCode.EXCHANGE_CLOSED :
+                !command.isSettle && withdrawals.isUnconfirmed(pending) && !state.isCorrection(requester) ?
+                RejectCode.HOLD_UNCONFIRMED : gate.checkKeyMayMoveMoney();
+            if (PendingWithdrawals.NONE != pending && RejectCode.NONE == code)
             {
                 return complete(command, pending);
             }
-            code = PendingWithdrawals.NONE != pending ? RejectCode.EXCHANGE_CLOSED : checkCompleted(command);
         }
         return RejectCode.NONE == code ? outcome : reject(code, command.accountId, 0, command.transferId);
     }

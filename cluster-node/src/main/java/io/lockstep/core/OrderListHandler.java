@@ -251,13 +251,13 @@ final class OrderListHandler
     /** A stop price needs no such check, because one that the last price has reached is rejected anyway. */
     private boolean isBeyondLastPrice(final PlaceOrder command, final OrderDraft draft)
     {
-        final long lastTicks = draft.instrument.lastTradePriceTicks();
+        final long lastPrice = draft.instrument.lastPrice();
         if (!Feature.OCO_PRICE_CHECK.isOn(state.featureLevel) || OrderType.LIMIT_MAKER != draft.orderType ||
-            command.isPegged() || NULL_VALUE == lastTicks)
+            command.isPegged() || NULL_VALUE == lastPrice)
         {
             return true;
         }
-        return Side.SELL == draft.side ? draft.priceTicks > lastTicks : draft.priceTicks < lastTicks;
+        return Side.SELL == draft.side ? command.price > lastPrice : command.price < lastPrice;
     }
 
     private RejectCode checkOwner(final PlaceOrderList command, final int count)
@@ -290,7 +290,8 @@ final class OrderListHandler
         draft.trailingBps = 0;
         return 0 == command.trailingBps[number] ? rules.checkLater(command.orders[number], draft) :
             trailingRules.checkLater(
-                command.orders[number], command.trailingBps[number], draft, drafts[0].priceTicks);
+                command.orders[number], command.trailingBps[number], draft,
+                draft.instrument.price(drafts[0].priceTicks));
     }
 
     private static boolean isWorking(final PlaceOrder order)

@@ -336,8 +336,8 @@ final class OrderRules
         }
 
         // The order triggers at this price if the market turns at once, and lower if it falls first.
-        final long triggerTicks = TrailingStopRules.distanceTicks(draft.trailingFromTicks, draft.trailingBps) +
-            draft.trailingFromTicks;
+        final long triggerTicks =
+            TrailingStopRules.ticksAbove(draft.trailingFromPrice, draft.trailingBps, draft.instrument);
         final long cost = triggerTicks < 0 ? Quantities.OVERFLOW :
             Quantities.multiply(triggerTicks, draft.quantityLots, draft.instrument.quotePerTickLot());
         return cost < 0 ? cost : withMargin(cost);
@@ -418,14 +418,15 @@ final class OrderRules
             return state.books.opposite(draft.instrument.instrumentId(), draft.side).isReachedBy(draft.limitTicks) ?
                 RejectCode.WOULD_TAKE_LIQUIDITY : RejectCode.NONE;
         }
-        final long lastTicks = draft.instrument.lastTradePriceTicks();
-        if (NULL_VALUE == draft.stopTicks || NULL_VALUE == lastTicks)
-        {
-            return RejectCode.NONE;
-        }
-        final boolean isReached = draft.orderType.isRising(draft.side) ?
-            lastTicks >= draft.stopTicks : lastTicks <= draft.stopTicks;
-        return isReached ? RejectCode.STOP_WOULD_TRIGGER : RejectCode.NONE;
+        return NULL_VALUE != draft.stopTicks && isStopReached(draft) ? RejectCode.STOP_WOULD_TRIGGER : RejectCode.NONE;
+    }
+
+    private static boolean isStopReached(final OrderDraft draft)
+    {
+        final long lastPrice = draft.instrument.lastPrice();
+        final long stopPrice = draft.instrument.price(draft.stopTicks);
+        return NULL_VALUE != lastPrice &&
+            (draft.orderType.isRising(draft.side) ? lastPrice >= stopPrice : lastPrice <= stopPrice);
     }
 
     /** Returns the hold for part of a limit order. It cannot overflow, because the whole order was validated. */

@@ -102,8 +102,8 @@ final class PendingOrderActivator
             order.hasLimit() ? order.priceTicks() : OrderRules.edgeTicks(draft.instrument, draft.side);
         draft.stopTicks = TrailingStopRules.stopTicks(order);
         draft.trailingBps = order.trailingBps();
-        draft.trailingFromTicks =
-            NULL_VALUE == order.stopPriceTicks() ? draft.instrument.lastTradePriceTicks() : order.stopPriceTicks();
+        draft.trailingFromPrice = NULL_VALUE == order.stopPriceTicks() ?
+            draft.instrument.lastPrice() : draft.instrument.price(order.stopPriceTicks());
         draft.quoteQuantity = order.quoteQuantity();
         draft.payHandle = order.payHandle();
         final RejectCode code = order.awaitsPeg() && NULL_VALUE == draft.stopTicks ?

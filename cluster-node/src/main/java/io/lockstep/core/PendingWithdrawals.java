@@ -23,6 +23,8 @@ final class PendingWithdrawals
     private static final int ID_WORD_0 = 2;
     private static final int ID_WORD_4_AND_ASSET = 6;
     private static final int OLDER_AND_NEWER = 7;
+    /** A bit above every asset id. */
+    private static final int UNCONFIRMED = 1 << 30;
     private static final int INITIAL_SLOTS = 256;
 
     private final HashIndex byTransferId = new HashIndex(INITIAL_SLOTS);
@@ -34,6 +36,7 @@ final class PendingWithdrawals
     private int oldest = NONE;
     private int newest = NONE;
     private int size;
+    private int unconfirmedCount;
 
     PendingWithdrawals(final int maxSize)
     {
@@ -93,8 +96,37 @@ final class PendingWithdrawals
         byTransferId.add(transferId.hash(accountId), record + 1);
     }
 
+    /** Marks a hold as waiting for confirmation, or as confirmed. */
+    void mark(final int record, final boolean isUnconfirmed)
+    {
+        if (isUnconfirmed != isUnconfirmed(record))
+        {
+            pages[record >>> PAGE_BITS][(record & PAGE_MASK) * LONGS_PER_RECORD + ID_WORD_4_AND_ASSET] ^= UNCONFIRMED;
+            unconfirmedCount += isUnconfirmed ? 1 : -1;
+        }
+    }
+
+    void markAll(final boolean areUnconfirmed)
+    {
+        for (int record = oldest; NONE != record; record = newer(record))
+        {
+            mark(record, areUnconfirmed);
+        }
+    }
+
+    boolean isUnconfirmed(final int record)
+    {
+        return 0 != (longAt(record, ID_WORD_4_AND_ASSET) & UNCONFIRMED);
+    }
+
+    int unconfirmedCount()
+    {
+        return unconfirmedCount;
+    }
+
     void remove(final int record)
     {
+        mark(record, false);
         copyId(record, scratchId);
         byTransferId.remove(scratchId.hash(accountId(record)), record + 1);
         final int older = older(record);
@@ -168,7 +200,7 @@ final class PendingWithdrawals
 
     int assetId(final int record)
     {
-        return (int)longAt(record, ID_WORD_4_AND_ASSET);
+        return (int)longAt(record, ID_WORD_4_AND_ASSET) & ~UNCONFIRMED;
     }
 
     void copyId(final int record, final RequestId to)

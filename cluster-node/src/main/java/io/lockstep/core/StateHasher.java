@@ -60,7 +60,12 @@ final class StateHasher implements StateVisitor
             .mix(d.maxPrice()).mix(d.lotSize()).mix(d.minQuantity()).mix(d.maxQuantity()).mix(d.minNotional())
             .mix(d.maxNotional()).mix(d.referencePrice()).mix(d.maxOpenOrders()).mix(d.makerFeePpm())
             .mix(d.takerFeePpm()).mix(d.priceBandBps()).mix(d.status().code()).mix(instrument.status().code())
-            .mix(instrument.lastTradePriceTicks()).mix(instrument.makerFeePpm()).mix(instrument.takerFeePpm());
+            .mix(instrument.steps().ticks(instrument.lastTradePrice())).mix(instrument.makerFeePpm())
+            .mix(instrument.takerFeePpm());
+        if (!instrument.isLastPriceInTicks())
+        {
+            mix(54).mix(instrument.lastTradePrice()).mix(instrument.operatorPrice());
+        }
         if (null != instrument.statusBeforeHalt())
         {
             mix(36).mix(instrument.statusBeforeHalt().code());
@@ -178,9 +183,26 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
     {
-        mix(33).mix(assetId).mix(adjustmentsAbove).mix(withdrawalsAbove);
+        mix(33).mix(assetId).mix(rule.adjustmentsAbove).mix(rule.withdrawalsAbove);
+        if (rule.hasTransferRule())
+        {
+            mix(47).mix(rule.depositsAbove).mix(rule.transfersAbove);
+        }
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        mix(48);
+    }
+
+    @Override
+    public void onSite(final SiteState site)
+    {
+        mix(49).mix(site.epoch).mix(site.requestFloorNs).mix(site.inheritedUntilNs).mix(site.tokenDigest)
+            .mix(site.correctorSessionId).mix(site.isFenced ? 1 : 0).mix(site.areKeysLocked ? 1 : 0);
     }
 
     @Override
@@ -190,6 +212,11 @@ final class StateHasher implements StateVisitor
             .mix(approval.assetId).mix(approval.amount).mix(approval.withdrawalsAbove).mix(approval.requestTimeNs)
             .mix(approval.expireTimeNs).mix(approval.personId).mix(approval.keyPersonId).mix(approval.transferId)
             .mix(approval.note).mix(approval.requestedBy.hash());
+        if (approval.isExtended() || 0 != approval.approverId)
+        {
+            mix(46).mix(approval.approverId).mix(approval.toAccountId).mix(approval.depositsAbove)
+                .mix(approval.transfersAbove);
+        }
         for (final long word : approval.reason)
         {
             mix(word);
@@ -230,8 +257,13 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
         mix(12).mix(trailingBps).mix(isFollowing ? 1 : 0).mix(bestTicks);
+        if (0 != bestRemainder)
+        {
+            mix(55).mix(bestRemainder);
+        }
     }
 }

@@ -11,6 +11,7 @@ import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.order.ClosedOrders;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
@@ -48,6 +49,7 @@ public final class StateRestorer
     private boolean isDue;
     private boolean isFollowing;
     private long trailingBestTicks;
+    private long trailingBestRemainder;
     private OrderFieldValues options;
     private long decrementedLots;
     private int amendmentCount;
@@ -87,9 +89,31 @@ public final class StateRestorer
         state.approvals.lastApprovalId = lastApprovalId;
     }
 
-    public void approvalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    /** See {@link Approvals#setRule}. */
+    public void approvalRule(final ApprovalKind kind, final int assetId, final long firstAbove, final long secondAbove)
     {
-        state.approvals.setRule(assetId, adjustmentsAbove, withdrawalsAbove);
+        state.approvals.setRule(kind, assetId, firstAbove, secondAbove);
+    }
+
+    /** Completes the last approval. */
+    public void approvalExtras(
+        final long approverId, final long toAccountId, final long depositsAbove, final long transfersAbove)
+    {
+        final Approval approval = state.approvals.at(state.approvals.size() - 1);
+        approval.approverId = approverId;
+        approval.toAccountId = toAccountId;
+        approval.depositsAbove = depositsAbove;
+        approval.transfersAbove = transfersAbove;
+    }
+
+    public void unconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        state.withdrawals.mark(state.withdrawals.find(accountId, transferId), true);
+    }
+
+    public void site(final SiteState site)
+    {
+        state.site.set(site);
     }
 
     public void approval(final Approval approval)
@@ -110,11 +134,16 @@ public final class StateRestorer
     {
         final Instrument instrument = referenceData.add(definition);
         instrument.status(status);
-        if (Quantities.NULL_VALUE != lastTradePriceTicks)
-        {
-            instrument.onTrade(lastTradePriceTicks);
-        }
+        instrument.setPrices(definition.steps().price(lastTradePriceTicks), Quantities.NULL_VALUE);
         state.open(instrument);
+    }
+
+    /** Restores the prices of an instrument for which {@link Instrument#isLastPriceInTicks} was false. */
+    public void lastPrice(final int instrumentId, final long lastTradePrice, final long operatorPrice)
+    {
+        final Instrument instrument = referenceData.instrument(instrumentId);
+        Invariants.require(null != instrument, "a restored last price has an instrument");
+        instrument.setPrices(lastTradePrice, operatorPrice);
     }
 
     /** Restores the status that a resume returns a halted instrument to. */
@@ -182,6 +211,13 @@ public final class StateRestorer
         this.trailingBps = trailingBps;
         this.isFollowing = isFollowing;
         this.trailingBestTicks = bestTicks;
+        trailingBestRemainder = 0;
+    }
+
+    /** Completes a {@link #trailingStop} whose best price is off the tick. */
+    public void trailingRemainder(final long bestRemainder)
+    {
+        trailingBestRemainder = bestRemainder;
     }
 
     /** Sets the options and counters of the next order, which is an open one. */
@@ -238,7 +274,8 @@ public final class StateRestorer
         else if (isFollowing)
         {
             isFollowing = false;
-            state.books.waiting(order.instrumentId()).restoreTrailing(order, trailingBestTicks);
+            state.books.waiting(order.instrumentId())
+                .restoreTrailing(order, order.steps().price(trailingBestTicks) + trailingBestRemainder);
         }
         else if (order.isWaiting())
         {
@@ -293,7 +330,7 @@ public final class StateRestorer
         final long held)
     {
         Invariants.require(
-            kind >= TransferLog.COMMAND && kind <= TransferLog.RELEASED, "restored transfer is of a known kind");
+            kind >= TransferLog.COMMAND && kind <= TransferLog.DECLINED, "restored transfer is of a known kind");
         state.transfers.add(accountId, transferId, kind, appliedTimeNs, fingerprint, available, held);
     }
 

@@ -47,7 +47,7 @@ public interface StateVisitor
     /**
      * Called for each retained money command, oldest first.
      *
-     * @param kind 1: a held withdrawal was settled; 2: it was released; 0: any other money command.
+     * @param kind 1: a held withdrawal was settled; 2: it was released; 3: a command was declined; 0: any other.
      * @param fingerprint hash of the command's business fields.
      * @param available available amount after the command.
      * @param held held amount after the command.
@@ -86,7 +86,13 @@ public interface StateVisitor
     void onControl(ClosureReason closure, long lastApprovalId);
 
     /** Called in asset id order for the rules that are set. NULL_VALUE stands for no threshold. */
-    void onApprovalRule(int assetId, long adjustmentsAbove, long withdrawalsAbove);
+    void onApprovalRule(int assetId, ApprovalRule rule);
+
+    /** Follows {@link #onPendingWithdrawal} for a hold that waits for confirmation. */
+    void onUnconfirmedHold(long accountId, RequestId transferId);
+
+    /** Called after the approvals, if the site has an epoch or the fence. */
+    void onSite(SiteState site);
 
     /** Called in id order for each open approval. */
     void onApproval(Approval approval);
@@ -122,7 +128,8 @@ public interface StateVisitor
      * Called before {@link #onOrder} of a trailing stop, even a triggered one.
      *
      * @param isFollowing whether it has started trailing and has not triggered.
-     * @param bestTicks best price since it started trailing, or NULL_VALUE.
+     * @param bestTicks best price since it started trailing, rounded down, or NULL_VALUE.
+     * @param bestRemainder mantissa of what that rounding has dropped; 0 unless the tick size has changed.
      */
-    void onTrailingStop(int trailingBps, boolean isFollowing, long bestTicks);
+    void onTrailingStop(int trailingBps, boolean isFollowing, long bestTicks, long bestRemainder);
 }

@@ -113,15 +113,18 @@ final class StateWalker
         }
         for (int assetId = 1; assetId < referenceData.assetIdLimit(); assetId++)
         {
-            if (null != referenceData.asset(assetId) && approvals.hasRule(assetId))
+            if (null != referenceData.asset(assetId) && approvals.rule(assetId).isSet())
             {
-                visitor.onApprovalRule(
-                    assetId, approvals.adjustmentsAbove(assetId), approvals.withdrawalsAbove(assetId));
+                visitor.onApprovalRule(assetId, approvals.rule(assetId));
             }
         }
         for (int i = 0; i < approvals.size(); i++)
         {
             visitor.onApproval(approvals.at(i));
+        }
+        if (0 != state.site.epoch || state.site.isFenced)
+        {
+            visitor.onSite(state.site);
         }
     }
 
@@ -197,7 +200,7 @@ final class StateWalker
     {
         if (0 != order.trailingBps())
         {
-            visitor.onTrailingStop(order.trailingBps(), false, Quantities.NULL_VALUE);
+            visitor.onTrailingStop(order.trailingBps(), false, Quantities.NULL_VALUE, 0);
         }
         visitor.onOrder(order);
     }
@@ -237,7 +240,9 @@ final class StateWalker
         for (int next = waiting.firstTrailing(side); Order.NONE != next; next = waiting.nextTrailing(order))
         {
             order.at(next);
-            visitor.onTrailingStop(order.trailingBps(), true, waiting.bestTicks(order));
+            final long bestPrice = waiting.bestPrice(order);
+            final long bestTicks = order.steps().ticks(bestPrice);
+            visitor.onTrailingStop(order.trailingBps(), true, bestTicks, bestPrice - order.steps().price(bestTicks));
             visitor.onOrder(order);
         }
     }
@@ -286,6 +291,10 @@ final class StateWalker
             withdrawals.copyId(record, transferId);
             visitor.onPendingWithdrawal(
                 withdrawals.accountId(record), transferId, withdrawals.assetId(record), withdrawals.amount(record));
+            if (withdrawals.isUnconfirmed(record))
+            {
+                visitor.onUnconfirmedHold(withdrawals.accountId(record), transferId);
+            }
         }
     }
 

@@ -85,13 +85,13 @@ final class StopTrigger
             {
                 pendingOrders.place(triggered);
             }
-            else if (0 != triggered.reachedTicks())
+            else if (0 != triggered.reachedPrice())
             {
-                trigger(triggered, instrument, triggered.reachedTicks());
+                trigger(triggered, instrument, triggered.reachedPrice());
             }
             else if (!startsTrailing(triggered, waiting))
             {
-                trigger(triggered, instrument, instrument.lastTradePriceTicks());
+                trigger(triggered, instrument, instrument.triggerPrice());
             }
         }
     }
@@ -106,11 +106,11 @@ final class StopTrigger
 
         waiting.remove(order);
         waiting.follow(order);
-        events.onOrderFollowing(order, order.instrument().lastTradePriceTicks());
+        events.onOrderFollowing(order, order.instrument().triggerPrice());
         return true;
     }
 
-    private void trigger(final Order order, final Instrument instrument, final long tradePriceTicks)
+    private void trigger(final Order order, final Instrument instrument, final long tradePrice)
     {
         engine.takeOut(order);
         if (!order.owner().isActive())
@@ -125,7 +125,7 @@ final class StopTrigger
             contingencies.onTriggered(order);
         }
         final CloseReason unpegged = order.awaitsPeg() ? peg(order, instrument) : CloseReason.NONE;
-        events.onOrderTriggered(order, order.owner().nextAccountSeq(), tradePriceTicks);
+        events.onOrderTriggered(order, order.owner().nextAccountSeq(), tradePrice);
 
         final long limitTicks =
             order.hasLimit() ? order.priceTicks() : OrderRules.edgeTicks(instrument, order.side());

@@ -28,46 +28,52 @@ final class TrailingStopRules
     /** Validates an order that is placed now. Afterwards the draft has the assumed stop price. */
     RejectCode check(final PlaceOrder command, final int trailingBps, final OrderDraft draft)
     {
-        final long fromTicks = draft.instrument.anchorPriceTicks();
+        final long fromPrice = draft.instrument.anchorPrice();
         if (!isTrailing(command, trailingBps))
         {
             return RejectCode.INVALID_COMBINATION;
         }
-        if (NULL_VALUE == command.stopPrice && NULL_VALUE == fromTicks)
+        if (NULL_VALUE == command.stopPrice && NULL_VALUE == fromPrice)
         {
             return RejectCode.NO_LIQUIDITY;
         }
-        trail(draft, trailingBps, command.stopPrice, fromTicks);
-        final long stopPrice = assumeStopPrice(command, trailingBps, draft.instrument, fromTicks);
+        trail(draft, trailingBps, command.stopPrice, fromPrice);
+        final long stopPrice = assumeStopPrice(command, trailingBps, draft.instrument, fromPrice);
         final RejectCode broken = rules.check(command, draft, null);
         command.stopPrice = stopPrice;
         return broken;
     }
 
-    /** Validates a pending order, assuming a market price of {@code fromTicks} at its activation. */
+    /** Validates a pending order, assuming a market price of {@code fromPrice} at its activation. */
     RejectCode checkLater(
-        final PlaceOrder command, final int trailingBps, final OrderDraft draft, final long fromTicks)
+        final PlaceOrder command, final int trailingBps, final OrderDraft draft, final long fromPrice)
     {
         if (!isTrailing(command, trailingBps))
         {
             return RejectCode.INVALID_COMBINATION;
         }
-        trail(draft, trailingBps, command.stopPrice, fromTicks);
-        final long stopPrice = assumeStopPrice(command, trailingBps, draft.instrument, fromTicks);
+        trail(draft, trailingBps, command.stopPrice, fromPrice);
+        final long stopPrice = assumeStopPrice(command, trailingBps, draft.instrument, fromPrice);
         final RejectCode broken = rules.checkLater(command, draft);
         command.stopPrice = stopPrice;
         return broken;
     }
 
-    private static void trail(final OrderDraft draft, final int trailingBps, final long stopPrice, final long fromTicks)
+    private static void trail(final OrderDraft draft, final int trailingBps, final long stopPrice, final long fromPrice)
     {
         draft.trailingBps = trailingBps;
-        draft.trailingFromTicks = NULL_VALUE == stopPrice ? fromTicks : stopPrice / draft.instrument.tickSize();
+        draft.trailingFromPrice = NULL_VALUE == stopPrice ? fromPrice : stopPrice;
     }
 
-    static long distanceTicks(final long fromTicks, final int trailingBps)
+    /** Returns the first tick that is the whole trailing distance above a price; negative on overflow. */
+    static long ticksAbove(final long fromPrice, final int trailingBps, final Instrument instrument)
     {
-        return Quantities.shareRoundedUp(fromTicks, (long)trailingBps * (Quantities.PPM / 10_000));
+        return Long.divideUnsigned(fromPrice + distance(fromPrice, trailingBps) - 1, instrument.tickSize()) + 1;
+    }
+
+    private static long distance(final long fromPrice, final int trailingBps)
+    {
+        return Quantities.shareRoundedUp(fromPrice, (long)trailingBps * (Quantities.PPM / 10_000));
     }
 
     private static boolean isTrailing(final PlaceOrder command, final int trailingBps)
@@ -78,13 +84,13 @@ final class TrailingStopRules
 
     /** Sets an assumed stop price on a command that has none. Returns the original value, for the caller to restore. */
     private static long assumeStopPrice(
-        final PlaceOrder command, final int trailingBps, final Instrument instrument, final long fromTicks)
+        final PlaceOrder command, final int trailingBps, final Instrument instrument, final long fromPrice)
     {
         final long stopPrice = command.stopPrice;
         if (NULL_VALUE == stopPrice)
         {
             command.stopPrice = instrument.price(
-                assumedStopTicks(command.orderType, command.side, trailingBps, instrument, fromTicks));
+                assumedStopTicks(command.orderType, command.side, trailingBps, instrument, fromPrice));
         }
         return stopPrice;
     }
@@ -94,12 +100,11 @@ final class TrailingStopRules
         final Side side,
         final int trailingBps,
         final Instrument instrument,
-        final long fromTicks)
+        final long fromPrice)
     {
-        final long distanceTicks = distanceTicks(fromTicks, trailingBps);
-        return type.isRising(side) ?
-            fromTicks + Math.min(distanceTicks, instrument.maxPriceTicks() - fromTicks) :
-            Math.max(fromTicks - distanceTicks, instrument.minPriceTicks());
+        final long ticks = type.isRising(side) ? ticksAbove(fromPrice, trailingBps, instrument) :
+            (fromPrice - distance(fromPrice, trailingBps)) / instrument.tickSize();
+        return ticks < 0 ? instrument.maxPriceTicks() : instrument.withinLimits(ticks);
     }
 
     /** Returns an order's stop price, or the assumed one for a trailing stop without a stop price. */
@@ -108,6 +113,6 @@ final class TrailingStopRules
         final long stopTicks = order.stopPriceTicks();
         return NULL_VALUE != stopTicks || 0 == order.trailingBps() ? stopTicks :
             assumedStopTicks(order.orderType(), order.side(), order.trailingBps(), order.instrument(),
-                order.instrument().lastTradePriceTicks());
+                order.instrument().lastPrice());
     }
 }

@@ -21,6 +21,8 @@ final class TransferLog
     static final int SETTLED = 1;
     /** A held withdrawal was released. */
     static final int RELEASED = 2;
+    /** The approval of a command with this id was declined. */
+    static final int DECLINED = 3;
 
     private static final int LONGS_PER_RECORD = 10;
     private static final int ACCOUNT_ID = 0;
@@ -82,24 +84,28 @@ final class TransferLog
     /** Returns the index of the command with this id, or NONE. The oldest record has index 0. */
     int find(final long accountId, final RequestId transferId)
     {
-        return find(accountId, transferId, false);
+        return find(accountId, transferId, 1 << COMMAND);
     }
 
     /** Returns the index of the completion of the withdrawal with this id, or NONE. */
     int findCompletion(final long accountId, final RequestId transferId)
     {
-        return find(accountId, transferId, true);
+        return find(accountId, transferId, 1 << SETTLED | 1 << RELEASED);
     }
 
-    private int find(final long accountId, final RequestId transferId, final boolean isCompletion)
+    boolean isDeclined(final long accountId, final RequestId transferId)
+    {
+        return NONE != find(accountId, transferId, 1 << DECLINED);
+    }
+
+    private int find(final long accountId, final RequestId transferId, final int kindBits)
     {
         final long hash = transferId.hash(accountId);
         for (int slot = byTransferId.first(hash); HashIndex.MISSING != slot; slot = byTransferId.next(hash, slot))
         {
             final int index = (int)(positionOf(byTransferId.reference(hash, slot)) - head);
             copyId(index, scratchId);
-            if (accountId(index) == accountId && scratchId.isSame(transferId) &&
-                (COMMAND != kind(index)) == isCompletion)
+            if (accountId(index) == accountId && scratchId.isSame(transferId) && 0 != (kindBits & 1 << kind(index)))
             {
                 return index;
             }

@@ -6,14 +6,22 @@ import io.lockstep.node.storage.DataDirLock;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.StorageContext;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.sbe.IdFloor;
+import io.lockstep.sbe.proof.ProofSigner;
+import io.lockstep.sbe.proof.RestoreToken;
+import io.lockstep.service.FatalEntryException;
+import io.lockstep.service.PreparingService;
+import io.lockstep.service.ingress.CommandKind;
+import io.lockstep.service.ingress.LoggedCommand;
 import io.lockstep.service.status.LogCheckpoint;
 import io.lockstep.settings.SettingsException;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.nio.file.Files;
@@ -41,6 +49,9 @@ public final class BackupPreparer implements Runnable
     @Parameters(paramLabel = "TARGET")
     private Path into;
 
+    @Option(names = "--before", paramLabel = "POSITION", description = "Ends the log before this command.")
+    private String point;
+
     private BackupPreparer()
     {
     }
@@ -54,7 +65,13 @@ public final class BackupPreparer implements Runnable
     @Override
     public void run()
     {
-        prepare(from, into, System.out::println);
+        prepare(from, into, null == point ? null : LogPoint.parse(point), System.out::println);
+    }
+
+    /** Prepares a backup with its whole log. */
+    public static RestoreManifest prepare(final Path backup, final Path target, final Consumer<String> progress)
+    {
+        return prepare(backup, target, null, progress);
     }
 
     /**
@@ -62,10 +79,12 @@ public final class BackupPreparer implements Runnable
      *
      * @param backup a backup, or the data directory of a stopped node; it is only read.
      * @param target must not exist.
+     * @param before the first command to leave out, which is barred too; null for none.
      * @throws SettingsException if a folder is unfit.
      * @throws IllegalStateException if no node can start from the backup.
      */
-    public static RestoreManifest prepare(final Path backup, final Path target, final Consumer<String> progress)
+    public static RestoreManifest prepare(
+        final Path backup, final Path target, final LogPoint before, final Consumer<String> progress)
     {
         final Path source = backup.toAbsolutePath().normalize();
         final Path work = DurableFiles.unfinished(target.toAbsolutePath().normalize());
@@ -74,12 +93,9 @@ public final class BackupPreparer implements Runnable
         {
             throw new SettingsException((Files.exists(target) ? target : work) + " exists already");
         }
-        clear(work);
         try
         {
-            progress.accept("copying " + source);
-            NodeDataCopier.copy(source, work, progress);
-            final RestoreManifest manifest = close(source, work, progress);
+            final RestoreManifest manifest = attempt(source, work, before, false, progress);
             PreparedBackup.seal(work, manifest);
             DurableFiles.move(work, target);
             IoUtil.delete(target.resolve(WORK_MARK).toFile(), false);
@@ -92,12 +108,78 @@ public final class BackupPreparer implements Runnable
         }
     }
 
+    private static RestoreManifest attempt(
+        final Path source, final Path work, final LogPoint before, final boolean mustCancelAhead,
+        final Consumer<String> progress) throws InterruptedException
+    {
+        clear(work);
+        progress.accept("copying " + source);
+        NodeDataCopier.copy(source, work, progress);
+        final LogCutter cutter = null == before ? null : new LogCutter(work, before);
+        final boolean isShortened = null != cutter && cutter.keepsPartOfEntry();
+        final IsolatedNode node = new IsolatedNode(work, progress);
+        final RestoreManifest manifest;
+        try (node)
+        {
+            node.open(null == cutter ? (archive) -> {} : cutter::cut);
+            progress.accept("loading the snapshot and replaying the log");
+            node.start(new PreparingService(
+                node.status(), node.logEnd(), isShortened ? cutter::shorten : null, mustCancelAhead));
+            // A timer or a session's end that stops the node shows here, and not as a logon that times out.
+            node.awaitNoSessions();
+            manifest = close(source, node, progress);
+            if (null != cutter)
+            {
+                progress.accept(cutter.droppedCount() + " commands from " + before + " on are left out; each node's " +
+                    "data.dir will list them in " + PreparedBackup.DROPPED);
+                cutter.command().ifPresent((command) -> bar(node, command, progress));
+            }
+            node.awaitNoSessions();
+            node.takeSnapshot();
+        }
+        catch (final FatalEntryException ex)
+        {
+            if (ex.point().position() <= node.logEnd())
+            {
+                throw new IllegalStateException(ex.getMessage() + ". To leave it out, add --before " + ex.point(), ex);
+            }
+            if (mustCancelAhead)
+            {
+                throw ex;
+            }
+            progress.accept("WARNING: a timer or a session's end stops the node: " + ex.getCause() + ". Cancelling " +
+                "all orders with an expiry, a dead man's switch or cancel-on-disconnect. New ones may stop it again");
+            return attempt(source, work, before, true, progress);
+        }
+        if (isShortened)
+        {
+            cutter.store();
+        }
+        return manifest;
+    }
+
+    private static void bar(final IsolatedNode node, final LoggedCommand command, final Consumer<String> progress)
+    {
+        final int level = CommandKind.SET_COMMAND_BAR.featureLevel;
+        if (0 == command.fingerprint() || node.status().featureLevel() < level)
+        {
+            progress.accept("WARNING: stop the sender of this command, which cannot be barred" +
+                (0 == command.fingerprint() ? "" : " below feature level " + level) + ": " + command.text());
+        }
+        else
+        {
+            BarSender.send(node::connect, new ProofSigner(), command.fingerprint());
+            progress.accept("barred until lockstep unbar: " + command.text());
+        }
+    }
+
     /** The mark stays, so that a crash in between leaves a folder that the next call may clear too. */
     private static void clear(final Path work)
     {
         IoUtil.ensureDirectoryExists(work.toFile(), "target");
         IoUtil.createEmptyFile(work.resolve(WORK_MARK).toFile(), 1);
         NodeDataCopier.FOLDERS.forEach((folder) -> IoUtil.delete(work.resolve(folder).toFile(), false));
+        IoUtil.delete(work.resolve(PreparedBackup.DROPPED).toFile(), false);
     }
 
     private static void requireBackup(final Path backup)
@@ -121,35 +203,37 @@ public final class BackupPreparer implements Runnable
         QuarantineMarker.check(backup);
     }
 
-    private static RestoreManifest close(final Path backup, final Path dataDir, final Consumer<String> progress)
+    private static RestoreManifest close(final Path backup, final IsolatedNode node, final Consumer<String> progress)
         throws InterruptedException
     {
         final Instant now = Instant.now();
         final String id = now.truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '-') + "-" +
             HexFormat.of().toHexDigits(new SecureRandom().nextInt());
-        try (IsolatedNode node = new IsolatedNode(dataDir, progress))
+        final LogCheckpoint end = node.status().termStart();
+        final long idFloor = IdFloor.at(System.currentTimeMillis());
+        progress.accept("the backup ends at event " + end.eventSeq());
+        node.raiseSessionIds(idFloor);
+        try (ClosingSession session = new ClosingSession(node))
         {
-            progress.accept("loading the snapshot and replaying the log");
-            node.start();
-            final LogCheckpoint end = node.status().termStart();
-            final long idFloor = IdFloor.at(System.currentTimeMillis());
-            progress.accept("the backup ends at event " + end.eventSeq());
-            node.raiseSessionIds(idFloor);
-            try (ClosingSession session = new ClosingSession(node))
+            if (!Feature.CLOSURE.isOn(node.status().featureLevel()))
             {
-                if (!Feature.CLOSURE.isOn(node.status().featureLevel()))
-                {
-                    session.setFeatureLevel(Feature.CLOSURE.level());
-                    progress.accept("feature level raised to " + Feature.CLOSURE.level() + ", which a closure needs; " +
-                        "all processes and event consumers must be of release 0.6.0 or later");
-                }
-                session.closeExchange(id, idFloor);
+                session.setFeatureLevel(Feature.CLOSURE.level());
+                progress.accept("feature level raised to " + Feature.CLOSURE.level() + ", which a closure needs; " +
+                    "all processes and event consumers must be of release 0.6.0 or later");
             }
-            progress.accept("the exchange is closed; new order ids and trade ids begin at " + idFloor);
-            node.awaitNoSessions();
-            node.takeSnapshot();
-            return new RestoreManifest(
-                id, backup.toString(), end.eventSeq(), end.chainHash(), end.eventPosition(), idFloor);
+            session.closeExchange(id, idFloor);
+            if (Feature.SITE_EPOCHS.isOn(node.status().featureLevel()))
+            {
+                session.beginEpoch(node.dataDir().resolve(RestoreToken.FILE));
+            }
+            else
+            {
+                progress.accept("WARNING: the backup is below feature level " + Feature.SITE_EPOCHS.level() +
+                    ", so it gets no epoch: copies of rejected withdrawals can be paid, and holds do not wait");
+            }
         }
+        progress.accept("the exchange is closed; new order ids and trade ids begin at " + idFloor);
+        return new RestoreManifest(
+            id, backup.toString(), end.eventSeq(), end.chainHash(), end.eventPosition(), idFloor);
     }
 }

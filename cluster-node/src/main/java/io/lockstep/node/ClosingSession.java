@@ -2,16 +2,22 @@ package io.lockstep.node;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.logbuffer.Header;
+import io.lockstep.restore.DurableFiles;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
+import io.lockstep.sbe.client.BeginEpochEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
-import io.lockstep.sbe.common.MessageHeaderDecoder;
-import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.proof.RestoreToken;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 
 /** The session in which a restore closes the exchange on an {@link IsolatedNode}. Each command blocks. */
 final class ClosingSession implements AutoCloseable
@@ -43,6 +49,14 @@ final class ClosingSession implements AutoCloseable
             .reason("restore " + restoreId).limit();
         send("CloseExchange", new CloseExchangeEncoder().wrapAndApplyHeader(buffer, offset, header)
             .correlationId(2).reason(ClosureReason.RESTORE).idFloor(idFloor).limit());
+    }
+
+    void beginEpoch(final Path tokenFile)
+    {
+        final RestoreToken token = RestoreToken.random();
+        DurableFiles.writeSecret(tokenFile, token.text().getBytes(StandardCharsets.US_ASCII));
+        send("BeginEpoch", new BeginEpochEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(3).tokenDigest(token.digest()).limit());
     }
 
     private void send(final String command, final int length)

@@ -111,7 +111,8 @@ public final class ExchangeNode implements AutoCloseable
         {
             RestoreGuard.requireInstalled(configuration.dataDir());
             final NodeContexts contexts = new NodeContexts(
-                configuration, principals, watch, new NodeErrorHandler(status, () -> isClosing, () -> hasStartedEmpty),
+                configuration, principals, watch, new FatalEntryReporter(configuration.dataDir(),
+                new NodeErrorHandler(status, () -> isClosing, () -> hasStartedEmpty)),
                 this::onTermination, wakeupGroup);
             mediaDriver = MediaDriver.launch(contexts.mediaDriver());
             counters = new NodeCounters(mediaDriver);

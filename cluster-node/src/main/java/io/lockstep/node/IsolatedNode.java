@@ -2,26 +2,32 @@ package io.lockstep.node;
 
 import io.aeron.CommonContext;
 import io.aeron.archive.Archive;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.AeronException;
 import io.lockstep.aeronpatch.MutedSendEndpoint;
+import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.SessionIdRaiser;
 import io.lockstep.aeronpatch.TornRecordingRepairer;
 import io.lockstep.node.security.Principals;
-import io.lockstep.service.ExchangeClusteredService;
+import io.lockstep.service.FatalEntryException;
 import io.lockstep.service.snapshot.SnapshotFailedException;
 import io.lockstep.service.status.ServiceCounters;
 import io.lockstep.service.status.ServiceStatus;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
@@ -48,18 +54,33 @@ final class IsolatedNode implements AutoCloseable
     private final Principals principals = Principals.withRandomSecrets(PRINCIPAL_ID);
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final Consumer<String> progress;
+    private final Path dataDir;
     private final NodeContexts contexts;
     private MediaDriver mediaDriver;
     private Archive archive;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
     private NodeCounters counters;
+    private long logEnd;
+    private volatile FatalEntryException fatal;
     private volatile Throwable lastError;
+
+    /** Changes the recordings before the node starts. */
+    interface Editor
+    {
+        void edit(AeronArchive archive) throws IOException;
+    }
 
     IsolatedNode(final Path dataDir, final Consumer<String> progress)
     {
         this.progress = progress;
+        this.dataDir = dataDir;
         contexts = new NodeContexts(configuration(dataDir), principals, threads, this::onError, this::onTermination);
+    }
+
+    Path dataDir()
+    {
+        return dataDir;
     }
 
     private static NodeConfiguration configuration(final Path dataDir)
@@ -76,17 +97,36 @@ final class IsolatedNode implements AutoCloseable
         return NodeConfiguration.of(properties);
     }
 
-    /** Loads the snapshot, replays the log, and returns once the node leads a new term. */
-    void start()
+    /** Starts only the archive. Call it once, before {@link #start}. */
+    void open(final Editor editor)
     {
         mediaDriver = MediaDriver.launch(contexts.mediaDriver().sendChannelEndpointSupplier(MutedSendEndpoint::new));
         counters = new NodeCounters(mediaDriver);
         TornRecordingRepairer.repair(contexts.archiveDir().toPath(), false);
         archive = Archive.launch(contexts.archive());
+        try (AeronArchive client = contexts.connectArchive())
+        {
+            UncheckedIo.run(() -> editor.edit(client));
+            try (RecordingLog recordingLog = RecordingLogFile.open(contexts.clusterDir()))
+            {
+                logEnd = client.getStopPosition(recordingLog.findLastTermRecordingId());
+            }
+        }
+    }
+
+    /** Where the log ended before the start. */
+    long logEnd()
+    {
+        return logEnd;
+    }
+
+    /** Loads the snapshot, replays the log, and returns once the node leads a new term. */
+    void start(final ClusteredService service)
+    {
         ExchangeNode.recover(contexts);
         consensusModule = ConsensusModule.launch(
             contexts.consensusModule(status::featureLevel).isIpcIngressAllowed(true));
-        container = contexts.launchContainer(new ExchangeClusteredService(status));
+        container = contexts.launchContainer(service);
 
         long logPosition = -1;
         while (!isLeader())
@@ -155,6 +195,10 @@ final class IsolatedNode implements AutoCloseable
             {
                 onTermination();
             }
+            if (null != fatal)
+            {
+                throw fatal;
+            }
             if (null != failure.get())
             {
                 throw new IllegalStateException(failure.get());
@@ -176,6 +220,10 @@ final class IsolatedNode implements AutoCloseable
     /** Other errors are expected: the hosts of the old sessions may be unknown on this machine. */
     private void onError(final Throwable error)
     {
+        if (error instanceof FatalEntryException entry)
+        {
+            fatal = entry;
+        }
         final boolean isWarning = error instanceof AeronException event &&
             AeronException.Category.WARN == event.category();
         if (!isWarning && !(error instanceof AgentTerminationException && null != lastError))

@@ -31,6 +31,10 @@ final class NodeMetrics
     static final MetricList LIST = new MetricList();
 
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
+    private static final Metric FENCED = LIST.gauge(
+        "lockstep_node_payout_fence", "1 while the results of withdrawals wait for the standby.");
+    private static final Metric UNCONFIRMED_HOLDS = LIST.gauge(
+        "lockstep_node_unconfirmed_holds", "Held withdrawals from before a restore that wait for confirmation.");
     private static final Metric CLOSED = LIST.gauge(
         "lockstep_exchange_closed", "0 while the exchange is open. 1: an operator closed it; 2: it was restored; " +
         "3: another site was promoted.");
@@ -120,6 +124,8 @@ final class NodeMetrics
         final Scrape scrape = new Scrape(LIST);
         scrape.add(READY, isReady);
         scrape.add(CLOSED, status.closure().code());
+        scrape.add(FENCED, status.isFenced());
+        scrape.add(UNCONFIRMED_HOLDS, status.unconfirmedHoldCount());
         addCounts(scrape, status.counters());
         addComparison(scrape, status.counters());
         scrape.add(EVENT_SEQ, status.eventSeq());

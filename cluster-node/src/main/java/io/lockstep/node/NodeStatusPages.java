@@ -6,6 +6,7 @@ import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
 import io.lockstep.node.storage.EventArchiveStatus;
+import io.lockstep.node.storage.HistoryProbe;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.RestoreGuard;
 import io.lockstep.sbe.FeatureLevel;
@@ -57,6 +58,7 @@ final class NodeStatusPages implements AutoCloseable
             .page(ElectionJoinGate.PAGE, TEXT, () -> standing() + "\n")
             .page(RestoreGuard.PAGE, TEXT, () -> RestoreGuard.page(dataDir))
             .handle("/chain", this::onChain)
+            .handle(HistoryProbe.PAGE, this::onProbe)
             .handle("/lifeline", lifelines::add)
             .start();
     }
@@ -102,6 +104,13 @@ final class NodeStatusPages implements AutoCloseable
             status.logPosition() + "\n" + PeerHttpClient.text(status.chainMarks().after(after)));
     }
 
+    private void onProbe(final HttpExchange exchange) throws IOException
+    {
+        final String time = HistoryProbe.page(dataDir, exchange.getRequestURI().getQuery());
+        StatusServer.respond(exchange, null == time ? HTTP_BAD_REQUEST : HTTP_OK, TEXT,
+            null == time ? "the query must be stream=N&position=N\n" : time);
+    }
+
     /** Returns null during shutdown, when the counters may be unmapped. */
     private synchronized String metricsText()
     {
@@ -123,6 +132,9 @@ final class NodeStatusPages implements AutoCloseable
             ",\"featureLevel\":" + status.featureLevel() +
             ",\"latestFeatureLevel\":" + FeatureLevel.LATEST +
             ",\"closure\":\"" + status.closure() + "\"" +
+            ",\"siteEpoch\":" + status.siteEpoch() +
+            ",\"payoutFence\":" + status.isFenced() +
+            ",\"unconfirmedHolds\":" + status.unconfirmedHoldCount() +
             ",\"stateHash\":\"" + Long.toUnsignedString(status.stateHash()) + '"' +
             ",\"stateHashLogPosition\":" + status.stateHashLogPosition() +
             ",\"stateHashCount\":" + status.stateHashCount() +

@@ -20,14 +20,23 @@ public final class PeerHttpClient
     /** Returns the body of a {@link NodeStatusPages} page; empty if the node does not answer or has no such page. */
     public static String get(final NodeConfiguration.Member member, final String path)
     {
-        try (InputStream body = open(member, path, TIMEOUT_MS))
+        try
         {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            return require(member, path);
         }
         catch (final IOException ex)
         {
             NodeLog.LOG.debug("no answer from {}{}", member.httpEndpoint(), path, ex);
             return "";
+        }
+    }
+
+    /** @throws IOException if the node does not answer; a FileNotFoundException if it has no such page. */
+    public static String require(final NodeConfiguration.Member member, final String path) throws IOException
+    {
+        try (InputStream body = open(member, path, TIMEOUT_MS))
+        {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

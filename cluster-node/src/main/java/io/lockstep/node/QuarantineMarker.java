@@ -1,5 +1,6 @@
 package io.lockstep.node;
 
+import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.settings.SettingsException;
 
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.nio.file.Path;
  */
 final class QuarantineMarker
 {
-    private static final String FILE = "differs-from-others";
+    private static final String FILE = NodeDataCopier.DIVERGED_MARK;
 
     private QuarantineMarker()
     {

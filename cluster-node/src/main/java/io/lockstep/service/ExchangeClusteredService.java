@@ -5,10 +5,12 @@ import io.aeron.Image;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
+import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.lockstep.aeronpatch.SessionCloseNotifier;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.restore.LogPoint;
 import io.lockstep.service.egress.Egress;
 import io.lockstep.service.egress.ExecutionReportPublisher;
 import io.lockstep.service.egress.ProofOfferPublisher;
@@ -21,6 +23,7 @@ import io.lockstep.service.events.EventRecording;
 import io.lockstep.service.events.RecordedEventChannel;
 import io.lockstep.service.ingress.IngressAdapter;
 import io.lockstep.service.ingress.LogPrefetcher;
+import io.lockstep.service.ingress.LoggedCommand;
 import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.ConnectedSessions;
@@ -39,6 +42,7 @@ import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -61,6 +65,8 @@ public final class ExchangeClusteredService implements DeferringService
     private final LogPrefetcher lookahead;
     private final IngressAdapter ingress;
     private final Egress egress;
+    private final CommandContext command = new CommandContext();
+    private final ExecutionReportPublisher reports;
     private final ProofOfferPublisher proofOffers;
     private final SessionCloseNotifier closeNotifier = new SessionCloseNotifier();
     private final RecordedEventChannel.Source recordings;
@@ -100,14 +106,13 @@ public final class ExchangeClusteredService implements DeferringService
         final ServiceStatus status, final UnaryOperator<ExchangeEvents> between,
         final RecordedEventChannel.Source recordings)
     {
-        final CommandContext command = new CommandContext();
         this.status = status;
         this.recordings = recordings;
         revoker = new SessionRevoker((principal) -> true, status.issuedPrincipals());
         egress = new Egress(status);
         proofOffers = new ProofOfferPublisher(sessions, egress);
         events = new EventPublisher(command, status);
-        final ExecutionReportPublisher reports = new ExecutionReportPublisher(command, sessions, events, egress);
+        reports = new ExecutionReportPublisher(command, sessions, events, egress);
         core = new ExchangeStateMachine(
             between.apply(new EventFanOut(new EventEncoder(command, events, status), reports)));
         lookahead = new LogPrefetcher(core.prefetcher());
@@ -135,6 +140,7 @@ public final class ExchangeClusteredService implements DeferringService
             events.start(recording, recording.tail());
             status.onFeatureLevel(core.featureLevel());
             status.onClosure(core.closure());
+            status.onSite(core.site(), core.unconfirmedHoldCount());
             status.onStarted();
         }
         catch (final Throwable ex)
@@ -154,7 +160,7 @@ public final class ExchangeClusteredService implements DeferringService
         }
         catch (final Throwable ex)
         {
-            throw halt(ex);
+            throw haltAtEntry(ex, "the start of " + describe(session), 0);
         }
     }
 
@@ -179,7 +185,7 @@ public final class ExchangeClusteredService implements DeferringService
         }
         catch (final Throwable ex)
         {
-            throw halt(ex);
+            throw haltAtEntry(ex, "the end of " + describe(session), 0);
         }
     }
 
@@ -206,7 +212,7 @@ public final class ExchangeClusteredService implements DeferringService
         }
         catch (final Throwable ex)
         {
-            throw halt(ex);
+            throw haltAtMessage(ex, session, new UnsafeBuffer(buffer, offset, length));
         }
     }
 
@@ -228,7 +234,7 @@ public final class ExchangeClusteredService implements DeferringService
         }
         catch (final Throwable ex)
         {
-            throw halt(ex);
+            throw haltAtEntry(ex, "a timer", 0);
         }
     }
 
@@ -341,6 +347,7 @@ public final class ExchangeClusteredService implements DeferringService
     {
         final ServiceCounters counters = status.counters();
         counters.onTick(timestamp, events.eventSeq(), events.chainHash());
+        status.onSite(core.site(), core.unconfirmedHoldCount());
         counters.stock(Stock.OPEN_ORDERS, core.openOrderCount());
         counters.stock(Stock.ACCOUNTS, core.balances().accountCount());
         counters.stock(Stock.BALANCES, core.balances().balanceCount());
@@ -348,6 +355,59 @@ public final class ExchangeClusteredService implements DeferringService
         counters.stock(Stock.WITHDRAWALS, core.pendingWithdrawalCount());
         counters.stock(Stock.SESSIONS, sessions.size());
         counters.stock(Stock.SESSIONS_WITHOUT_PROOF, sessions.withoutProofCount());
+    }
+
+    /** Runs an {@link AheadCanceller} at the time of the last command. No log entry causes this. */
+    void cancelAhead()
+    {
+        try
+        {
+            command.session = null;
+            command.templateId = 0;
+            command.logPosition = cluster.logPosition();
+            events.beginCommand(core.nowNs());
+            reports.beginCommand(core.nowNs());
+            new AheadCanceller(core, sessions).run();
+            events.endCommand();
+        }
+        catch (final Throwable ex)
+        {
+            throw halt(ex);
+        }
+    }
+
+    /** The encoded principal has the session's key, so only its id is shown. */
+    private static String describe(final ClientSession session)
+    {
+        return null == session ? "a closed session" :
+            "session " + session.id() + " of " + Principal.decode(session.encodedPrincipal()).id();
+    }
+
+    private AgentTerminationException haltAtMessage(
+        final Throwable cause, final ClientSession session, final DirectBuffer message)
+    {
+        String entry = "a command in " + describe(session);
+        try
+        {
+            entry += ": " + LoggedCommand.of(message, 0, message.capacity()).get(ingress.failedIndex()).text();
+        }
+        catch (final Throwable ex)
+        {
+            // The node must stop, whatever else fails.
+            entry += ", unreadable: " + ex;
+        }
+        return haltAtEntry(cause, entry, ingress.failedIndex());
+    }
+
+    private AgentTerminationException haltAtEntry(final Throwable cause, final String entry, final int index)
+    {
+        // A shutdown or a lost recording is no fault of the entry.
+        return halt(cause instanceof AgentTerminationException || cause instanceof AeronException ? cause :
+            new FatalEntryException(new LogPoint(cluster.logPosition(), events.leadershipTermId(), index),
+            "entry: " + entry + "\ncluster time: " + cluster.time() + "\nrole: " + cluster.role() +
+            "\nfeature level: " + core.featureLevel() + "\nclosure: " + core.closure() +
+            "\nlast event of a whole command: " + status.eventSeq() + "\nits chain hash: " +
+            Long.toUnsignedString(status.chainHash()) + "\nlast event begun: " + events.eventSeq(), cause));
     }
 
     private AgentTerminationException halt(final Throwable cause)

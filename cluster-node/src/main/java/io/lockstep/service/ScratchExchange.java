@@ -52,7 +52,7 @@ public final class ScratchExchange
     private static final int MAX_WARM_UP_ROUNDS = 20_000;
 
     private final ConnectedSession session =
-        new ConnectedSession(null, Principal.of("scratch", "GATEWAY,CASHIER,ADMIN,BRIDGE", ""));
+        new ConnectedSession(null, Principal.of("scratch", "GATEWAY,CASHIER,ADMIN,BRIDGE,NODE", ""));
     private final ProofSigner signer = new ProofSigner();
     private final ConnectedSession provenSession = logOnWithProof();
     private final ServiceStatus status = new ServiceStatus();

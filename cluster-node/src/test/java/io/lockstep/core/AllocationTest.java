@@ -253,7 +253,7 @@ class AllocationTest
     private static PlaceOrder order(final Instrument instrument, final int n, final long nowNs)
     {
         final int kind = n & 3;
-        final long lastTicks = instrument.lastTradePriceTicks();
+        final long lastTicks = instrument.steps().ticks(instrument.lastTradePrice());
         final long distance = 1 + 3 * (n >> 2);
         final long ticks = Workload.MIDDLE_TICKS - 240 + distance;
         final PlaceOrder order = new PlaceOrder();
@@ -353,13 +353,13 @@ class AllocationTest
         }
 
         @Override
-        public void onOrderFollowing(final Order order, final long priceTicks)
+        public void onOrderFollowing(final Order order, final long price)
         {
             count++;
         }
 
         @Override
-        public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+        public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
         {
             count++;
         }

@@ -212,7 +212,7 @@ public final class StateAudit implements StateVisitor
         final long surplus = order.heldAmount() - (expectedHold(order) - sharedHold(order));
         assertTrue(isByEarlierPrice || 0 == surplus || (surplus > 0 && mayHoldMore(order)),
             "an open order holds exactly what it may have to pay");
-        assertEquals(0, order.reachedTicks(), "no reached stop is left between commands");
+        assertEquals(0, order.reachedPrice(), "no reached stop is left between commands");
         checkShown(order);
         if (order.isPending())
         {
@@ -303,7 +303,8 @@ public final class StateAudit implements StateVisitor
         final long heldAmount)
     {
         assertTrue(transferId.isValid(), "a remembered transfer has an id");
-        assertTrue(transfers.add(accountId + ":" + transferId + ":" + (0 == kind)), "an id is remembered once");
+        assertTrue(TransferLog.DECLINED == kind || transfers.add(accountId + ":" + transferId + ":" + (0 == kind)),
+            "an id is remembered once");
     }
 
     @Override
@@ -355,8 +356,20 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
     {
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        assertTrue(pending.contains(accountId + ":" + transferId), "an unconfirmed hold is pending");
+    }
+
+    @Override
+    public void onSite(final SiteState site)
+    {
+        assertTrue(machine.state().isClosed() || 0 == site.tokenDigest, "no token outlasts the closure");
     }
 
     @Override
@@ -399,7 +412,8 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
         assertTrue(trailingBps > 0, "an order follows the price by a distance");
     }

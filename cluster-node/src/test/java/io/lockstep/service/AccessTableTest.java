@@ -29,7 +29,7 @@ class AccessTableTest
 {
     private static final Map<Character, String> SENDERS = Map.of(
         't', "TRADER;1001-1002", 'x', "TRADER;7", 'g', "GATEWAY;", 'c', "CASHIER;", 'a', "ADMIN;", 'b', "BRIDGE;",
-        'r', "EVENT_READER,NODE;", 'G', "GATEWAY,CASHIER,ADMIN;", 'O', "CASHIER,ADMIN;");
+        'r', "EVENT_READER;", 'n', "NODE;", 'G', "GATEWAY,CASHIER,ADMIN;", 'O', "CASHIER,ADMIN;");
     /**
      * The senders whose command is accepted. Another sender of the first column gets EXCHANGE_CLOSED, and all others
      * get UNAUTHORISED.
@@ -69,6 +69,7 @@ class AccessTableTest
         CREATE_ASSET            aGO    aGO     aO        aO
         CREATE_INSTRUMENT       aGO    aGO     aO        aO
         UPDATE_INSTRUMENT       aGO    aGO     aO        aO
+        SET_REFERENCE_PRICE     aGO    aGO     aO        aO
         SET_INSTRUMENT_STATUS   aGO    aGO     aO        aO
         HALT_TRADING            aGO    aGO     aGO       aGO
         RESUME_TRADING          aGO    aGO     aO        aO
@@ -79,7 +80,15 @@ class AccessTableTest
         CLOSE_EXCHANGE          aGO    aGO     aGO       aGO
         OPEN_EXCHANGE           aGO    aGO     aO        aO
         SET_APPROVAL_RULE       aGO    aGO     aO        aO
+        SET_TRANSFER_RULE       aGO    aGO     aO        aO
+        CLAIM_RESTORE           aGO    aGO     aO        aO
+        UNLOCK_KEYS             aGO    aGO     aO        aO
+        CONFIRM_HOLDS           aGO    aGO     aO        aO
+        SET_PAYOUT_FENCE        anGO   anGO    anO       anO
+        BEGIN_EPOCH             n      n       n         n
+        STANDBY_ACK             n      n       n         n
         DECIDE_APPROVAL         aGO    aGO     aO        aO
+        SET_COMMAND_BAR         aGO    aGO     aGO       aGO
         STATE_HASH_REQUEST      aGO    aGO     aGO       aGO
         PUT_API_KEY             gaGO   gaGO    gaGO      gaGO
         REVOKE_API_KEY          gaGO   gaGO    gaGO      gaGO
@@ -182,7 +191,9 @@ class AccessTableTest
                 script.buffer().getBytes(at, message);
                 resultIfAccepted = steps.get(i).result();
             }
-            if (null == message || i < STEPS_BEFORE_A_CLOSURE)
+            // With an approval rule a correction also needs the restore's token, which SiteEpochTest covers.
+            if (null == message && CommandKind.SET_APPROVAL_RULE.templateId != header.templateId() ||
+                i < STEPS_BEFORE_A_CLOSURE)
             {
                 service.buffer.putBytes(0, script.buffer(), 0, script.length());
                 service.send(script.length());

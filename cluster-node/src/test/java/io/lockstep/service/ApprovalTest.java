@@ -17,7 +17,6 @@ import static io.lockstep.sbe.common.RejectCode.NONE;
 import static io.lockstep.sbe.common.RejectCode.SAME_PERSON;
 import static io.lockstep.sbe.common.RejectCode.UNKNOWN_APPROVAL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 class ApprovalTest
 {
@@ -109,7 +108,9 @@ class ApprovalTest
         final long declined = request("payments", exchange.withdraw(5_000, "a"));
         exchange.as("bob", exchange.decide(declined, true));
         assertEquals(NONE, exchange.as("payments", exchange.decide(declined, false)));
-        assertNotEquals(declined, request("payments", exchange.withdraw(5_000, "a")));
+        exchange.restart();
+        assertEquals(RejectCode.APPROVAL_DECLINED, exchange.as("payments", exchange.withdraw(5_000, "a")));
+        assertEquals(RejectCode.APPROVAL_DECLINED, exchange.as("payments", exchange.hold(1, "a")));
 
         final long expired = request("payments", exchange.withdraw(5_000, "b"));
         exchange.as("bob", exchange.decide(expired, true));
@@ -159,7 +160,8 @@ class ApprovalTest
         final long key = exchange.lastApproval().approvalId();
         assertEquals("second", exchange.lastApproval().reason());
         final long ofAlice = request("alice", exchange.adjust(500, "a"));
-        final long ofSecond = request("second", exchange.adjust(500, "b"));
+        final long ofSecond = request("second", exchange.rule(101, 1_000));
+        assertEquals(SAME_PERSON, exchange.as("second", exchange.transfer(1, "b")));
         exchange.restart();
 
         assertEquals(SAME_PERSON, exchange.as("second", exchange.decide(ofAlice, true)));
@@ -190,6 +192,23 @@ class ApprovalTest
         assertEquals(SAME_PERSON, exchange.as("carol", exchange.decide(id, true)));
         exchange.as("bob", exchange.revokeKey("carol"));
         assertEquals(ApprovalStatus.DECLINED, exchange.lastApproval().status());
+    }
+
+    @Test
+    void shouldEndTheRequestsAndPermitsOfARevokedKey()
+    {
+        exchange.as("alice", exchange.putKey("carol", ADMIN, 0));
+        exchange.as("bob", exchange.decide(exchange.lastApproval().approvalId(), true));
+        exchange.as("carol", exchange.decide(request("payments", exchange.withdraw(5_000, "hers")), true));
+        exchange.as("bob", exchange.decide(request("payments", exchange.withdraw(5_000, "his")), true));
+        final long id = request("carol", exchange.adjust(500, "a"));
+        exchange.restart();
+
+        exchange.as("alice", exchange.revokeKey("carol"));
+
+        assertEquals(UNKNOWN_APPROVAL, exchange.as("bob", exchange.decide(id, true)));
+        request("payments", exchange.withdraw(5_000, "hers"));
+        assertEquals(NONE, exchange.as("payments", exchange.withdraw(5_000, "his")));
     }
 
     /** A gateway admits a key's requests until it has read the revocation. */

@@ -82,7 +82,7 @@ class ClosureTest
         assertEquals(EXCHANGE_CLOSED, exchange.correct(exchange.withdraw(5, "a")));
         assertEquals(RejectCode.UNAUTHORISED, exchange.correct(exchange.cancel(1001, "resting")));
 
-        exchange.send(exchange.close(RESTORE, 0));
+        exchange.restoreAndClaim();
         assertEquals(EXCHANGE_CLOSED, exchange.send(exchange.attributed("x", "restore:", exchange.withdraw(5, "a"))));
         assertEquals(EXCHANGE_CLOSED, exchange.send(exchange.operator, exchange.withdraw(5, "a")));
         assertEquals(RejectCode.UNAUTHORISED, exchange.send(exchange.operator, exchange.cancel(1001, "resting")));

@@ -120,7 +120,7 @@ class ControlEdgesTest
     {
         exchange.as("alice", exchange.putKey("before", ADMIN, 0));
         operate(exchange.rule(0, 0));
-        operate(exchange.close(RESTORE, 0));
+        exchange.restoreAndClaim();
         assertEquals(NONE, exchange.correct(exchange.rule(ControlFixture.NONE, ControlFixture.NONE)));
         operate(exchange.open());
         assertEquals(NONE, exchange.as("alice", exchange.putKey("after", ADMIN, 0)));
@@ -145,7 +145,7 @@ class ControlEdgesTest
     void shouldCountARestoredKeyAsThePersonWhoIssuedIt()
     {
         operate(exchange.rule(0, 0));
-        operate(exchange.close(RESTORE, 0));
+        exchange.restoreAndClaim();
         final int length = exchange.putKey("lost", ADMIN, 9);
         new PutApiKeyEncoder().wrap(exchange.service.buffer, MessageHeaderEncoder.ENCODED_LENGTH)
             .action(ApiKeyAction.RESTORE).issuedBy("alice");

@@ -4,26 +4,34 @@ import io.lockstep.core.ubs.UBSCore;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.client.AdjustBalanceEncoder;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
+import io.lockstep.sbe.client.BeginEpochEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
+import io.lockstep.sbe.client.ClaimRestoreEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CompleteWithdrawalEncoder;
 import io.lockstep.sbe.client.DecideApprovalEncoder;
 import io.lockstep.sbe.client.HoldWithdrawalEncoder;
+import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.OpenExchangeEncoder;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.RevokeApiKeyEncoder;
 import io.lockstep.sbe.client.SetApprovalRuleEncoder;
+import io.lockstep.sbe.client.SetPayoutFenceEncoder;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.TransferEncoder;
+import io.lockstep.sbe.client.UnlockKeysEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.service.events.RecordedTail;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.snapshot.SnapshotLoader;
@@ -35,7 +43,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A funded exchange, and the commands for closures and approvals. Each encoding method returns a length. */
 final class ControlFixture
@@ -49,6 +60,7 @@ final class ControlFixture
     ServiceFixture service = new ServiceFixture().startEmpty().setUp();
     final ConnectedSession gateway = service.trader("gateway", "GATEWAY,CASHIER,ADMIN", "");
     final ConnectedSession operator = service.trader("operator", "ADMIN,CASHIER", "");
+    final ConnectedSession node = service.trader("node", "ADMIN,NODE", "");
     private long correlationId = 1;
 
     ControlFixture()
@@ -61,8 +73,8 @@ final class ControlFixture
     {
         service.buffer.putLong(HEADER, ++correlationId, ByteOrder.LITTLE_ENDIAN);
         final DirectBuffer reply = service.send(from, length);
-        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(reply, 0);
-        return CommandResultDecoder.TEMPLATE_ID == header.templateId() ?
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        return CommandResultDecoder.TEMPLATE_ID == header.wrap(reply, 0).templateId() ?
             new CommandResultDecoder().wrapAndApplyHeader(reply, 0, header).code() : RejectCode.NONE;
     }
 
@@ -91,6 +103,72 @@ final class ControlFixture
             .requestedBy(name).reason(reason);
         service.buffer.putBytes(HEADER + AttributedCommandEncoder.BLOCK_LENGTH, command);
         return HEADER + AttributedCommandEncoder.BLOCK_LENGTH + length;
+    }
+
+    int keyed(final long key, final long requestTimeNs, final int length)
+    {
+        final byte[] command = new byte[length];
+        service.buffer.getBytes(0, command);
+        new IdempotentCommandEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .keyHigh(key).keyLow(key).requestTimeNs(requestTimeNs).clientOrderIdReuse(ClientOrderIdReuse.AS_COMMAND);
+        service.buffer.putBytes(HEADER + IdempotentCommandEncoder.BLOCK_LENGTH, command);
+        return HEADER + IdempotentCommandEncoder.BLOCK_LENGTH + length;
+    }
+
+    /** The payout states and result codes that the last log entry has sent. */
+    String told()
+    {
+        final StringJoiner words = new StringJoiner(" ");
+        for (final DirectBuffer reply : service.egress.replies)
+        {
+            final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(reply, 0);
+            if (SiteReportDecoder.TEMPLATE_ID == header.templateId())
+            {
+                final SiteReportDecoder report = new SiteReportDecoder().wrapAndApplyHeader(reply, 0, header);
+                assertEquals(service.core.site().epoch, report.siteEpoch());
+                words.add("site:" + report.payoutState());
+            }
+            else if (CommandResultDecoder.TEMPLATE_ID == header.templateId())
+            {
+                words.add(new CommandResultDecoder().wrapAndApplyHeader(reply, 0, header).code().name());
+            }
+        }
+        return words.toString();
+    }
+
+    String told(final int length)
+    {
+        send(operator, length);
+        return told();
+    }
+
+    /** Does what the preparation of a backup does. */
+    void restore(final RestoreToken token)
+    {
+        assertEquals(RejectCode.NONE, send(node, close(ClosureReason.RESTORE, 0)));
+        assertEquals(RejectCode.NONE, send(node, new BeginEpochEncoder()
+            .wrapAndApplyHeader(service.buffer, 0, service.header).tokenDigest(token.digest()).limit()));
+    }
+
+    /** Leaves the operator free to correct. */
+    void restoreAndClaim()
+    {
+        final RestoreToken token = RestoreToken.random();
+        restore(token);
+        assertEquals(RejectCode.NONE, send(operator, claim(token)));
+        send(operator, new UnlockKeysEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).limit());
+    }
+
+    int claim(final RestoreToken token)
+    {
+        return new ClaimRestoreEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .tokenHigh(token.high()).tokenLow(token.low()).limit();
+    }
+
+    int fence(final boolean isFenced)
+    {
+        return new SetPayoutFenceEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .fenced(isFenced ? Bool.TRUE : Bool.FALSE).limit();
     }
 
     private long nowNs()
@@ -227,6 +305,7 @@ final class ControlFixture
         final SnapshotLoader loader = new SnapshotLoader(next.core, next.events, next.verdicts);
         frames.forEach((frame) -> loader.onFragment(
             frame, EventStream.FRAME_HEADER_LENGTH, frame.capacity() - EventStream.FRAME_HEADER_LENGTH, null));
+        service.sessions.forEach((session) -> next.sessions.open(session.clientSession()));
         next.buffer.checkLimit(4_096);
         next.logPosition = service.logPosition;
         next.skippedNs = service.skippedNs;

@@ -1,6 +1,5 @@
 package io.lockstep.service;
 
-import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.Quantities;
@@ -15,11 +14,14 @@ import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ProofOfferReportDecoder;
 import io.lockstep.sbe.client.ProvenCommandDecoder;
+import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.ReplayEndDecoder;
 import io.lockstep.sbe.client.ReplayEntryDecoder;
 import io.lockstep.sbe.client.ReplyBatchDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
+import io.lockstep.sbe.client.SiteReportDecoder;
+import io.lockstep.sbe.client.StandbyAckRequestDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -61,7 +63,8 @@ class MalformedMessageTest
     private static final int ENOUGH_FOR_SOME_STATE = 150;
     private static final Set<Integer> REPLIES = Set.of(
         ExecutionReportDecoder.TEMPLATE_ID, CommandResultDecoder.TEMPLATE_ID, BalanceReportDecoder.TEMPLATE_ID,
-        StateHashReportDecoder.TEMPLATE_ID, CopyReportDecoder.TEMPLATE_ID, QuoteReportDecoder.TEMPLATE_ID);
+        StateHashReportDecoder.TEMPLATE_ID, CopyReportDecoder.TEMPLATE_ID, QuoteReportDecoder.TEMPLATE_ID,
+        SiteReportDecoder.TEMPLATE_ID, StandbyAckRequestDecoder.TEMPLATE_ID);
     private static final Set<RejectCode> OF_THE_FRAME =
         EnumSet.of(RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE);
 

@@ -1,13 +1,11 @@
 package io.lockstep.service;
 
 import io.lockstep.sbe.client.DepositEncoder;
-import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.PutApiKeyEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.Bool;
-import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
@@ -36,7 +34,7 @@ class RestoreClosureTest
 
     private void restore()
     {
-        assertEquals(NONE, exchange.send(exchange.operator, exchange.close(RESTORE, 0)));
+        assertEquals(NONE, exchange.send(exchange.node, exchange.close(RESTORE, 0)));
     }
 
     @Test
@@ -68,7 +66,7 @@ class RestoreClosureTest
         "NEW_.*", "CANCEL_.*", "AMEND_.*", "REPLACE_.*", "MOVE_ORDER", "MASS_CANCEL", ".*_QUERY", "GENESIS.*",
         "DEPOSIT", ".*WITHDRAW.*", "TRANSFER", "ADJUST_BALANCE", "DECIDE_APPROVAL", "CREATE_ACCOUNT",
         "HALT_TRADING", "CLOSE_EXCHANGE", "REVOKE_API_KEY", "CHANGE_LISTEN_KEY", "ORDER_OPTIONS", ".*_COMMAND",
-        ".*_REQUEST", "SETTLEMENT_ACK", "SET_MAKER_PROTECTION"})
+        ".*_REQUEST", ".*_ACK", "BEGIN_EPOCH", "SET_MAKER_PROTECTION"})
     void shouldTakeAdministrationOnlyFromAnOperator(final CommandKind kind)
     {
         restore();
@@ -141,13 +139,7 @@ class RestoreClosureTest
 
     private int keyed(final long key, final int length)
     {
-        final byte[] command = new byte[length];
-        service.buffer.getBytes(0, command);
-        new IdempotentCommandEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
-            .keyHigh(key).keyLow(key).requestTimeNs(service.core.nowNs())
-            .clientOrderIdReuse(ClientOrderIdReuse.AS_COMMAND);
-        service.buffer.putBytes(HEADER + IdempotentCommandEncoder.BLOCK_LENGTH, command);
-        return HEADER + IdempotentCommandEncoder.BLOCK_LENGTH + length;
+        return exchange.keyed(key, service.core.nowNs(), length);
     }
 
     /** Encodes a command whose fields are all zero. */

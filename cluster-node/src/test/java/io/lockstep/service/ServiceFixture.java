@@ -69,7 +69,7 @@ final class ServiceFixture
     final NewOrderEncoder newOrder = new NewOrderEncoder();
     final CreateInstrumentEncoder createInstrument = new CreateInstrumentEncoder();
     final ConnectedSession session =
-        new ConnectedSession(null, Principal.of("all", "GATEWAY,CASHIER,ADMIN,BRIDGE", ""));
+        new ConnectedSession(null, Principal.of("all", "GATEWAY,CASHIER,ADMIN,BRIDGE,NODE", ""));
     long logPosition;
     long skippedNs;
     private long lastSessionId;

@@ -6,7 +6,6 @@ import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.sbe.common.OrderStatus;
-import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.settings.SettingsException;
@@ -32,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -105,7 +105,8 @@ class BackupPreparerTest
             cluster.awaitReady();
             final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
             final TestTrading trading = new TestTrading(client);
-            assertEquals(RejectCode.EXCHANGE_CLOSED, trading.withdraw(1001, TestTrading.BTC, 1, "w"));
+            assertEquals("RESTORE", cluster.node(0).status().closure().name());
+            assertNull(trading.withdraw(1001, TestTrading.BTC, 1, "w"), "no verdict before the corrections");
             assertTrue(client.sessionId() >= manifest("first").idFloor(), "session " + client.sessionId());
             assertEquals(OrderStatus.NEW, TestClient.report(trading.query(1001, "stays")).orderStatus());
             assertEquals(OrderStatus.CANCELED, TestClient.report(trading.query(1002, "goes")).orderStatus());

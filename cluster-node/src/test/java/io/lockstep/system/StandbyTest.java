@@ -1,6 +1,7 @@
 package io.lockstep.system;
 
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.metrics.testing.Scraped;
 import io.lockstep.node.BackupPreparer;
 import io.lockstep.node.standby.StandbyPromoter;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A standby follows a cluster through failures, a new cluster starts from its copy, and the old one is closed. */
@@ -52,6 +54,7 @@ class StandbyTest
             final TestTrading trading = new TestTrading(client);
             trading.setUp();
             trading.limit(1001, Side.SELL, PRICE, QUANTITY, "before the snapshot");
+            Await.until("the new standby sets the fence", () -> old.node(0).status().isFenced());
             standby.awaitLog();
             standby.copySnapshot(client);
 
@@ -59,9 +62,12 @@ class StandbyTest
             old.kill(source);
             trading.limit(1001, Side.SELL, PRICE, QUANTITY, "without the source");
             standby.awaitLog();
+            awaitWithdrawal(trading, "after-the-failover");
             standby.stop();
             trading.limit(1002, Side.BUY, PRICE, QUANTITY, "without the standby");
+            assertNull(trading.withdraw(1002, TestTrading.USDT, 1, "held-back"));
             standby.start();
+            awaitWithdrawal(trading, "held-back");
             standby.awaitLog();
             assertEquals(1, Scraped.from(standby.metricsUrl()).value("lockstep_standby_state{state=\"FOLLOWING\"}"));
 
@@ -70,7 +76,7 @@ class StandbyTest
 
             assertTrue(lines.get(lines.size() - 1).contains("holds its log up to the closure"), lines.toString());
             final List<byte[]> events = old.recordedEvents(old.awaitReady());
-            assertEquals(RejectCode.EXCHANGE_CLOSED, trading.withdraw(1002, TestTrading.USDT, 1, "after"));
+            assertNull(trading.withdraw(1002, TestTrading.USDT, 1, "held-back"), "a promoted standby acknowledges");
             assertStartsWithAllEvents(replica, events);
         }
     }
@@ -106,16 +112,15 @@ class StandbyTest
             standby.await("the old site is closed", (status) -> 1 == status.nodes() && 0 == status.openNodes());
             assertEquals(
                 1, Scraped.from(standby.metricsUrl()).value("lockstep_standby_old_site_nodes{closed=\"true\"}"));
-            assertEquals(RejectCode.EXCHANGE_CLOSED,
-                new TestTrading(old.connect(TestPrincipals.GATEWAY)).withdraw(1002, TestTrading.USDT, 1, "after"));
+            assertEquals(ClosureReason.SUPERSEDED, old.node(0).status().closure());
 
             // The new cluster takes over the old one's addresses.
             old.kill(0);
             old.wipe(0);
-            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), System.out::println);
+            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), null, System.out::println);
             // The command is repeated after a crash before its last step.
             Files.delete(replica.resolveSibling("successor"));
-            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), System.out::println);
+            StandbyPromoter.promoteInto(standby.configuration(), old.dataDir(0), null, System.out::println);
             old.start(0);
             old.awaitReady();
             standby.stop();
@@ -154,6 +159,8 @@ class StandbyTest
             standby.start();
             new TestTrading(old.connect(TestPrincipals.GATEWAY)).limit(1001, Side.SELL, PRICE, QUANTITY, "last");
             standby.awaitLog();
+            assertEquals(0,
+                standby.configuration().dataDir().toFile().list((dir, name) -> name.startsWith("before-")).length);
 
             final List<byte[]> events = old.recordedEvents(0);
             old.kill(0);
@@ -163,8 +170,9 @@ class StandbyTest
 
     /** With a restart, the new cluster's term is lower than the lost one's. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted) throws IOException
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted, final boolean isStandbyDown)
+        throws IOException
     {
         try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
         {
@@ -178,9 +186,24 @@ class StandbyTest
             standby.awaitLog();
             cluster.stop(0);
             cluster.wipe(0);
-            cluster.start(0);
-            standby.await("the standby notices", (status) -> StandbyState.DIVERGED == status.state());
+            if (isStandbyDown)
+            {
+                // The restart reads the copy's final position.
+                standby.stop();
+                standby.start();
+                standby.await("the copy is open", (status) -> status.logPosition() > 0);
+            }
+            else
+            {
+                cluster.start(0);
+                standby.await("the standby notices", (status) -> StandbyState.DIVERGED == status.state());
+            }
             final long position = standby.status().logPosition();
+            if (isStandbyDown)
+            {
+                standby.stop();
+                cluster.start(0);
+            }
 
             final TestTrading trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
             trading.setUp();
@@ -199,6 +222,11 @@ class StandbyTest
             StandbyPromoter.promote(standby.configuration(), said::add);
             assertTrue(said.toString().contains("WARNING: the cluster was restored or replaced"), said::toString);
         }
+    }
+
+    private static void awaitWithdrawal(final TestTrading trading, final String transferId)
+    {
+        Await.until(transferId, () -> RejectCode.NONE == trading.withdraw(1002, TestTrading.USDT, 1, transferId));
     }
 
     /** Starts one node at other addresses. */

@@ -10,6 +10,8 @@ import io.aeron.logbuffer.Header;
 import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.PayoutState;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -236,7 +238,11 @@ public final class TestClient implements AutoCloseable, EgressListener
             return false;
         }
         final DirectBuffer last = answers.get(answers.size() - 1);
-        messageHeader.wrap(last, 0);
+        if (SiteReportDecoder.TEMPLATE_ID == messageHeader.wrap(last, 0).templateId())
+        {
+            final PayoutState state = new SiteReportDecoder().wrapAndApplyHeader(last, 0, messageHeader).payoutState();
+            return PayoutState.NO_STANDBY == state || PayoutState.UNCONFIRMED == state;
+        }
         return ExecutionReportDecoder.TEMPLATE_ID != messageHeader.templateId() ||
             Bool.TRUE == report(last).lastOfCommand();
     }

@@ -21,6 +21,8 @@ public final class TestPrincipals
     public static final String CASHIER = "cashier";
     /** ADMIN alone. */
     public static final String ADMIN = "admin";
+    /** ADMIN and NODE, as the preparation of a backup has them. */
+    public static final String PREPARER = "preparer";
     /** BRIDGE alone. */
     public static final String BRIDGE = "bridge";
     /** EVENT_READER alone. */
@@ -41,6 +43,7 @@ public final class TestPrincipals
         ROLES.put(GATEWAY, "GATEWAY,CASHIER,ADMIN,BRIDGE");
         ROLES.put(CASHIER, "CASHIER");
         ROLES.put(ADMIN, "ADMIN");
+        ROLES.put(PREPARER, "ADMIN,NODE");
         ROLES.put(BRIDGE, "BRIDGE");
         ROLES.put(FEED, "EVENT_READER");
         ROLES.put(TRADER_1001, "TRADER");

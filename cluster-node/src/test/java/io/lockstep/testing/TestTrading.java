@@ -18,6 +18,7 @@ import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
@@ -25,6 +26,7 @@ import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
@@ -73,9 +75,12 @@ public final class TestTrading
         return replies.get(replies.size() - 1);
     }
 
+    /** Returns null if a SiteReport stands in place of the result. */
     private RejectCode code(final int blockLength)
     {
-        return TestClient.result(one(blockLength)).code();
+        final DirectBuffer reply = one(blockLength);
+        return SiteReportDecoder.TEMPLATE_ID == new MessageHeaderDecoder().wrap(reply, 0).templateId() ?
+            null : TestClient.result(reply).code();
     }
 
     /**

@@ -42,6 +42,17 @@ public enum Feature
 
     /** An order in a chain has the filled quantity as a field of its own. Before, it also occupies the order's tags. */
     UNTAGGED_CHAINS(8),
+    /**
+     * No one key bypasses the second person: corrections need the restore's token, a key that waits moves no money, a
+     * key's requests and permits end with it, and a decline is final.
+     */
+    STRICT_APPROVALS(8),
+    /** A restore begins an epoch, and the results of withdrawals can wait for a standby. */
+    SITE_EPOCHS(8),
+    /** A change of an instrument's rules leaves its remembered prices exact. Before, it rounds them. */
+    EXACT_PRICES(8),
+    /** A new symbol must differ from all others in more than underscores. */
+    DISTINCT_SYMBOLS(8),
     /** One message can carry many commands. */
     BATCHES(8),
     /** The log names the secret with which a session has logged on, so that a change of it ends the session. */

@@ -30,7 +30,7 @@ class CommandCopiesTest
     /** These need the fields of another command, but are not variants of it. */
     private static final Set<String> DISTINCT_OPERATIONS = Set.of(
         "ReplaceOrder", "AmendOrderQuantity", "MoveOrder", "Withdraw", "HoldWithdrawal", "Transfer", "AdjustBalance",
-        "UpdateAccount", "CreateInstrument", "ReplaceQuotes");
+        "UpdateAccount", "CreateInstrument", "ReplaceQuotes", "CompleteWithdrawal", "Deposit", "StandbyAck");
 
     private static final Set<String> COMMON_FIELDS = Set.of("correlationId", "accountId");
 

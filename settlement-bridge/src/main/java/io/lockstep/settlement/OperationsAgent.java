@@ -62,7 +62,7 @@ final class OperationsAgent extends StoppableLoop
                 continue;
             }
             try (BalanceOperationsConsumer operations =
-                new BalanceOperationsConsumer(configuration, this::isStopped, failPoints))
+                new BalanceOperationsConsumer(configuration, this::isStopped, this::onWithheld, failPoints))
             {
                 while (!isStopped() && !losses.hasOpenCorrections())
                 {
@@ -80,6 +80,16 @@ final class OperationsAgent extends StoppableLoop
                 onFailure(ex);
             }
         }
+    }
+
+    /** The bridge stays ready, because nothing is wrong with it and a restart would not help. */
+    private void onWithheld(final String reason)
+    {
+        if (!reason.equals(status.error()))
+        {
+            LOG.warn("balance.operations waits: {}", reason);
+        }
+        status.paused(reason);
     }
 
     private void onFailure(final Throwable ex)

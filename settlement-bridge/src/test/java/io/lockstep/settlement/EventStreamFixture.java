@@ -329,7 +329,8 @@ public final class EventStreamFixture
             .accountId(accountId).availableDelta(available).heldDelta(held).counterpartyAccountId(counterparty)
             .assetId(assetId).reason(reason).transferId(transferId).note(note);
         change(change.balance(), accountId, assetId, available, held);
-        end(change.encodedLength(), change.eventHeader());
+        header.version(0).blockLength(BalanceChangedEncoder.siteEpochEncodingOffset());
+        end(BalanceChangedEncoder.siteEpochEncodingOffset(), change.eventHeader());
         return this;
     }
 

@@ -61,7 +61,8 @@ public final class RandomTraffic
         closure.wrapAndApplyHeader(stream.buffer, 0, stream.header)
             .idFloor(idFloor).lastTradeId(stream.nextTradeId - 1).reason(ClosureReason.OPERATOR);
         stream.nextTradeId = idFloor;
-        stream.end(closure.encodedLength(), closure.eventHeader());
+        stream.header.version(0).blockLength(ClosureChangedEncoder.siteEpochEncodingOffset());
+        stream.end(ClosureChangedEncoder.siteEpochEncodingOffset(), closure.eventHeader());
     }
 
     private EventStreamFixture runUntil(final int count)

@@ -3,7 +3,9 @@ package io.lockstep.client;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.IdFloor;
+import io.lockstep.sbe.client.ClaimRestoreEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
+import io.lockstep.sbe.client.ConfirmHoldsEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.CreateAssetEncoder;
 import io.lockstep.sbe.client.CreateInstrumentEncoder;
@@ -19,14 +21,19 @@ import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
+import io.lockstep.sbe.client.SetPayoutFenceEncoder;
+import io.lockstep.sbe.client.SetReferencePriceEncoder;
+import io.lockstep.sbe.client.SetTransferRuleEncoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
+import io.lockstep.sbe.client.UnlockKeysEncoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.UpdateInstrumentEncoder;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.sbe.proof.RestoreToken;
 
 /** The commands that set up, change, close and open an exchange. See {@link ExchangeCommands}. */
 public abstract class ControlCommands extends ApiKeyCommands
@@ -39,10 +46,16 @@ public abstract class ControlCommands extends ApiKeyCommands
     private final ResumeTradingEncoder resumeTrading = new ResumeTradingEncoder();
     private final UpdateInstrumentEncoder updateInstrument = new UpdateInstrumentEncoder();
     private final SetOrderLimitsEncoder setOrderLimits = new SetOrderLimitsEncoder();
+    private final SetReferencePriceEncoder setReferencePrice = new SetReferencePriceEncoder();
     private final SetFillLimitEncoder setFillLimit = new SetFillLimitEncoder();
     private final CloseExchangeEncoder closeExchange = new CloseExchangeEncoder();
     private final OpenExchangeEncoder openExchange = new OpenExchangeEncoder();
     private final SetApprovalRuleEncoder setApprovalRule = new SetApprovalRuleEncoder();
+    private final SetTransferRuleEncoder setTransferRule = new SetTransferRuleEncoder();
+    private final SetPayoutFenceEncoder setPayoutFence = new SetPayoutFenceEncoder();
+    private final ConfirmHoldsEncoder confirmHolds = new ConfirmHoldsEncoder();
+    private final ClaimRestoreEncoder claimRestore = new ClaimRestoreEncoder();
+    private final UnlockKeysEncoder unlockKeys = new UnlockKeysEncoder();
     private final DecideApprovalEncoder decideApproval = new DecideApprovalEncoder();
     private final CreateAccountEncoder createAccount = new CreateAccountEncoder();
     private final UpdateAccountEncoder updateAccount = new UpdateAccountEncoder();
@@ -98,6 +111,22 @@ public abstract class ControlCommands extends ApiKeyCommands
             .minNotional(request.minNotional)
             .maxNotional(request.maxNotional);
         return tracker.sendExclusive(updateInstrument, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Replaces an instrument's last price until its next trade: for the price band, an auction and the checks of new
+     * stop orders. It triggers and cancels no order. Needs feature level 8.
+     *
+     * @param referencePrice a mantissa at the instrument's price scale.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setReferencePrice(final int instrumentId, final long referencePrice)
+    {
+        Arguments.id("instrumentId", instrumentId);
+        Arguments.range("referencePrice", referencePrice, 1, Long.MAX_VALUE);
+
+        tracker.begin(setReferencePrice).instrumentId(instrumentId).referencePrice(referencePrice);
+        return tracker.sendExclusive(setReferencePrice, Conversation.ADMINISTRATION);
     }
 
     /**
@@ -201,6 +230,79 @@ public abstract class ControlCommands extends ApiKeyCommands
             .withdrawalsAbove(withdrawalsAbove)
             .assetId(assetId);
         return tracker.sendExclusive(setApprovalRule, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * As {@link #setApprovalRule}, for deposits and for transfers between accounts. Needs feature level 8.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setTransferRule(final int assetId, final long depositsAbove, final long transfersAbove)
+    {
+        Arguments.id("assetId", assetId);
+        threshold("depositsAbove", depositsAbove);
+        threshold("transfersAbove", transfersAbove);
+
+        tracker.begin(setTransferRule).depositsAbove(depositsAbove).transfersAbove(transfersAbove).assetId(assetId);
+        return tracker.sendExclusive(setTransferRule, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Sets whether the result of a withdrawal waits for the standby. While an approval rule is set, lifting the fence
+     * needs a second person. Needs feature level 8.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setPayoutFence(final boolean isFenced)
+    {
+        tracker.begin(setPayoutFence).fenced(isFenced ? Bool.TRUE : Bool.FALSE);
+        return tracker.sendExclusive(setPayoutFence, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * States that a hold from before a restore or a promotion was not paid. Needs feature level 8.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long confirmHold(final long accountId, final CharSequence transferId)
+    {
+        Arguments.id("accountId", accountId);
+        Arguments.requestId("transferId", transferId);
+
+        tracker.begin(confirmHolds).accountId(accountId).transferId(transferId);
+        return tracker.sendExclusive(confirmHolds, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * As {@link #confirmHold}, for all such holds. The result's affected orders count them.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long confirmAllHolds()
+    {
+        tracker.begin(confirmHolds).accountId(ConfirmHoldsEncoder.accountIdNullValue()).transferId("");
+        return tracker.sendExclusive(confirmHolds, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Frees this session's corrections from the second person, until the exchange opens. Needs feature level 8.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long claimRestore(final RestoreToken token)
+    {
+        tracker.begin(claimRestore).tokenHigh(token.high()).tokenLow(token.low());
+        return tracker.sendExclusive(claimRestore, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Lets API keys act again, once the corrections of a restore are applied. Needs feature level 8.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long unlockKeys()
+    {
+        return tracker.sendExclusive(tracker.begin(unlockKeys), Conversation.ADMINISTRATION);
     }
 
     /**

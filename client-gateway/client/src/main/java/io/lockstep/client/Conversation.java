@@ -12,10 +12,12 @@ import io.lockstep.sbe.client.NewOrderAgainDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderListDecoder;
 import io.lockstep.sbe.client.NewTrailingStopDecoder;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.client.ReportQueryEncoder;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -52,6 +54,7 @@ final class Conversation implements ClusterTransport.Receiver
     private final ExecutionReportDecoder executionReport = new ExecutionReportDecoder();
     private final CommandResultDecoder commandResult = new CommandResultDecoder();
     private final CopyReportDecoder copyReport = new CopyReportDecoder();
+    private final SiteReportDecoder siteReport = new SiteReportDecoder();
     private final QuoteReportDecoder quoteReport = new QuoteReportDecoder();
     private final BalanceReportDecoder balanceReport = new BalanceReportDecoder();
     private final StateHashReportDecoder stateHashReport = new StateHashReportDecoder();
@@ -315,6 +318,7 @@ final class Conversation implements ClusterTransport.Receiver
                 case CommandResultDecoder.TEMPLATE_ID -> onCommandResult(buffer, offset, length);
                 case CopyReportDecoder.TEMPLATE_ID ->
                     onAnswer(copyReport.wrapAndApplyHeader(buffer, offset, header).correlationId(), false);
+                case SiteReportDecoder.TEMPLATE_ID -> onSiteReport(buffer, offset);
                 case QuoteReportDecoder.TEMPLATE_ID ->
                     onAnswer(quoteReport.wrapAndApplyHeader(buffer, offset, header).correlationId(), true);
                 case BalanceReportDecoder.TEMPLATE_ID -> onAnswer(
@@ -344,6 +348,24 @@ final class Conversation implements ClusterTransport.Receiver
         final long correlationId = executionReport.wrapAndApplyHeader(buffer, offset, header).correlationId();
         return ExecutionReportDecoder.correlationIdNullValue() == correlationId ||
             onAnswer(correlationId, Bool.TRUE == executionReport.lastOfCommand());
+    }
+
+    /** The listener gets the report at once, because an unknown outcome may follow it. */
+    private boolean onSiteReport(final DirectBuffer buffer, final int offset)
+    {
+        final long correlationId = siteReport.wrapAndApplyHeader(buffer, offset, header).correlationId();
+        final PayoutState state = siteReport.payoutState();
+        if (onAnswer(correlationId, false))
+        {
+            listener.onSiteReport(siteReport);
+        }
+        final int slot = pending.find(correlationId);
+        if (PendingCommands.NULL_SLOT != slot && (PayoutState.UNCONFIRMED == state || PayoutState.NO_STANDBY == state))
+        {
+            remember(correlationId);
+            onOutcomeUnknown(slot);
+        }
+        return false;
     }
 
     private boolean onCommandResult(final DirectBuffer buffer, final int offset, final int length)

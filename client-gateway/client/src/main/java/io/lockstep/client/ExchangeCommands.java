@@ -41,9 +41,9 @@ import java.util.function.ToLongFunction;
  * A resend must not undo a later command. The exchange deduplicates orders and money movements by their ids. Commands
  * that overwrite state have no such id, so only one of them is in flight at a time. While {@link #massCancel} or {@link
  * #updateAccount} awaits its response, the account's orders are back pressured. While {@link #setInstrumentStatus},
- * {@link #updateInstrument}, {@link #resumeTrading}, {@link #setFees}, {@link #setOrderRates}, {@link #setOrderLimits}
- * or {@link #setFillLimit} awaits its response, further calls of these methods and of {@link #haltTrading} are back
- * pressured.
+ * {@link #updateInstrument}, {@link #resumeTrading}, {@link #setFees}, {@link #setOrderRates}, {@link #setOrderLimits},
+ * {@link #setFillLimit} or {@link #setReferencePrice} awaits its response, further calls of these methods and of
+ * {@link #haltTrading} are back pressured.
  */
 public abstract class ExchangeCommands extends ControlCommands
 {

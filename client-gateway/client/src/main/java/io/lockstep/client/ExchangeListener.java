@@ -1,12 +1,13 @@
 package io.lockstep.client;
 
-import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.ReplayStatus;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 
 /**
@@ -113,6 +114,14 @@ public interface ExchangeListener
 
     /** Answers {@link ExchangeClient#requestPublicId}. Check the status first. */
     default void onPublicId(final PublicIdReportDecoder report)
+    {
+    }
+
+    /**
+     * Precedes the result of a money command with the site's epoch, unless that is 0. If its state is UNCONFIRMED or
+     * NO_STANDBY, {@link #onOutcomeUnknown} follows instead of a result.
+     */
+    default void onSiteReport(final SiteReportDecoder report)
     {
     }
 }

@@ -3,7 +3,9 @@ package io.lockstep.client;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.client.QuoteReportEncoder;
+import io.lockstep.sbe.client.SiteReportEncoder;
 import io.lockstep.sbe.client.StateHashReportEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
@@ -26,6 +28,13 @@ final class Answers
         final CommandResultEncoder encoder = new CommandResultEncoder();
         encoder.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).correlationId(correlationId).code(code);
         return bytes(buffer, encoder.encodedLength());
+    }
+
+    static byte[] site(final long correlationId, final PayoutState state)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        return bytes(buffer, new SiteReportEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .correlationId(correlationId).siteEpoch(7).payoutState(state).encodedLength());
     }
 
     static byte[] refusal(final long correlationId, final int refTemplateId, final RejectCode code)

@@ -180,8 +180,9 @@ final class EventScript
         }
         else if (0 == seq % 2)
         {
-            buffer = newBuffer(BalanceChangedEncoder.BLOCK_LENGTH);
+            buffer = newBuffer(BalanceChangedEncoder.siteEpochEncodingOffset());
             final BalanceChangedEncoder encoder = new BalanceChangedEncoder().wrapAndApplyHeader(buffer, 0, header);
+            header.version(0).blockLength(BalanceChangedEncoder.siteEpochEncodingOffset());
             encoder.accountId(1001).availableDelta(seq).transferId("t-" + seq);
             eventHeader = encoder.eventHeader();
         }

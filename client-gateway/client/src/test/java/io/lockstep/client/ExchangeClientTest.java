@@ -8,6 +8,7 @@ import io.lockstep.sbe.client.MoveOrderEncoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
@@ -18,6 +19,8 @@ import io.lockstep.sbe.common.Side;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +28,7 @@ import java.util.List;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Responses, resends and unknown outcomes, against a fake transport. */
@@ -76,6 +80,25 @@ class ExchangeClientTest
         assertEquals(0, client.inFlight());
         advanceSeconds(60);
         assertEquals(1, transport.sent.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, result", "INHERITED, result", "UNCONFIRMED, unknown", "NO_STANDBY, unknown"})
+    void shouldEndAResentWithdrawalOnceAfterItsSiteReport(final PayoutState state, final String end)
+    {
+        final long correlationId = client.withdraw(1001, 1, 5, "w");
+        advanceSeconds(1);
+        assertEquals(2, transport.sent.size());
+
+        for (int copy = 0; copy < 2; copy++)
+        {
+            transport.deliver(Answers.site(correlationId, state));
+            transport.deliver(Answers.result(correlationId, RejectCode.NONE));
+        }
+        client.poll();
+
+        assertLinesMatch(List.of("site 7 " + state, end + " .*"), listener.lines);
+        assertEquals(0, client.inFlight());
     }
 
     @Test

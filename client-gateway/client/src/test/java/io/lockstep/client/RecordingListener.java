@@ -4,6 +4,7 @@ import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 
 import java.util.ArrayList;
@@ -63,5 +64,11 @@ final class RecordingListener implements ExchangeListener
     public void onDisconnected()
     {
         lines.add("disconnected");
+    }
+
+    /** {@inheritDoc} */
+    public void onSiteReport(final SiteReportDecoder report)
+    {
+        lines.add("site " + report.siteEpoch() + ' ' + report.payoutState());
     }
 }

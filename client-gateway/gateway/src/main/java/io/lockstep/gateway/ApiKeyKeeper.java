@@ -113,11 +113,12 @@ final class ApiKeyKeeper implements AutoCloseable
 
     private void watch(final Consumer<String> onStale)
     {
-        final String whyStale = store.whyStale();
+        final boolean isLocked = store.isLocked();
+        final String whyStale = isLocked ? ApiKeyStore.LOCKED : store.whyStale();
         if (null != whyStale && wasFresh)
         {
             LOGGER.warn("refusing API keys and closing account streams: {}", whyStale);
-            onStale.accept("the gateway has lost touch with the cluster");
+            onStale.accept(isLocked ? whyStale : "the gateway has lost touch with the cluster");
         }
         wasFresh = null == whyStale;
     }

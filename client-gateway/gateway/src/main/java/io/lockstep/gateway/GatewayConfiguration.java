@@ -145,8 +145,8 @@ public final class GatewayConfiguration
     private static final Setting<Path> API_KEYS_SOURCE_FILE = KEYS.addOptional("api.keys.source.file",
         Rule.path(), "in a container its secret, else none",
         "read-only original of api.keys.file; each start copies the edits of its API keys");
-    private static final Setting<String> API_KEYS_IMPORT = KEYS.add(
-        "api.keys.import", Rule.matching("true or false", Pattern.compile("true|false")), "true",
+    private static final Setting<Boolean> API_KEYS_IMPORT = KEYS.add(
+        "api.keys.import", Rule.flag(), "true",
         "false ignores the API keys in api.keys.file; for an added gateway, whose copy may hold revoked keys");
     private static final Setting<DoubtPolicy> API_KEYS_IN_DOUBT = KEYS.add(
         "api.keys.in.doubt", Rule.choice(DoubtPolicy.class), "stop",
@@ -417,7 +417,7 @@ public final class GatewayConfiguration
 
     boolean importsApiKeys()
     {
-        return Boolean.parseBoolean(values.get(API_KEYS_IMPORT));
+        return values.get(API_KEYS_IMPORT);
     }
 
     DoubtPolicy doubtPolicy()

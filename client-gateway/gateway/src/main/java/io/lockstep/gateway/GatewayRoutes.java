@@ -21,6 +21,7 @@ import io.lockstep.gateway.api.admin.ApiKeyResource;
 import io.lockstep.gateway.api.admin.ApprovalResource;
 import io.lockstep.gateway.api.admin.ClosureResource;
 import io.lockstep.gateway.api.admin.InterventionResource;
+import io.lockstep.gateway.api.admin.SiteResource;
 import io.lockstep.gateway.api.backoffice.AuditResource;
 import io.lockstep.gateway.api.backoffice.CustomerHistoryResource;
 import io.lockstep.gateway.api.backoffice.CustomerResource;
@@ -137,7 +138,8 @@ public final class GatewayRoutes
         new KeyPageResource(keys, apiKeys).addTo(router);
         new AdminChangeResource(port).addTo(router);
         new ClosureResource(port).addTo(router);
-        new ApprovalResource(port, epochMicros).addTo(router);
+        new SiteResource(port).addTo(router);
+        new ApprovalResource(port, keys, epochMicros).addTo(router);
         new InterventionResource(port).addTo(router);
         new CustomerResource(port, keys::find).addTo(router);
         new CustomerHistoryResource(port, history).addTo(router);

@@ -2,8 +2,11 @@ package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.ApprovalDecoder;
+import io.lockstep.sbe.common.SiteChange;
+import io.lockstep.sbe.event.ApprovalChangedDecoder;
 import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
@@ -25,6 +28,7 @@ public final class AuditChanges
 {
     /** The bits of an API key's permissions, from the lowest. */
     private static final List<String> PERMISSIONS = List.of("READ", "TRADE", "CASHIER", "ADMIN", "SUPPORT", "SBE");
+    private static final long NO_THRESHOLD = ApprovalRuleChangedDecoder.adjustmentsAboveNullValue();
 
     private AuditChanges()
     {
@@ -65,13 +69,9 @@ public final class AuditChanges
             case API_KEY_REVOKED -> new Change("ApiKeyRevoked")
                 .with("apiKey", view.apiKeyRevoked().name())
                 .with("accountId", view.apiKeyRevoked().accountId());
-            case CLOSURE_CHANGED -> new Change("ClosureChanged")
-                .with("closure", view.closure().reason().name())
-                .with("idFloor", view.closure().idFloor());
-            case APPROVAL_RULE_CHANGED -> rule(
-                new Change("ApprovalRuleChanged"), names.asset(view.approvalRule().assetId()),
-                view.approvalRule().adjustmentsAbove(), view.approvalRule().withdrawalsAbove());
-            case APPROVAL_CHANGED -> approval(view.approval().approval(), names);
+            case CLOSURE_CHANGED -> closure(view.closure());
+            case APPROVAL_RULE_CHANGED -> rule(view.approvalRule(), names.asset(view.approvalRule().assetId()));
+            case APPROVAL_CHANGED -> approval(view.approval(), names);
             case BALANCE_CHANGED -> balance(view.balance(), names);
             case GENESIS_RECORDED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, TRADE,
                 COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, ORDER_MOVED, ORDER_LIST_CREATED, ORDER_HOLD_RAISED,
@@ -85,9 +85,13 @@ public final class AuditChanges
     private static Change rules(final InstrumentUpdatedDecoder event, final ReferenceData names)
     {
         final Instrument market = names.instrument(event.instrumentId());
+        final Change change = new Change("InstrumentUpdated").with("symbol", market.symbol());
+        if (InstrumentUpdatedDecoder.newReferencePriceNullValue() != event.newReferencePrice())
+        {
+            change.with("referencePrice", decimal(event.newReferencePrice(), market.priceScale()));
+        }
 
-        return new Change("InstrumentUpdated")
-            .with("symbol", market.symbol())
+        return change
             .with("tickSize", decimal(event.tickSize(), market.priceScale()))
             .with("minPrice", decimal(event.minPrice(), market.priceScale()))
             .with("maxPrice", decimal(event.maxPrice(), market.priceScale()))
@@ -155,19 +159,55 @@ public final class AuditChanges
             change.with("maxFills", event.maxFills());
     }
 
+    private static Change closure(final ClosureChangedDecoder event)
+    {
+        if (SiteChange.NULL_VAL == event.siteChange())
+        {
+            return new Change("ClosureChanged").with("closure", event.reason().name()).with("idFloor", event.idFloor());
+        }
+        final Change change = new Change("SiteChanged")
+            .with("siteChange", event.siteChange().name())
+            .with("siteEpoch", event.siteEpoch());
+
+        return ClosureChangedDecoder.accountIdNullValue() == event.accountId() ? change :
+            change.with("accountId", event.accountId()).with("transferId", event.transferId());
+    }
+
+    private static Change rule(final ApprovalRuleChangedDecoder event, final Asset asset)
+    {
+        final Change change =
+            rule(new Change("ApprovalRuleChanged"), asset, event.adjustmentsAbove(), event.withdrawalsAbove());
+
+        return NO_THRESHOLD == event.depositsAbove() && NO_THRESHOLD == event.transfersAbove() ? change :
+            transferRule(change, asset, event.depositsAbove(), event.transfersAbove());
+    }
+
     private static Change rule(
         final Change change, final Asset asset, final long adjustmentsAbove, final long withdrawalsAbove)
     {
-        final long none = ApprovalRuleChangedDecoder.adjustmentsAboveNullValue();
-
         return change
             .with("asset", asset.code())
-            .with("adjustmentsAbove", none == adjustmentsAbove ? null : decimal(adjustmentsAbove, asset.scale()))
-            .with("withdrawalsAbove", none == withdrawalsAbove ? null : decimal(withdrawalsAbove, asset.scale()));
+            .with("adjustmentsAbove", threshold(adjustmentsAbove, asset))
+            .with("withdrawalsAbove", threshold(withdrawalsAbove, asset));
     }
 
-    private static Change approval(final ApprovalDecoder approval, final ReferenceData names)
+    private static Change transferRule(
+        final Change change, final Asset asset, final long depositsAbove, final long transfersAbove)
     {
+        return change
+            .with("asset", asset.code())
+            .with("depositsAbove", threshold(depositsAbove, asset))
+            .with("transfersAbove", threshold(transfersAbove, asset));
+    }
+
+    private static String threshold(final long amount, final Asset asset)
+    {
+        return NO_THRESHOLD == amount ? null : decimal(amount, asset.scale());
+    }
+
+    private static Change approval(final ApprovalChangedDecoder event, final ReferenceData names)
+    {
+        final ApprovalDecoder approval = event.approval();
         final Asset asset = names.asset(approval.assetId());
         final Change change = new Change("ApprovalChanged")
             .with("approvalId", approval.approvalId())
@@ -179,11 +219,14 @@ public final class AuditChanges
         {
             case KEY -> change.with("apiKey", approval.reason());
             case RULE -> rule(change, asset, approval.amount(), approval.withdrawalsAbove());
+            case TRANSFER_RULE -> transferRule(change, asset, event.depositsAbove(), event.transfersAbove());
+            case FENCE -> change;
             default -> change
                 .with("accountId", approval.accountId())
                 .with("asset", asset.code())
                 .with("amount", decimal(approval.amount(), asset.scale()))
-                .with("transferId", approval.transferId());
+                .with("transferId", approval.transferId())
+                .withPositive("toAccountId", event.toAccountId());
         };
     }
 
@@ -198,7 +241,8 @@ public final class AuditChanges
             .with("available", decimal(event.availableDelta(), asset.scale()))
             .with("held", decimal(event.heldDelta(), asset.scale()))
             .with("transferId", event.transferId())
-            .with("note", event.note());
+            .with("note", event.note())
+            .withPositive("siteEpoch", event.siteEpoch());
     }
 
     private static String permissions(final int bits)
@@ -219,6 +263,12 @@ public final class AuditChanges
         private Change(final String event)
         {
             fields.put("event", event);
+        }
+
+        /** For an appended field, which a released event lacks. */
+        private Change withPositive(final String name, final long value)
+        {
+            return value > 0 ? with(name, value) : this;
         }
 
         private Change with(final String name, final Object value)

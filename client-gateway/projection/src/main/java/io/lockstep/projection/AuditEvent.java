@@ -66,11 +66,12 @@ public record AuditEvent(long eventSeq, long commandSeq, long timeNs, long accou
             case ORDER_RATES_CHANGED -> view.orderRates().accountId();
             case API_KEY_CHANGED -> view.apiKeyChanged().accountId();
             case API_KEY_REVOKED -> view.apiKeyRevoked().accountId();
+            case CLOSURE_CHANGED -> view.closure().accountId();
             case APPROVAL_CHANGED -> view.approval().approval().accountId();
             case GENESIS_RECORDED, ASSET_CREATED, INSTRUMENT_CREATED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED,
                 ORDER_CLOSED, TRADE, COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, INSTRUMENT_STATUS_CHANGED,
                 INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_MOVED, ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_PENDING,
-                ORDER_RENAMED, ORDER_FOLLOWING, CLOSURE_CHANGED, APPROVAL_RULE_CHANGED, ORDER_OPTIONS_SET, ORDER_PEGGED,
+                ORDER_RENAMED, ORDER_FOLLOWING, APPROVAL_RULE_CHANGED, ORDER_OPTIONS_SET, ORDER_PEGGED,
                 SELF_TRADE_PREVENTED, CANCEL_REQUESTED, ORDER_LIMITS_CHANGED, LISTEN_KEY_CHANGED,
                 SKIPPABLE -> NO_ACCOUNT;
         });

@@ -16,7 +16,7 @@ public final class CommandNames
     private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"(\\d+)\"");
     /** The replies, queries and envelopes among the messages that follow order entry in the schema. */
     private static final Pattern UNAUDITED =
-        Pattern.compile(".*(Report|Ack|Query|Command)|RejectRequest|OrderOptions|ChangeListenKey");
+        Pattern.compile(".*(Report|Ack|AckRequest|Query|Command)|RejectRequest|OrderOptions|ChangeListenKey");
     private static final Map<Integer, String> BY_TEMPLATE_ID = read();
 
     private CommandNames()

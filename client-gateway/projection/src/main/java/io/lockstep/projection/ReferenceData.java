@@ -13,14 +13,20 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** All assets and instruments. Immutable: each change returns a new instance, so any thread may read it. */
 public final class ReferenceData
 {
     public static final ReferenceData EMPTY =
         new ReferenceData(Map.of(), Map.of(), Map.of(), Map.of(), ClosureReason.NONE);
+
+    /** The id of a name that refers to no instrument, and that none may take. */
+    private static final int WITHHELD = 0;
 
     private final Map<Integer, Asset> assets;
     private final Map<Integer, Instrument> instruments;
@@ -187,6 +193,50 @@ public final class ReferenceData
         names.putIfAbsent(instrument.symbol(), instrument.instrumentId());
         more.put(instrument.instrumentId(), instrument.named(name));
         return new ReferenceData(assets, more, names, orderLimits, closure);
+    }
+
+    /** The names that belong to the older of two instruments. Only levels below 8 let such a pair be created. */
+    public Set<String> contestedNames()
+    {
+        final Set<String> claimed = new HashSet<>();
+        final Set<String> contested = new TreeSet<>();
+        for (final Instrument instrument : instruments.values())
+        {
+            final String name = Instrument.compact(instrument.symbol());
+            if (!name.isEmpty() && !claimed.add(name))
+            {
+                contested.add(name);
+            }
+        }
+        // The name that stands in for a contested one may be the symbol of a third instrument.
+        instruments.values().forEach((instrument) -> claimed.add(instrument.symbol()));
+        for (final Instrument instrument : instruments.values())
+        {
+            final String substitute = instrument.symbol() + '_' + instrument.instrumentId();
+            if (contested.contains(instrument.symbol()) && claimed.contains(substitute))
+            {
+                contested.add(substitute);
+            }
+        }
+        return contested;
+    }
+
+    /** For an unknown order of creation: a guess could send orders to another market than other gateways do. */
+    public ReferenceData withoutContestedNames()
+    {
+        final Map<String, Integer> names = new HashMap<>();
+        contestedNames().forEach((name) -> names.put(name, WITHHELD));
+        if (names.isEmpty())
+        {
+            return this;
+        }
+
+        ReferenceData renamed = new ReferenceData(assets, Map.of(), names, orderLimits, closure);
+        for (final Instrument instrument : instruments.values())
+        {
+            renamed = renamed.with(instrument.named(null));
+        }
+        return renamed;
     }
 
     /** Returns null for an unknown asset. */

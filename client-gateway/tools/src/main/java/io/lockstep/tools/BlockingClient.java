@@ -5,6 +5,7 @@ import io.lockstep.client.ExchangeListener;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.RejectCode;
@@ -244,6 +245,15 @@ public final class BlockingClient implements AutoCloseable
             }
             complete(result.correlationId(), new Reply(result.code(), Bool.TRUE == result.duplicate(),
                 result.eventSeq(), result.orderStatus().name(), 0, 0, Map.of()));
+        }
+
+        @Override
+        public void onSiteReport(final SiteReportDecoder report)
+        {
+            if (null != options.observer)
+            {
+                options.observer.onSiteReport(report);
+            }
         }
 
         @Override

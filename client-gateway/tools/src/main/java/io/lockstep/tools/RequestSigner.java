@@ -37,7 +37,7 @@ public final class RequestSigner
     }
 
     /** Returns the value of the {@code routeSignature} parameter, which also covers the method and the path. */
-    String routeSignature(final String method, final String path, final String query, final String body)
+    public String routeSignature(final String method, final String path, final String query, final String body)
     {
         return signature(String.join("\n", "lockstep-route", method, path, query, body));
     }

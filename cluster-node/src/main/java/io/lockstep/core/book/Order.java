@@ -395,15 +395,15 @@ public final class Order extends OffHeapRecord
         return getExtendedInt(OrderExtensionCodec.TRAILING_BPS);
     }
 
-    /** Returns the price of the trade that reached this stop, while it is queued to trigger; otherwise 0. */
-    public long reachedTicks()
+    /** Returns the mantissa of the price that reached this stop, while it is queued to trigger; otherwise 0. */
+    public long reachedPrice()
     {
-        return is(EXTENDED) ? getExtended(OrderExtensionCodec.REACHED_TICKS) : 0;
+        return is(EXTENDED) ? getExtended(OrderExtensionCodec.REACHED_PRICE) : 0;
     }
 
-    void reachedTicks(final long priceTicks)
+    void reachedPrice(final long price)
     {
-        memory.putLong(BookAllocator.offset(extension()) + OrderExtensionCodec.REACHED_TICKS, priceTicks);
+        memory.putLong(BookAllocator.offset(extension()) + OrderExtensionCodec.REACHED_PRICE, price);
     }
 
     /** Returns a reused object, valid until the next call on this order. */

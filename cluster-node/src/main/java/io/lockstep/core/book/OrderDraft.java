@@ -29,8 +29,8 @@ public final class OrderDraft
     /** Trailing distance in basis points, 0 unless this is a trailing stop. */
     public int trailingBps;
 
-    /** The price from which a trailing stop is expected to trail. */
-    public long trailingFromTicks;
+    /** The price from which a trailing stop is expected to trail, as a mantissa. */
+    public long trailingFromPrice;
 
     /** Null for an order without options. */
     public OrderFieldValues options;

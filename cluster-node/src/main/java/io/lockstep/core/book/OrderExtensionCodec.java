@@ -30,7 +30,7 @@ final class OrderExtensionCodec
     static final int DECREMENTED_LOTS = 104;
     /** The rest of the short form, or {@link #IN_RECORD}. */
     static final int FIELDS_WORD = 112;
-    static final int REACHED_TICKS = 120;
+    static final int REACHED_PRICE = 120;
     /** In the record of the optional fields: the reference to a fourth record, which has the memo. */
     static final int MEMO_REF = 120;
 
@@ -80,7 +80,7 @@ final class OrderExtensionCodec
         clearFields(memory, offset);
         memory.putLong(offset + DECREMENTED_LOTS, 0);
         memory.putInt(offset + AMENDMENT_COUNT, 0);
-        memory.putLong(offset + REACHED_TICKS, 0);
+        memory.putLong(offset + REACHED_PRICE, 0);
     }
 
     static void convert(final OffHeapMemory memory, final long offset, final Steps from, final Steps to)

@@ -2,6 +2,7 @@ package io.lockstep.core.book;
 
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.PriceListener;
+import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.Side;
 
 /**
@@ -48,10 +49,10 @@ public final class StopOrderBook implements PriceListener
         {
             due.remove(order);
         }
-        else if (0 != order.reachedTicks())
+        else if (0 != order.reachedPrice())
         {
             reached.remove(order);
-            order.reachedTicks(0);
+            order.reachedPrice(0);
         }
         else if (isFollowing(order))
         {
@@ -75,7 +76,7 @@ public final class StopOrderBook implements PriceListener
     public void queueReached(final Order order)
     {
         remove(order);
-        order.reachedTicks(instrument.lastTradePriceTicks());
+        order.reachedPrice(instrument.triggerPrice());
         reached.add(order);
         updateNearestStops();
     }
@@ -90,19 +91,19 @@ public final class StopOrderBook implements PriceListener
     public void follow(final Order order)
     {
         openTrailing();
-        trailing(order.side()).add(order, instrument.lastTradePriceTicks());
+        trailing(order.side()).add(order, instrument.triggerPrice());
         updateNearestStops();
     }
 
     /**
      * Restores an active trailing stop from a snapshot. The orders of a side must arrive oldest first.
      *
-     * @param bestTicks best price since the order started trailing, or NULL_VALUE.
+     * @param bestPrice best price since the order started trailing, or NULL_VALUE.
      */
-    public void restoreTrailing(final Order order, final long bestTicks)
+    public void restoreTrailing(final Order order, final long bestPrice)
     {
         openTrailing();
-        trailing(order.side()).restore(order, bestTicks);
+        trailing(order.side()).restore(order, bestPrice);
         updateNearestStops();
     }
 
@@ -128,10 +129,10 @@ public final class StopOrderBook implements PriceListener
     }
 
     @Override
-    public void onPrice(final long priceTicks)
+    public void onPrice(final long price)
     {
-        trailingBuys.onPrice(priceTicks);
-        trailingSells.onPrice(priceTicks);
+        trailingBuys.onPrice(price);
+        trailingSells.onPrice(price);
         updateNearestStops();
     }
 
@@ -147,27 +148,27 @@ public final class StopOrderBook implements PriceListener
         return trailing(order.side()).younger(order);
     }
 
-    /** Returns the best price since an order started trailing, or NULL_VALUE before the first trade. */
-    public long bestTicks(final Order order)
+    /** Returns the best price since an order started trailing, or NULL_VALUE if it has seen no trade. */
+    public long bestPrice(final Order order)
     {
-        return trailing(order.side()).bestTicks(order);
+        return trailing(order.side()).bestPrice(order);
     }
 
     /**
      * Whether a last trade price would reach a stop of this book.
      *
-     * @param fromTicks the best price for an order that has started trailing, and the stop price for any other.
+     * @param fromPrice the best price for an order that has started trailing, and the stop price for any other.
      */
-    public boolean isReached(final Order order, final long fromTicks, final long lastTicks)
+    public boolean isReached(final Order order, final long fromPrice, final long lastPrice)
     {
         if (!isFollowing(order))
         {
-            return order.isRising() ? lastTicks >= fromTicks : lastTicks <= fromTicks;
+            return order.isRising() ? lastPrice >= fromPrice : lastPrice <= fromPrice;
         }
 
         final boolean isSell = Side.SELL == order.side();
-        final long triggerTicks = TrailingStops.triggerTicks(isSell, fromTicks, order.trailingBps());
-        return isSell ? lastTicks <= triggerTicks : lastTicks >= triggerTicks;
+        final long triggerPrice = TrailingStops.triggerPrice(isSell, fromPrice, order.trailingBps());
+        return isSell ? lastPrice <= triggerPrice : lastPrice >= triggerPrice;
     }
 
     private BookSide side(final Order order)
@@ -179,22 +180,22 @@ public final class StopOrderBook implements PriceListener
     {
         if (!due.isEmpty() || !reached.isEmpty())
         {
-            // Every price is above 0, which makes the engine work off the queues.
-            instrument.nearestStops(0, Long.MAX_VALUE);
+            // This always counts as reached, which makes the engine work off the queues.
+            instrument.nearestStops(-1, Long.MAX_VALUE);
             return;
         }
-        final long belowRisingTicks = rising.isEmpty() ? Long.MAX_VALUE : rising.bestTicks() - 1;
-        final long fallingTicks = falling.isEmpty() ? 0 : falling.bestTicks();
+        final long belowRisingPrice = rising.isEmpty() ? Long.MAX_VALUE : instrument.price(rising.bestTicks()) - 1;
+        final long fallingPrice = falling.isEmpty() ? 0 : instrument.price(falling.bestTicks());
         if (null == trailingBuys)
         {
-            instrument.nearestStops(belowRisingTicks, fallingTicks);
+            instrument.nearestStops(belowRisingPrice, fallingPrice);
         }
         else
         {
             final boolean hasTrailingBuys = Order.NONE != trailingBuys.oldest();
             instrument.nearestStops(
-                hasTrailingBuys ? Math.min(belowRisingTicks, trailingBuys.nearestTicks() - 1) : belowRisingTicks,
-                Math.max(fallingTicks, trailingSells.nearestTicks()));
+                hasTrailingBuys ? Math.min(belowRisingPrice, trailingBuys.nearestPrice() - 1) : belowRisingPrice,
+                Math.max(fallingPrice, trailingSells.nearestPrice()));
         }
     }
 
@@ -210,12 +211,16 @@ public final class StopOrderBook implements PriceListener
     /** Returns the first stop that the last trade price has reached and that is not yet queued, or 0. */
     public int firstAtLastPrice()
     {
-        final long lastTicks = instrument.lastTradePriceTicks();
-        if (!rising.isEmpty() && rising.bestTicks() <= lastTicks)
+        final long lastPrice = instrument.triggerPrice();
+        if (Quantities.NULL_VALUE == lastPrice)
+        {
+            return Order.NONE;
+        }
+        if (!rising.isEmpty() && instrument.price(rising.bestTicks()) <= lastPrice)
         {
             return rising.firstOrder();
         }
-        if (!falling.isEmpty() && falling.bestTicks() >= lastTicks)
+        if (!falling.isEmpty() && instrument.price(falling.bestTicks()) >= lastPrice)
         {
             return falling.firstOrder();
         }
@@ -224,8 +229,8 @@ public final class StopOrderBook implements PriceListener
             return Order.NONE;
         }
 
-        final int bought = trailingBuys.firstReached(lastTicks);
-        final int first = Order.NONE == bought ? trailingSells.firstReached(lastTicks) : bought;
+        final int bought = trailingBuys.firstReached(lastPrice);
+        final int first = Order.NONE == bought ? trailingSells.firstReached(lastPrice) : bought;
         updateNearestStops();
         return first;
     }

@@ -28,7 +28,7 @@ final class TrailingStops
     private final OffHeapMemory records;
     private final Order order;
     private final Order neighbour;
-    /** Best prices in ticks, the oldest order's first. Each applies to the orders numbered up to its key. */
+    /** Best prices as mantissas, the oldest order's first. Each applies to the orders numbered up to its key. */
     private final SortedLongPairs bests = new SortedLongPairs();
     /**
      * The trailing distances in use, in basis points, ascending. Each distance has a queue of orders; firsts and lasts
@@ -42,7 +42,7 @@ final class TrailingStops
     private int newest;
     private long lastNumber;
     /** A conservative bound: no order triggers before the price reaches this value. */
-    private long nearestTicks;
+    private long nearestPrice;
 
     TrailingStops(final boolean isSell, final BookAllocator memory)
     {
@@ -57,17 +57,17 @@ final class TrailingStops
     {
         bests.truncate(0);
         lastNumber = 0;
-        nearestTicks = isSell ? 0 : Long.MAX_VALUE;
+        nearestPrice = isSell ? 0 : Long.MAX_VALUE;
     }
 
     /** Returns the trigger price of an order, given the best price since it started trailing. */
-    static long triggerTicks(final boolean isSell, final long bestTicks, final int distanceBps)
+    static long triggerPrice(final boolean isSell, final long bestPrice, final int distanceBps)
     {
         final long ppm = (long)distanceBps * (Quantities.PPM / 10_000);
         // Rounded up, so that the price must retrace the whole distance.
-        final long distanceTicks = Quantities.shareRoundedUp(bestTicks, ppm);
-        return isSell ? bestTicks - distanceTicks :
-            distanceTicks > Long.MAX_VALUE - bestTicks ? Long.MAX_VALUE : bestTicks + distanceTicks;
+        final long distance = Quantities.shareRoundedUp(bestPrice, ppm);
+        return isSell ? bestPrice - distance :
+            distance > Long.MAX_VALUE - bestPrice ? Long.MAX_VALUE : bestPrice + distance;
     }
 
     private static long extension(final Order stop)
@@ -86,9 +86,9 @@ final class TrailingStops
         return records.getInt(extension(stop) + YOUNGER);
     }
 
-    long nearestTicks()
+    long nearestPrice()
     {
-        return nearestTicks;
+        return nearestPrice;
     }
 
     int oldest()
@@ -97,23 +97,23 @@ final class TrailingStops
     }
 
     /**
-     * Starts trailing for an order. {@code lastTicks} is the last trade price, or NULL_VALUE before the first trade.
+     * Starts trailing for an order. {@code lastPrice} is the last trade price, or NULL_VALUE to start at the next.
      */
-    void add(final Order added, final long lastTicks)
+    void add(final Order added, final long lastPrice)
     {
         records.putLong(extension(added) + NUMBER, ++lastNumber);
         linkByAge(added);
         linkByDistance(added);
-        if (Quantities.NULL_VALUE != lastTicks)
+        if (Quantities.NULL_VALUE != lastPrice)
         {
-            keepBest(lastTicks);
-            comesNearer(triggerTicks(isSell, lastTicks, added.trailingBps()));
+            keepBest(lastPrice);
+            comesNearer(triggerPrice(isSell, lastPrice, added.trailingBps()));
         }
     }
 
-    private void comesNearer(final long ticks)
+    private void comesNearer(final long price)
     {
-        nearestTicks = isSell ? Math.max(nearestTicks, ticks) : Math.min(nearestTicks, ticks);
+        nearestPrice = isSell ? Math.max(nearestPrice, price) : Math.min(nearestPrice, price);
     }
 
     private void linkByAge(final Order added)
@@ -227,36 +227,42 @@ final class TrailingStops
     }
 
     /** Updates the best prices with the price of a trade. */
-    void onPrice(final long ticks)
+    void onPrice(final long price)
     {
         if (NO_ORDER == oldest)
         {
             return;
         }
-        final boolean isNewBest = 0 == bests.size() || isBetter(ticks, newestBest());
-        keepBest(ticks);
+        final boolean isNewBest = !hasBest(lastNumber) || isBetter(price, newestBest());
+        keepBest(price);
         if (isNewBest)
         {
-            nearestTicks = triggerTicks(isSell, bests.value(0), distances[0]);
+            nearestPrice = triggerPrice(isSell, bests.value(0), distances[0]);
         }
     }
 
     /** Replaces all stored best prices that are no better than this price. */
-    private void keepBest(final long ticks)
+    private void keepBest(final long price)
     {
-        while (bests.size() > 0 && !isBetter(newestBest(), ticks))
+        while (bests.size() > 0 && !isBetter(newestBest(), price))
         {
             bests.truncate(bests.size() - 1);
         }
-        if (0 == bests.size() || bests.key(bests.size() - 1) < lastNumber)
+        if (!hasBest(lastNumber))
         {
-            bests.put(lastNumber, ticks);
+            bests.put(lastNumber, price);
         }
     }
 
-    private boolean isBetter(final long ticks, final long other)
+    /** An order that has started after an operator's price has no best price yet, although older orders have one. */
+    private boolean hasBest(final long number)
     {
-        return isSell ? ticks > other : ticks < other;
+        return bests.size() > 0 && bests.key(bests.size() - 1) >= number;
+    }
+
+    private boolean isBetter(final long price, final long other)
+    {
+        return isSell ? price > other : price < other;
     }
 
     private long newestBest()
@@ -264,20 +270,20 @@ final class TrailingStops
         return bests.value(bests.size() - 1);
     }
 
-    /** Returns the best price since an order started trailing, or NULL_VALUE before the first trade. */
-    long bestTicks(final Order stop)
+    /** Returns the best price since an order started trailing, or NULL_VALUE if it has seen no trade. */
+    long bestPrice(final Order stop)
     {
-        return 0 == bests.size() ? Quantities.NULL_VALUE :
-            bests.value(bests.ceilingIndex(records.getLong(extension(stop) + NUMBER)));
+        final long number = records.getLong(extension(stop) + NUMBER);
+        return hasBest(number) ? bests.value(bests.ceilingIndex(number)) : Quantities.NULL_VALUE;
     }
 
     /**
      * Returns the order to trigger at this price: the oldest among those with the smallest distance. If there is none,
-     * returns 0 and leaves {@link #nearestTicks} short of the price.
+     * returns 0 and leaves {@link #nearestPrice} short of the price.
      */
-    int firstReached(final long ticks)
+    int firstReached(final long price)
     {
-        if (isSell ? ticks > nearestTicks : ticks < nearestTicks)
+        if (isSell ? price > nearestPrice : price < nearestPrice)
         {
             return NO_ORDER;
         }
@@ -285,14 +291,14 @@ final class TrailingStops
         long nearest = isSell ? 0 : Long.MAX_VALUE;
         for (int queue = 0; queue < queueCount; queue++)
         {
-            final long trigger = triggerTicks(isSell, bestTicks(order.at(firsts[queue])), distances[queue]);
-            if (isSell ? ticks <= trigger : ticks >= trigger)
+            final long trigger = triggerPrice(isSell, bestPrice(order.at(firsts[queue])), distances[queue]);
+            if (isSell ? price <= trigger : price >= trigger)
             {
                 return firsts[queue];
             }
             nearest = isSell ? Math.max(nearest, trigger) : Math.min(nearest, trigger);
         }
-        nearestTicks = nearest;
+        nearestPrice = nearest;
         return NO_ORDER;
     }
 
@@ -309,6 +315,6 @@ final class TrailingStops
             bests.truncate(bests.size() - 1);
         }
         bests.put(lastNumber, best);
-        comesNearer(triggerTicks(isSell, best, restored.trailingBps()));
+        comesNearer(triggerPrice(isSell, best, restored.trailingBps()));
     }
 }

@@ -23,4 +23,6 @@ public final class MoneyCommand
      * is rejected as stale, unless its transfer id shows that it was already applied.
      */
     public boolean mayBeForgottenCopy;
+    /** Whether its idempotency key is from before the last restore, even if its own request time is not. */
+    public boolean hasKeyBeforeRestore;
 }

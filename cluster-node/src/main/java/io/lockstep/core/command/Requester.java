@@ -15,6 +15,9 @@ public final class Requester
     public final long[] reason = new long[REASON_WORDS];
     /** See {@link #personId(Name, boolean)}. */
     public long personId;
+    public long sessionId;
+    /** Whether the sender has the nodes' own credentials, as the one that prepares a restore does. */
+    public boolean isNode;
     /** Whether the sender is a gateway, which acts for an API key. */
     public boolean isGateway;
     /** Whether the sender is an administrator's own session, and not a gateway. */

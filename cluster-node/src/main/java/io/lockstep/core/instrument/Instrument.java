@@ -6,11 +6,14 @@ import io.lockstep.core.types.Side;
 
 import java.util.Arrays;
 
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
+
 /**
  * A tradable pair and its rules.
  * <p>
  * The core counts prices in ticks and quantities in lots. The quote amount of a fill is ticks × lots ×
- * {@link #quotePerTickLot()}, so it is always a whole number.
+ * {@link #quotePerTickLot()}, so it is always a whole number. Remembered prices are mantissas instead, because a change
+ * of the rules may leave them off the tick or outside the price limits.
  */
 public final class Instrument
 {
@@ -35,12 +38,15 @@ public final class Instrument
     private InstrumentStatus statusBeforeHalt;
     private int makerFeePpm;
     private int takerFeePpm;
-    private long anchorPriceTicks;
-    private boolean hasTraded;
+    /** The last trade price. It is 0 before the first trade, and while an operator's price replaces it. */
+    private long tradePrice;
+    /** These two apply only while {@link #tradePrice} is 0, so a trade need not reset them. */
+    private long operatorPrice = NULL_VALUE;
+    private long replacedTradePrice = NULL_VALUE;
     private long lowestBandTicks;
     private long highestBandTicks;
-    private long belowRisingStopsTicks = Long.MAX_VALUE;
-    private long highestFallingStopTicks;
+    private long belowRisingStopsPrice = Long.MAX_VALUE;
+    private long highestFallingStopPrice;
     private PriceListener priceListener;
 
     Instrument(final InstrumentDefinition definition, final long quotePerTickLot, final long basePerLot)
@@ -54,10 +60,8 @@ public final class Instrument
         define(definition, quotePerTickLot, basePerLot);
     }
 
-    /** Sets the trading rules. The last trade price is fitted to them, and the price band is centred on it. */
     void define(final InstrumentDefinition definition, final long quotePerTickLot, final long basePerLot)
     {
-        final long anchorPrice = hasTraded ? definition.fit(price(anchorPriceTicks)) : definition.referencePrice();
         this.definition = definition;
         this.quotePerTickLot = quotePerTickLot;
         this.basePerLot = basePerLot;
@@ -68,15 +72,7 @@ public final class Instrument
         maxPriceTicks = definition.maxPrice() / tickSize;
         minQuantityLots = definition.minQuantity() / lotSize;
         maxQuantityLots = definition.maxQuantity() / lotSize;
-        if (Quantities.NULL_VALUE == anchorPrice)
-        {
-            lowestBandTicks = minPriceTicks;
-            highestBandTicks = maxPriceTicks;
-        }
-        else
-        {
-            anchorBand(anchorPrice / tickSize);
-        }
+        centreBand();
     }
 
     /** Returns the current trading rules. The status and fees in it are those at creation. */
@@ -263,29 +259,63 @@ public final class Instrument
         return priceTicks >= lowestBandTicks && priceTicks <= highestBandTicks;
     }
 
-    /** Returns the last trade price, NULL_VALUE before the first trade. */
-    public long lastTradePriceTicks()
+    /** Returns the price of the last trade, even if an operator has replaced it; NULL_VALUE before the first. */
+    public long lastTradePrice()
     {
-        return hasTraded ? anchorPriceTicks : Quantities.NULL_VALUE;
+        return 0 == tradePrice ? replacedTradePrice : tradePrice;
     }
 
-    /** Returns the last trade price. Before the first trade, returns the reference price, or NULL_VALUE without one. */
-    public long anchorPriceTicks()
+    /** Returns the price that an operator has set since the last trade, or NULL_VALUE. */
+    public long operatorPrice()
     {
-        return 0 == anchorPriceTicks ? Quantities.NULL_VALUE : anchorPriceTicks;
+        return 0 == tradePrice ? operatorPrice : NULL_VALUE;
+    }
+
+    /** Returns the price that waiting stops see: the last trade's, or NULL_VALUE if an operator has replaced it. */
+    public long triggerPrice()
+    {
+        return 0 == tradePrice ? NULL_VALUE : tradePrice;
+    }
+
+    /** Returns the price that new orders are checked against: the last trade's or an operator's, or NULL_VALUE. */
+    public long lastPrice()
+    {
+        return 0 == tradePrice ? operatorPrice : tradePrice;
+    }
+
+    /** Returns the centre of the band: the last price, or else the definition's reference price, or NULL_VALUE. */
+    public long anchorPrice()
+    {
+        return NULL_VALUE == lastPrice() ? definition.referencePrice() : lastPrice();
+    }
+
+    /** Whether a number of ticks tells all about the last price, as it always does below feature level 8. */
+    public boolean isLastPriceInTicks()
+    {
+        return NULL_VALUE == operatorPrice() && 0 == tradePrice % tickSize;
+    }
+
+    /** Sets {@link #lastTradePrice} and {@link #operatorPrice}. Unlike a trade, this moves no trailing stop. */
+    public void setPrices(final long lastTradePrice, final long operatorPrice)
+    {
+        this.operatorPrice = operatorPrice;
+        replacedTradePrice = lastTradePrice;
+        tradePrice = NULL_VALUE == operatorPrice && NULL_VALUE != lastTradePrice ? lastTradePrice : 0;
+        centreBand();
     }
 
     /**
      * Caches the nearest stop prices for {@link #isStopReached}.
      *
-     * @param belowRisingTicks highest price that reaches no rising stop. It is not the lowest such stop, because the
-     *        last price can be Long.MAX_VALUE, which would leave no value for "none".
-     * @param highestFallingTicks highest stop that triggers on a fall; 0 for none.
+     * @param belowRisingPrice highest price that reaches no rising stop. It is not the lowest such stop, because the
+     *        last price can be Long.MAX_VALUE, which would leave no value for "none". A negative one counts as reached
+     *        even without a trade.
+     * @param highestFallingPrice highest stop that triggers on a fall; 0 for none.
      */
-    public void nearestStops(final long belowRisingTicks, final long highestFallingTicks)
+    public void nearestStops(final long belowRisingPrice, final long highestFallingPrice)
     {
-        belowRisingStopsTicks = belowRisingTicks;
-        highestFallingStopTicks = highestFallingTicks;
+        belowRisingStopsPrice = belowRisingPrice;
+        highestFallingStopPrice = highestFallingPrice;
     }
 
     public void priceListener(final PriceListener priceListener)
@@ -296,27 +326,48 @@ public final class Instrument
     /** Whether the last trade price has reached the stop price of an untriggered order. */
     public boolean isStopReached()
     {
-        return hasTraded &&
-            (anchorPriceTicks > belowRisingStopsTicks || anchorPriceTicks <= highestFallingStopTicks);
+        return tradePrice > belowRisingStopsPrice || (tradePrice <= highestFallingStopPrice && 0 != tradePrice);
     }
 
     /** Records a trade price and centres the price band on it. */
     public void onTrade(final long priceTicks)
     {
-        if (priceTicks != anchorPriceTicks || !hasTraded)
+        final long price = priceTicks * tickSize;
+        if (price != tradePrice)
         {
-            hasTraded = true;
-            anchorBand(priceTicks);
+            tradePrice = price;
+            centreBandOnTrade(priceTicks);
             if (null != priceListener)
             {
-                priceListener.onPrice(priceTicks);
+                priceListener.onPrice(price);
             }
         }
     }
 
-    private void anchorBand(final long priceTicks)
+    /** A band that lies beyond a price limit shrinks to that limit, so that the market can still trade. */
+    private void centreBand()
     {
-        anchorPriceTicks = priceTicks;
+        final long price = anchorPrice();
+        lowestBandTicks = minPriceTicks;
+        highestBandTicks = maxPriceTicks;
+        if (NULL_VALUE != price && 0 != definition.priceBandBps())
+        {
+            final long distance = Math.max(tickSize,
+                Quantities.shareRoundedDown(price, definition.priceBandBps() * (Quantities.PPM / 10_000)));
+            lowestBandTicks = withinLimits(-Math.floorDiv(distance - price, tickSize));
+            highestBandTicks = withinLimits((price + Math.min(distance, Long.MAX_VALUE - price)) / tickSize);
+        }
+    }
+
+    /** Returns the nearest price, in ticks, that the price limits allow. */
+    public long withinLimits(final long priceTicks)
+    {
+        return Math.max(minPriceTicks, Math.min(maxPriceTicks, priceTicks));
+    }
+
+    /** Equals {@link #centreBand} for a price that the rules allow, and saves its divisions. */
+    private void centreBandOnTrade(final long priceTicks)
+    {
         if (0 == definition.priceBandBps())
         {
             lowestBandTicks = minPriceTicks;

@@ -55,6 +55,14 @@ public record InstrumentDefinition(
         return new Steps(tickSize, lotSize);
     }
 
+    public InstrumentDefinition withReferencePrice(final long price)
+    {
+        return new InstrumentDefinition(
+            instrumentId, symbol, baseAssetId, quoteAssetId, priceScale, quantityScale, tickSize, minPrice, maxPrice,
+            lotSize, minQuantity, maxQuantity, minNotional, maxNotional, price, maxOpenOrders, makerFeePpm,
+            takerFeePpm, priceBandBps, status);
+    }
+
     /** Rounds a price down to the tick size, and keeps it within the price limits. NULL_VALUE stays NULL_VALUE. */
     public long fit(final long price)
     {

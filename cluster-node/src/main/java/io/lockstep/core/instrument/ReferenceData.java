@@ -84,8 +84,12 @@ public final class ReferenceData
         assetIdLimit = Math.max(assetIdLimit, asset.assetId() + 1);
     }
 
-    /** Returns NONE, or the reason why the instrument cannot be created. */
-    public RejectCode checkInstrument(final InstrumentDefinition definition)
+    /**
+     * Returns NONE, or the reason why the instrument cannot be created.
+     *
+     * @param ignoresUnderscores whether symbols that differ only in underscores count as the same.
+     */
+    public RejectCode checkInstrument(final InstrumentDefinition definition, final boolean ignoresUnderscores)
     {
         final int instrumentId = definition.instrumentId();
         if (instrumentId < 1 || instrumentId > ExchangeLimits.MAX_INSTRUMENTS || !definition.symbol().isValid() ||
@@ -97,7 +101,7 @@ public final class ReferenceData
         {
             return RejectCode.UNKNOWN_ASSET;
         }
-        if (null != instrument(instrumentId) || isSymbolTaken(definition.symbol()))
+        if (null != instrument(instrumentId) || isSymbolTaken(definition.symbol(), ignoresUnderscores))
         {
             return RejectCode.ALREADY_EXISTS;
         }
@@ -152,11 +156,13 @@ public final class ReferenceData
         }
     }
 
-    private boolean isSymbolTaken(final Code16 symbol)
+    private boolean isSymbolTaken(final Code16 symbol, final boolean ignoresUnderscores)
     {
         for (final Instrument other : instruments)
         {
-            if (null != other && other.definition().symbol().equals(symbol))
+            if (null != other && (ignoresUnderscores ?
+                other.definition().symbol().equalsIgnoringUnderscores(symbol) :
+                other.definition().symbol().equals(symbol)))
             {
                 return true;
             }

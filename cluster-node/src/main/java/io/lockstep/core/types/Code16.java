@@ -38,7 +38,7 @@ public record Code16(long word0, long word1)
         boolean ended = false;
         for (int i = 0; i < MAX_LENGTH; i++)
         {
-            final int character = (int)((i < 8 ? word0 : word1) >>> ((i & 7) * 8)) & 0xFF;
+            final int character = characterAt(i);
             if (character == 0)
             {
                 ended = true;
@@ -51,6 +51,29 @@ public record Code16(long word0, long word1)
         return word0 != 0;
     }
 
+    /** Whether two valid symbols are the same in the Binance API, which writes them without underscores. */
+    public boolean equalsIgnoringUnderscores(final Code16 other)
+    {
+        int own = skipUnderscores(0);
+        int others = other.skipUnderscores(0);
+        while (0 != characterAt(own) && characterAt(own) == other.characterAt(others))
+        {
+            own = skipUnderscores(own + 1);
+            others = other.skipUnderscores(others + 1);
+        }
+        return characterAt(own) == other.characterAt(others);
+    }
+
+    private int skipUnderscores(final int from)
+    {
+        return '_' == characterAt(from) ? skipUnderscores(from + 1) : from;
+    }
+
+    private int characterAt(final int index)
+    {
+        return index >= MAX_LENGTH ? 0 : (int)((index < 8 ? word0 : word1) >>> ((index & 7) * 8)) & 0xFF;
+    }
+
     private static boolean isAllowed(final int character)
     {
         return (character >= 'A' && character <= 'Z') || (character >= '0' && character <= '9') || character == '_';
@@ -61,7 +84,7 @@ public record Code16(long word0, long word1)
         final StringBuilder text = new StringBuilder(MAX_LENGTH);
         for (int i = 0; i < MAX_LENGTH; i++)
         {
-            final int character = (int)((i < 8 ? word0 : word1) >>> ((i & 7) * 8)) & 0xFF;
+            final int character = characterAt(i);
             if (character != 0)
             {
                 text.append((char)character);

@@ -102,11 +102,11 @@ public final class Principals
     public static Principals withRandomSecrets(final String adminId)
     {
         final Principals principals = new Principals();
-        Map.of(NODE_PRINCIPAL_ID, Role.NODE, adminId, Role.ADMIN).forEach((id, role) ->
+        Map.of(NODE_PRINCIPAL_ID, "NODE", adminId, "ADMIN,NODE").forEach((id, roles) ->
         {
             final byte[] secret = new byte[SECRET_LENGTH];
             new SecureRandom().nextBytes(secret);
-            principals.byId.put(id, new Entry(Principal.of(id, role.name(), ""), secret, false));
+            principals.byId.put(id, new Entry(Principal.of(id, roles, ""), secret, false));
         });
         return principals;
     }
@@ -294,6 +294,10 @@ public final class Principals
     /** Returns the limit that one more session would exceed, or null. Logons that are under way do not count. */
     String exceededLimit(final Principal principal)
     {
+        if (principal.isIssued() && issued.areLocked())
+        {
+            return "API keys are locked until the corrections of a restore are applied";
+        }
         final long maxSessions = maxSessionsById.getOrDefault(principal.id(), Long.MAX_VALUE);
         return principal.isIssued() ? issued.exceededLimit(principal.id()) :
             issued.sessionsFromFile(principal.id()) >= maxSessions ? "it has " + maxSessions + " sessions" : null;

@@ -1,5 +1,7 @@
 package io.lockstep.node.standby;
 
+import io.lockstep.feature.Feature;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ record NodeReport(
     long commitPosition,
     long eventPosition,
     long snapshotPosition,
+    int featureLevel,
+    boolean isFenced,
     boolean isSuperseded,
     String restoreId)
 {
@@ -44,6 +48,8 @@ record NodeReport(
                 Long.parseLong(fields.get("commitPosition")),
                 Long.parseLong(fields.get("eventPosition")),
                 Long.parseLong(fields.get("snapshotLogPosition")),
+                Integer.parseInt(fields.getOrDefault("featureLevel", "0")),
+                Boolean.parseBoolean(fields.get("payoutFence")),
                 "SUPERSEDED".equals(fields.get("closure")),
                 fields.getOrDefault("restoreId", ""));
         }
@@ -51,6 +57,11 @@ record NodeReport(
         {
             return null;
         }
+    }
+
+    boolean canBeFenced()
+    {
+        return Feature.SITE_EPOCHS.isOn(featureLevel);
     }
 
     /** The report of the ready leader of the latest term; null if there is none. */

@@ -8,7 +8,9 @@ import io.lockstep.aeronpatch.TornEventTruncator;
 import io.lockstep.aeronpatch.TornRecordingRepairer;
 import io.lockstep.node.DetachedArchive;
 import io.lockstep.node.NodeConfiguration.Member;
+import io.lockstep.node.PeerHttpClient;
 import io.lockstep.node.storage.EventRecordings;
+import io.lockstep.node.storage.HistoryProbe;
 import io.lockstep.node.storage.LogPurger;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
 import io.lockstep.node.storage.StorageContext;
@@ -69,6 +71,8 @@ final class ReplicaFollower implements AutoCloseable
     private long purgedSnapshotPosition = Aeron.NULL_VALUE;
     private boolean isComplete;
     private boolean isOutrun;
+    /** Whether the cluster has been compared with the copy since the log last stopped arriving. */
+    private boolean isCompared;
 
     /** Opens the copy in this folder, or starts one, and repairs what a crash has torn. */
     ReplicaFollower(final StandbyConfiguration configuration, final Path folder) throws IOException
@@ -129,10 +133,38 @@ final class ReplicaFollower implements AutoCloseable
         }
     }
 
+    /** A cluster that was wiped while the standby was away may have overtaken the copy since. */
+    private void compareHistory(final NodeReport leader) throws IOException
+    {
+        isCompared = false;
+        if (!isSameHistory(leader) || leader.termId() < termId || leader.commitPosition() < log.position())
+        {
+            return;
+        }
+        final HistoryProbe.Verdict verdict;
+        try
+        {
+            verdict = HistoryProbe.compare(folder, log.position(), events.position(),
+                (path) -> PeerHttpClient.require(nodes.get(leader.nodeId()), path));
+        }
+        catch (final IOException ex)
+        {
+            LOG.warn("cannot compare the copy with node {}: {}", leader.nodeId(), ex.toString());
+            return;
+        }
+        isCompared = true;
+        StandbyFolder.markContinued(folder, HistoryProbe.Verdict.SAME == verdict);
+        if (HistoryProbe.Verdict.OTHER == verdict)
+        {
+            LOG.error("the cluster has another history than the copy, which ends at log position {}", log.position());
+            setHistory(ENDED_HISTORY);
+        }
+    }
+
     /** Whether this leader tells how far the copy's log has been committed, which a deposed one does not. */
     boolean isFollowed(final NodeReport leader)
     {
-        return null != leader && isSameHistory(leader) && leader.termId() >= termId;
+        return null != leader && isCompared && isSameHistory(leader) && leader.termId() >= termId;
     }
 
     private void setHistory(final String id) throws IOException
@@ -152,6 +184,10 @@ final class ReplicaFollower implements AutoCloseable
         if (null != leader)
         {
             checkHistory(leader, reports);
+            if (Aeron.NULL_VALUE == log.sourceId())
+            {
+                compareHistory(leader);
+            }
         }
         final boolean isFollowed = isFollowed(leader);
         final List<NodeReport> ready =

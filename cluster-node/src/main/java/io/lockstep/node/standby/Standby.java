@@ -39,6 +39,8 @@ public final class Standby implements AutoCloseable
     private final SiteFence fence;
     private StatusServer statusServer;
     private ReplicaFollower follower;
+    /** Null while the copy cannot be promoted, and from its promotion on. */
+    private LogAcknowledger acknowledger;
     private boolean isSeeding;
     /** Whether the last leader that answered had another history than the copy. */
     private boolean wasDiverged;
@@ -65,6 +67,7 @@ public final class Standby implements AutoCloseable
         {
             folder.recover();
             isSeeding = !folder.hasReplica();
+            folder.isFenceDue(configuration.fencesPayouts() && (isSeeding || folder.isFenceDue()));
             final StandbyMetrics metrics = new StandbyMetrics(configuration);
             statusServer = new StatusServer(
                 configuration.httpHost(), configuration.httpPort(), TEXT, () -> status().notReadyReason())
@@ -150,7 +153,8 @@ public final class Standby implements AutoCloseable
             lag.onCopied(follower.logPosition());
             snapshotPosition = follower.snapshotPosition();
         }
-        enter(isDiverged ? StandbyState.DIVERGED : isSeeding ? StandbyState.SEEDING :
+        final boolean awaitsFence = null != acknowledger && acknowledge(isFollowed ? leader : null);
+        enter(isDiverged ? StandbyState.DIVERGED : isSeeding || awaitsFence ? StandbyState.SEEDING :
             isFollowed && Aeron.NULL_VALUE != sourceId ? StandbyState.FOLLOWING : StandbyState.CUT_OFF);
         if (follower.isOutrun())
         {
@@ -171,13 +175,33 @@ public final class Standby implements AutoCloseable
         }
     }
 
+    /** Returns whether the payout fence is about to be set. */
+    private boolean acknowledge(final NodeReport leader)
+    {
+        acknowledger.onCopied(leader, follower.logPosition());
+        if (null != leader && !leader.canBeFenced() && 0 != leader.featureLevel())
+        {
+            // A later raise of the feature level must not set the fence unasked.
+            folder.isFenceDue(false);
+        }
+        return null != leader && leader.canBeFenced() && folder.isFenceDue();
+    }
+
+    private void closeAcknowledger()
+    {
+        CloseHelper.quietClose(acknowledger);
+        acknowledger = null;
+    }
+
     private void openFollower() throws IOException
     {
         follower = new ReplicaFollower(configuration, isSeeding ? folder.seed() : folder.replica());
+        acknowledger = isSeeding || folder.isPromotionRequested() ? null : new LogAcknowledger(configuration, folder);
     }
 
     private void closeFollower()
     {
+        closeAcknowledger();
         CloseHelper.quietClose(follower);
         follower = null;
         sourceId = Aeron.NULL_VALUE;
@@ -185,6 +209,7 @@ public final class Standby implements AutoCloseable
 
     private void promote() throws IOException
     {
+        closeAcknowledger();
         fence.start();
         if (null == folder.promotionSummary())
         {

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param nodes the cluster that it follows, by node id.
  * @param self its own host and base port.
  * @param fencePrincipal the principal that closes the old cluster.
+ * @param fencesPayouts whether a new standby sets the payout fence.
  */
 public record StandbyConfiguration(
     List<Member> nodes,
@@ -37,6 +38,7 @@ public record StandbyConfiguration(
     String aeronDirectoryName,
     Path principalsFile,
     String fencePrincipal,
+    boolean fencesPayouts,
     String httpHost,
     int httpPort,
     UdpSettings udp)
@@ -61,6 +63,8 @@ public record StandbyConfiguration(
         KEYS.addRequired("principals.file", Rule.path(), "a copy of the nodes' principals file; owner-readable only");
     private static final Setting<String> FENCE_PRINCIPAL = KEYS.add("fence.principal", Rule.name(), "admin",
         "a principal with the role ADMIN, as which a promoted standby closes the old cluster");
+    private static final Setting<Boolean> FENCE_PAYOUTS = KEYS.add("fence.payouts", Rule.flag(), "true",
+        "whether a standby with an empty data.dir sets the payout fence once its copy is complete");
     private static final Setting<Path> AERON_DIR = KEYS.addOptional("aeron.dir", Rule.path(),
         "named after the base port", "directory of the standby's media driver, in shared memory");
     private static final Setting<String> HTTP_HOST = KEYS.addOptional(
@@ -95,6 +99,7 @@ public record StandbyConfiguration(
             Objects.toString(values.get(AERON_DIR), CommonContext.getAeronDirectoryName() + "-lockstep-" + port),
             values.get(PRINCIPALS_FILE).toAbsolutePath(),
             values.get(FENCE_PRINCIPAL),
+            values.get(FENCE_PAYOUTS),
             Objects.toString(values.get(HTTP_HOST), "127.0.0.1"),
             null == values.get(HTTP_PORT) ? port + HTTP_OFFSET : values.getInt(HTTP_PORT),
             UDP.of(values));

@@ -2,7 +2,9 @@ package io.lockstep.node.standby;
 
 import io.lockstep.node.storage.StorageContext;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.restore.NodeDataCopier;
 import org.agrona.IoUtil;
+import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.io.IOException;
@@ -17,10 +19,12 @@ import java.util.stream.Stream;
  */
 record StandbyFolder(Path dir)
 {
+    private static final String CONTINUED = "continued";
+
     /** The complete copy: a node's data directory. It is missing until the first copy is complete. */
     Path replica()
     {
-        return dir.resolve("replica");
+        return dir.resolve(NodeDataCopier.REPLICA);
     }
 
     /** A new copy while it is incomplete. */
@@ -44,7 +48,7 @@ record StandbyFolder(Path dir)
             DurableFiles.rename(replica(), replaced());
         }
         DurableFiles.move(seed(), replica());
-        IoUtil.delete(replaced().toFile(), false);
+        retireReplaced();
     }
 
     /** Completes an {@link #adoptSeed} that was interrupted. */
@@ -54,7 +58,36 @@ record StandbyFolder(Path dir)
         {
             adoptSeed();
         }
-        IoUtil.delete(replaced().toFile(), false);
+        retireReplaced();
+    }
+
+    /** Notes whether the cluster is known to continue the history of a copy. */
+    static void markContinued(final Path copy, final boolean isContinued) throws IOException
+    {
+        if (isContinued)
+        {
+            Files.writeString(copy.resolve(CONTINUED), "");
+        }
+        else
+        {
+            Files.deleteIfExists(copy.resolve(CONTINUED));
+        }
+    }
+
+    /** A copy that could not be compared with the cluster may be all that is left of another history. */
+    private void retireReplaced()
+    {
+        if (Files.exists(replaced().resolve(CONTINUED)))
+        {
+            IoUtil.delete(replaced().toFile(), false);
+        }
+        else if (Files.exists(replaced()))
+        {
+            final Path kept = dir.resolve("before-" + System.currentTimeMillis());
+            DurableFiles.move(replaced(), kept);
+            LoggerFactory.getLogger(StandbyFolder.class)
+                .warn("the earlier copy is kept in {}, because it could not be compared with the cluster", kept);
+        }
     }
 
     private Path replaced()
@@ -69,6 +102,24 @@ record StandbyFolder(Path dir)
             .listFiles((folder, name) -> name.endsWith(".rec"));
         return Stream.ofNullable(segments).flatMap(Arrays::stream).mapToLong(File::lastModified).max()
             .orElse(System.currentTimeMillis());
+    }
+
+    /** Whether this standby is new, and has yet to set the cluster's payout fence. */
+    boolean isFenceDue()
+    {
+        return Files.exists(dir.resolve("fence-due"));
+    }
+
+    void isFenceDue(final boolean isDue)
+    {
+        if (isDue)
+        {
+            DurableFiles.write(dir.resolve("fence-due"), "");
+        }
+        else
+        {
+            IoUtil.deleteIfExists(dir.resolve("fence-due").toFile());
+        }
     }
 
     void requestPromotion()

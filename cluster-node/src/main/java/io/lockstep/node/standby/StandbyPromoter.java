@@ -2,10 +2,12 @@ package io.lockstep.node.standby;
 
 import io.lockstep.node.BackupPreparer;
 import io.lockstep.node.NodeTool;
+import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.settings.SettingsException;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
@@ -31,6 +33,9 @@ public final class StandbyPromoter implements Callable<Integer>
         description = "Becomes the data.dir of a cluster that starts closed.")
     private Path into;
 
+    @Option(names = "--before", paramLabel = "POSITION", description = "With FOLDER: ends the log before this command.")
+    private String point;
+
     private StandbyPromoter()
     {
     }
@@ -51,7 +56,8 @@ public final class StandbyPromoter implements Callable<Integer>
         }
         else
         {
-            promoteInto(StandbyConfiguration.read(config), into, System.out::println);
+            promoteInto(StandbyConfiguration.read(config), into, null == point ? null : LogPoint.parse(point),
+                System.out::println);
         }
         return 0;
     }
@@ -60,9 +66,11 @@ public final class StandbyPromoter implements Callable<Integer>
      * Promotes the standby, and prepares the data of the new nodes as a restore does.
      *
      * @param target must not exist, unless an earlier call has prepared it.
+     * @param before the first command to leave out; null for none.
      */
     public static void promoteInto(
-        final StandbyConfiguration configuration, final Path target, final Consumer<String> progress) throws IOException
+        final StandbyConfiguration configuration, final Path target, final LogPoint before,
+        final Consumer<String> progress) throws IOException
     {
         final StandbyFolder folder = new StandbyFolder(configuration.dataDir());
         final String replica = folder.replica().toAbsolutePath().normalize().toString();
@@ -78,7 +86,7 @@ public final class StandbyPromoter implements Callable<Integer>
         {
             throw new SettingsException(target + " must be new, and in a writable directory");
         }
-        folder.markSuccessor(BackupPreparer.prepare(promote(configuration, progress), target, progress).id());
+        folder.markSuccessor(BackupPreparer.prepare(promote(configuration, progress), target, before, progress).id());
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.lockstep.service.egress;
 
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
+import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.Trade;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
@@ -19,6 +21,7 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
+import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.sbe.ReplyOptions;
@@ -121,6 +124,11 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     public ReportQueryRouter newQueryRouter()
     {
         return new ReportQueryRouter(command, sessions, egress);
+    }
+
+    public PayoutFence newPayoutFence(final ExchangeStateMachine core)
+    {
+        return new PayoutFence(command, sessions, egress, core);
     }
 
     public void beginCommand(final long clusterTimeNs)
@@ -227,7 +235,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long priceTicks)
+    public void onOrderFollowing(final Order order, final long price)
     {
         // No report: the owner still sees an untriggered stop.
     }
@@ -335,7 +343,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
     {
         if (isEncoding)
         {
@@ -474,7 +482,8 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    public void onInstrumentUpdated(
+        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
     }
 
@@ -509,7 +518,14 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     }
 
     @Override
-    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRuleChanged(final int assetId, final ApprovalRule rule)
+    {
+    }
+
+    @Override
+    public void onSiteChanged(
+        final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
+        final ClosureReason closure, final long lastTradeId)
     {
     }
 

@@ -15,6 +15,7 @@ import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
 import io.lockstep.sbe.client.CopyReportEncoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.client.QuoteReportEncoder;
 import io.lockstep.sbe.client.StateHashReportEncoder;
 import io.lockstep.sbe.common.AccountStatus;
@@ -57,12 +58,24 @@ public final class ResultPublisher
     private final CommandContext command;
     private final EventPublisher eventPublisher;
     private final Egress egress;
+    private PayoutFence fence;
 
     public ResultPublisher(final CommandContext command, final EventPublisher eventPublisher, final Egress egress)
     {
         this.command = command;
         this.eventPublisher = eventPublisher;
         this.egress = egress;
+    }
+
+    /** Sets the fence that the results of money commands pass. */
+    public void fence(final PayoutFence payoutFence)
+    {
+        fence = payoutFence;
+    }
+
+    public PayoutFence fence()
+    {
+        return fence;
     }
 
     /** Answers an empty batch. */
@@ -112,6 +125,7 @@ public final class ResultPublisher
         final long available,
         final long held,
         final OrderStatus withdrawalStatus,
+        final PayoutState payoutState,
         final long clusterTimeNs)
     {
         final Verdict verdict = decide(outcome, available);
@@ -119,7 +133,7 @@ public final class ResultPublisher
         {
             encodeVerdict(verdict, accountId, clusterTimeNs, transferId)
                 .available(available).held(held).orderStatus(withdrawalStatus);
-            sendResult();
+            fence.onResult(buffer, payoutState);
         }
     }
 
@@ -173,7 +187,14 @@ public final class ResultPublisher
                 .orderId(isMoney ? Quantities.NULL_VALUE : first.value)
                 .available(isMoney ? first.value : Quantities.NULL_VALUE)
                 .duplicate(Bool.TRUE);
-            sendResult();
+            if (isMoney)
+            {
+                fence.onResult(buffer, PayoutState.NONE);
+            }
+            else
+            {
+                sendResult();
+            }
         }
     }
 

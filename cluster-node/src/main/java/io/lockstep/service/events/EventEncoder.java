@@ -1,18 +1,13 @@
 package io.lockstep.service.events;
 
-import io.lockstep.core.Approval;
 import io.lockstep.core.BalanceChange;
-import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
-import io.lockstep.core.types.ApiKeyAction;
-import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.CloseReason;
-import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
@@ -32,21 +27,15 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.event.AccountChangedEncoder;
 import io.lockstep.sbe.event.AccountCreatedEncoder;
-import io.lockstep.sbe.event.ApiKeyChangedEncoder;
-import io.lockstep.sbe.event.ApiKeyRevokedEncoder;
-import io.lockstep.sbe.event.ApprovalChangedEncoder;
-import io.lockstep.sbe.event.ApprovalRuleChangedEncoder;
 import io.lockstep.sbe.event.AssetCreatedEncoder;
 import io.lockstep.sbe.event.BalanceChangedEncoder;
 import io.lockstep.sbe.event.CancelRequestedEncoder;
-import io.lockstep.sbe.event.ClosureChangedEncoder;
 import io.lockstep.sbe.event.CommandRejectedEncoder;
 import io.lockstep.sbe.event.FeesChangedEncoder;
 import io.lockstep.sbe.event.GenesisRecordedEncoder;
 import io.lockstep.sbe.event.InstrumentCreatedEncoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedEncoder;
 import io.lockstep.sbe.event.InstrumentUpdatedEncoder;
-import io.lockstep.sbe.event.ListenKeyChangedEncoder;
 import io.lockstep.sbe.event.OrderAcceptedEncoder;
 import io.lockstep.sbe.event.OrderClosedEncoder;
 import io.lockstep.sbe.event.OrderFollowingEncoder;
@@ -67,11 +56,9 @@ import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
 import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
-import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.EventLayoutCheck;
 import io.lockstep.service.codec.EventWordPacker;
-import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.codec.WireValues;
 import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.status.ServiceStatus;
@@ -85,7 +72,7 @@ import static org.agrona.UnsafeApi.putLong;
  * Frequent events are written as 64-bit words at the offsets of their SBE encoders. The encoders themselves would check
  * bounds and reload their buffer for every field.
  */
-public final class EventEncoder implements ExchangeEvents
+public final class EventEncoder extends ControlEventEncoder
 {
     private final GenesisRecordedEncoder genesisRecorded = new GenesisRecordedEncoder();
     private final AssetCreatedEncoder assetCreated = new AssetCreatedEncoder();
@@ -104,13 +91,7 @@ public final class EventEncoder implements ExchangeEvents
     private final BalanceChangedEncoder balanceChanged = new BalanceChangedEncoder();
     private final OrderReducedEncoder orderReduced = new OrderReducedEncoder();
     private final OrderRenamedEncoder orderRenamed = new OrderRenamedEncoder();
-    private final ClosureChangedEncoder closureChanged = new ClosureChangedEncoder();
-    private final ApprovalRuleChangedEncoder approvalRuleChanged = new ApprovalRuleChangedEncoder();
-    private final ApprovalChangedEncoder approvalChanged = new ApprovalChangedEncoder();
     private final OrderLimitsChangedEncoder orderLimitsChanged = new OrderLimitsChangedEncoder();
-    private final ApiKeyChangedEncoder apiKeyChanged = new ApiKeyChangedEncoder();
-    private final ApiKeyRevokedEncoder apiKeyRevoked = new ApiKeyRevokedEncoder();
-    private final ListenKeyChangedEncoder listenKeyChanged = new ListenKeyChangedEncoder();
     private final OrderOptionsSetEncoder orderOptionsSet = new OrderOptionsSetEncoder();
     private final OrderPeggedEncoder orderPegged = new OrderPeggedEncoder();
     private final CancelRequestedEncoder cancelRequested = new CancelRequestedEncoder();
@@ -119,7 +100,6 @@ public final class EventEncoder implements ExchangeEvents
     private final StateHashTakenEncoder stateHashTaken = new StateHashTakenEncoder();
     private final RequestId noRequestId = new RequestId();
     private final CommandContext command;
-    private final EventPublisher events;
     private final ServiceStatus status;
 
     static
@@ -129,16 +109,9 @@ public final class EventEncoder implements ExchangeEvents
 
     public EventEncoder(final CommandContext command, final EventPublisher events, final ServiceStatus status)
     {
+        super(events);
         this.command = command;
-        this.events = events;
         this.status = status;
-    }
-
-    /** Opens an event for an SBE encoder. Returns the offset of its body in the publisher's buffer. */
-    private int openInBuffer(final int templateId, final int blockLength)
-    {
-        events.open(templateId, blockLength);
-        return EventPublisher.BODY_OFFSET;
     }
 
     @Override
@@ -189,12 +162,27 @@ public final class EventEncoder implements ExchangeEvents
     }
 
     @Override
-    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    public void onInstrumentUpdated(
+        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
-        final int body = openInBuffer(InstrumentUpdatedEncoder.TEMPLATE_ID, InstrumentUpdatedEncoder.BLOCK_LENGTH);
-        instrumentUpdated.wrap(events.buffer(), body)
+        final long fittedPrice = definition.fit(lastPrice);
+        final int hashOffset = InstrumentUpdatedEncoder.chainHashEncodingOffset();
+        if (isPriceSet || fittedPrice != lastPrice)
+        {
+            events.openExtended(
+                InstrumentUpdatedEncoder.TEMPLATE_ID, InstrumentUpdatedEncoder.newReferencePriceSinceVersion(),
+                InstrumentUpdatedEncoder.newReferencePriceEncodingOffset() + Long.BYTES, hashOffset);
+            instrumentUpdated.wrap(events.buffer(), EventPublisher.BODY_OFFSET)
+                .exactLastPrice(lastPrice)
+                .newReferencePrice(isPriceSet ? lastPrice : InstrumentUpdatedEncoder.newReferencePriceNullValue());
+        }
+        else
+        {
+            openInBuffer(InstrumentUpdatedEncoder.TEMPLATE_ID, hashOffset + EventChain.HASH_LENGTH);
+        }
+        instrumentUpdated.wrap(events.buffer(), EventPublisher.BODY_OFFSET)
             .instrumentId(definition.instrumentId())
-            .lastPrice(lastPrice)
+            .lastPrice(fittedPrice)
             .referencePrice(definition.referencePrice())
             .maxOpenOrders(definition.maxOpenOrders())
             .priceBandBps(definition.priceBandBps())
@@ -325,81 +313,6 @@ public final class EventEncoder implements ExchangeEvents
     }
 
     @Override
-    public void onApiKeyChanged(final ApiKeyState key, final ApiKeyAction action)
-    {
-        final int body = openInBuffer(ApiKeyChangedEncoder.TEMPLATE_ID, ApiKeyChangedEncoder.BLOCK_LENGTH);
-        apiKeyChanged.wrap(events.buffer(), body)
-            .digestHigh(key.digestHigh)
-            .digestLow(key.digestLow)
-            .accountId(key.accountId)
-            .keyVersion(key.version)
-            .issuedTimeNs(key.issuedTimeNs)
-            .permissions(key.permissions)
-            .sealedBytes(key.sealedLength)
-            .action(io.lockstep.sbe.common.ApiKeyAction.get((short)action.code()))
-            .reserved((short)0);
-        AsciiFields.put(events.buffer(), body + ApiKeyChangedEncoder.nameEncodingOffset(), key.name);
-        AsciiFields.put(events.buffer(), body + ApiKeyChangedEncoder.issuedByEncodingOffset(), key.issuedBy);
-        SealedFields.put(
-            events.buffer(), body + ApiKeyChangedEncoder.sealedKeyEncodingOffset(),
-            ApiKeyChangedEncoder.sealedKeyLength(), key);
-    }
-
-    @Override
-    public void onApiKeyRevoked(final ApiKeyState key)
-    {
-        final int body = openInBuffer(ApiKeyRevokedEncoder.TEMPLATE_ID, ApiKeyRevokedEncoder.BLOCK_LENGTH);
-        apiKeyRevoked.wrap(events.buffer(), body)
-            .digestHigh(key.digestHigh)
-            .digestLow(key.digestLow)
-            .accountId(key.accountId);
-        AsciiFields.put(events.buffer(), body + ApiKeyRevokedEncoder.nameEncodingOffset(), key.name);
-    }
-
-    @Override
-    public void onListenKeyChanged(final ApiKeyState key)
-    {
-        final int body = openInBuffer(ListenKeyChangedEncoder.TEMPLATE_ID, ListenKeyChangedEncoder.BLOCK_LENGTH);
-        listenKeyChanged.wrap(events.buffer(), body)
-            .digestHigh(key.digestHigh)
-            .digestLow(key.digestLow)
-            .openedTimeNs(key.listenOpenedTimeNs)
-            .expireTimeNs(key.listenExpireTimeNs);
-    }
-
-    @Override
-    public void onClosureChanged(final ClosureReason reason, final long idFloor, final long lastTradeId)
-    {
-        final int body = openInBuffer(ClosureChangedEncoder.TEMPLATE_ID, ClosureChangedEncoder.BLOCK_LENGTH);
-        closureChanged.wrap(events.buffer(), body)
-            .idFloor(idFloor)
-            .lastTradeId(lastTradeId)
-            .reason(io.lockstep.sbe.common.ClosureReason.get((short)reason.code()))
-            .reserved1((short)0)
-            .reserved2(0)
-            .reserved3(0);
-    }
-
-    @Override
-    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
-    {
-        final int body = openInBuffer(ApprovalRuleChangedEncoder.TEMPLATE_ID, ApprovalRuleChangedEncoder.BLOCK_LENGTH);
-        approvalRuleChanged.wrap(events.buffer(), body)
-            .adjustmentsAbove(adjustmentsAbove)
-            .withdrawalsAbove(withdrawalsAbove)
-            .assetId(assetId)
-            .reserved(0);
-    }
-
-    @Override
-    public void onApprovalChanged(final Approval approval)
-    {
-        final int body = openInBuffer(ApprovalChangedEncoder.TEMPLATE_ID, ApprovalChangedEncoder.BLOCK_LENGTH);
-        approvalChanged.wrap(events.buffer(), body);
-        ApprovalCodec.put(approvalChanged.approval(), approval);
-    }
-
-    @Override
     public void onOrderOptionsSet(final Order order)
     {
         final OrderFieldValues fields = order.fields();
@@ -490,19 +403,19 @@ public final class EventEncoder implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long priceTicks)
+    public void onOrderFollowing(final Order order, final long price)
     {
         final int body = openInBuffer(OrderFollowingEncoder.TEMPLATE_ID, OrderFollowingEncoder.BLOCK_LENGTH);
         orderFollowing.wrap(events.buffer(), body)
             .orderId(order.orderId())
             .accountId(order.accountId())
-            .price(WireValues.price(order.instrument(), priceTicks))
+            .price(price)
             .trailingDelta(order.trailingBps())
             .instrumentId(order.instrumentId());
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
     {
         final int body = openInBuffer(OrderTriggeredEncoder.TEMPLATE_ID, OrderTriggeredEncoder.BLOCK_LENGTH);
         orderTriggered.wrap(events.buffer(), body)
@@ -510,7 +423,7 @@ public final class EventEncoder implements ExchangeEvents
             .accountId(order.accountId())
             .accountSeq(accountSeq)
             .stopPrice(WireValues.price(order.instrument(), order.stopPriceTicks()))
-            .lastPrice(WireValues.price(order.instrument(), lastPriceTicks))
+            .lastPrice(lastPrice)
             .instrumentId(order.instrument().instrumentId())
             .side(Side.get((short)order.side().code()))
             .orderType(OrderType.get((short)order.orderType().code()))
@@ -522,7 +435,7 @@ public final class EventEncoder implements ExchangeEvents
     @Override
     public void onBalanceChanged(final BalanceChange change)
     {
-        final int body = openInBuffer(BalanceChangedEncoder.TEMPLATE_ID, BalanceChangedEncoder.BLOCK_LENGTH);
+        final int body = open(balanceChanged, BalanceChangedEncoder.chainHashEncodingOffset(), 0 != change.siteEpoch);
         balanceChanged.wrap(events.buffer(), body)
             .accountId(change.accountId)
             .availableDelta(change.availableDelta)
@@ -533,6 +446,10 @@ public final class EventEncoder implements ExchangeEvents
         put(balanceChanged.balance(), change.after);
         AsciiFields.put(events.buffer(), body + BalanceChangedEncoder.transferIdEncodingOffset(), change.transferId);
         AsciiFields.put(events.buffer(), body + BalanceChangedEncoder.noteEncodingOffset(), change.note);
+        if (0 != change.siteEpoch)
+        {
+            balanceChanged.siteEpoch(change.siteEpoch);
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lockstep.service.events;
 
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
@@ -18,6 +19,7 @@ import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
@@ -58,10 +60,11 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
-    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    public void onInstrumentUpdated(
+        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
-        first.onInstrumentUpdated(definition, lastPrice);
-        second.onInstrumentUpdated(definition, lastPrice);
+        first.onInstrumentUpdated(definition, lastPrice, isPriceSet);
+        second.onInstrumentUpdated(definition, lastPrice, isPriceSet);
     }
 
     @Override
@@ -162,10 +165,19 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
-    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRuleChanged(final int assetId, final ApprovalRule rule)
     {
-        first.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
-        second.onApprovalRuleChanged(assetId, adjustmentsAbove, withdrawalsAbove);
+        first.onApprovalRuleChanged(assetId, rule);
+        second.onApprovalRuleChanged(assetId, rule);
+    }
+
+    @Override
+    public void onSiteChanged(
+        final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
+        final ClosureReason closure, final long lastTradeId)
+    {
+        first.onSiteChanged(change, epoch, accountId, transferId, closure, lastTradeId);
+        second.onSiteChanged(change, epoch, accountId, transferId, closure, lastTradeId);
     }
 
     @Override
@@ -211,17 +223,17 @@ public final class EventFanOut implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long priceTicks)
+    public void onOrderFollowing(final Order order, final long price)
     {
-        first.onOrderFollowing(order, priceTicks);
-        second.onOrderFollowing(order, priceTicks);
+        first.onOrderFollowing(order, price);
+        second.onOrderFollowing(order, price);
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
     {
-        first.onOrderTriggered(order, accountSeq, lastPriceTicks);
-        second.onOrderTriggered(order, accountSeq, lastPriceTicks);
+        first.onOrderTriggered(order, accountSeq, lastPrice);
+        second.onOrderTriggered(order, accountSeq, lastPrice);
     }
 
     @Override

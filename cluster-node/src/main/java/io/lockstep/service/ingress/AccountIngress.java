@@ -10,8 +10,10 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.client.CompleteWithdrawalDecoder;
+import io.lockstep.sbe.client.ConfirmHoldsDecoder;
 import io.lockstep.sbe.client.DepositDecoder;
 import io.lockstep.sbe.client.HoldWithdrawalDecoder;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.client.TransferDecoder;
 import io.lockstep.sbe.client.UpdateAccountDecoder;
 import io.lockstep.sbe.client.WithdrawDecoder;
@@ -45,13 +47,25 @@ final class AccountIngress
         this.replies = replies;
     }
 
+    private void beginMoney()
+    {
+        money.mayBeForgottenCopy = deduplicator.mayBeForgottenMoneyCopy();
+        money.hasKeyBeforeRestore = deduplicator.hasKeyBeforeRestore();
+    }
+
     private void answerMoney(final CommandOutcome outcome)
+    {
+        answerMoney(outcome, PayoutState.NONE);
+    }
+
+    private void answerMoney(final CommandOutcome outcome, final PayoutState payoutState)
     {
         final long available = RejectCode.INSUFFICIENT_BALANCE == outcome.code() ?
             core.balances().available(balanceOfMoney()) : outcome.available();
         events.endCommand();
         replies.moneyResult(
-            outcome, money.accountId, money.transferId, available, outcome.held(), OrderStatus.NULL_VAL, core.nowNs());
+            outcome, money.accountId, money.transferId, available, outcome.held(), OrderStatus.NULL_VAL,
+            deduplicator.awaitsCorrections(outcome.code()) ? PayoutState.UNCONFIRMED : payoutState, core.nowNs());
     }
 
     /**
@@ -75,7 +89,9 @@ final class AccountIngress
         events.endCommand();
         replies.moneyResult(
             outcome, money.accountId, money.transferId, core.balances().available(balance),
-            core.balances().held(balance), status, core.nowNs());
+            core.balances().held(balance), status,
+            core.isUnconfirmed(money.accountId, money.transferId) ? PayoutState.UNCONFIRMED : PayoutState.NONE,
+            core.nowNs());
     }
 
     private int balanceOfMoney()
@@ -85,7 +101,7 @@ final class AccountIngress
 
     void deposit(final DepositDecoder message)
     {
-        money.mayBeForgottenCopy = deduplicator.mayBeForgottenMoneyCopy();
+        beginMoney();
         money.accountId = message.accountId();
         money.assetId = message.assetId();
         money.amount = message.amount();
@@ -97,19 +113,21 @@ final class AccountIngress
 
     void withdraw(final WithdrawDecoder message)
     {
-        money.mayBeForgottenCopy = deduplicator.mayBeForgottenMoneyCopy();
+        beginMoney();
         money.accountId = message.accountId();
         money.assetId = message.assetId();
         money.amount = message.amount();
         money.requestTimeNs = message.requestTimeNs();
         AsciiFields.get(
             message.buffer(), message.offset() + WithdrawDecoder.transferIdEncodingOffset(), money.transferId);
-        answerMoney(core.withdraw(money));
+        final CommandOutcome outcome = core.withdraw(money);
+        final boolean isInherited = outcome.isDuplicate() && core.isInherited(money.accountId, money.transferId);
+        answerMoney(outcome, isInherited ? PayoutState.INHERITED : PayoutState.NONE);
     }
 
     void transfer(final TransferDecoder message)
     {
-        money.mayBeForgottenCopy = deduplicator.mayBeForgottenMoneyCopy();
+        beginMoney();
         money.accountId = message.accountId();
         money.toAccountId = message.toAccountId();
         money.assetId = message.assetId();
@@ -122,7 +140,7 @@ final class AccountIngress
 
     void holdWithdrawal(final HoldWithdrawalDecoder message)
     {
-        money.mayBeForgottenCopy = deduplicator.mayBeForgottenMoneyCopy();
+        beginMoney();
         money.accountId = message.accountId();
         money.assetId = message.assetId();
         money.amount = message.amount();
@@ -144,12 +162,12 @@ final class AccountIngress
         events.endCommand();
         replies.moneyResult(
             outcome, completion.accountId, completion.transferId, outcome.available(), outcome.held(),
-            OrderStatus.NULL_VAL, core.nowNs());
+            OrderStatus.NULL_VAL, PayoutState.NONE, core.nowNs());
     }
 
     void adjustBalance(final AdjustBalanceDecoder message)
     {
-        money.mayBeForgottenCopy = deduplicator.mayBeForgottenMoneyCopy();
+        beginMoney();
         money.accountId = message.accountId();
         money.assetId = message.assetId();
         money.amount = message.amount();
@@ -158,6 +176,13 @@ final class AccountIngress
             message.buffer(), message.offset() + AdjustBalanceDecoder.transferIdEncodingOffset(), money.transferId);
         AsciiFields.get(message.buffer(), message.offset() + AdjustBalanceDecoder.noteEncodingOffset(), money.note);
         answerMoney(core.adjustBalance(money));
+    }
+
+    CommandOutcome confirmHolds(final ConfirmHoldsDecoder message)
+    {
+        AsciiFields.get(
+            message.buffer(), message.offset() + ConfirmHoldsDecoder.transferIdEncodingOffset(), money.transferId);
+        return core.confirmHolds(message.accountId(), money.transferId);
     }
 
     CommandOutcome update(final UpdateAccountDecoder message)

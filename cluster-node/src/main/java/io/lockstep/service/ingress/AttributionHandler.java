@@ -96,6 +96,8 @@ final class AttributionHandler
             }
         }
         requester.personId = Requester.personId(requester.name, isNamed);
+        requester.sessionId = command.session.id();
+        requester.isNode = principal.has(Role.NODE);
         requester.isGateway = isGateway;
         requester.isOperator = !isGateway && principal.has(Role.ADMIN);
         requester.isCorrection = requester.isOperator && CORRECTION_PREFIX == requester.reason[0];

@@ -34,6 +34,7 @@ final class CommandHandlers
     final QuoteIngress quotes;
     final AccountIngress accounts;
     final ApiKeyIngress apiKeys;
+    final BarHandler bars;
     private final ReportQueryRouter reportQueries;
     /** By the ordinal of their kind. A decoder has state, so two services in one process must not share it. */
     private final MessageDecoderFlyweight[] messages =
@@ -47,6 +48,7 @@ final class CommandHandlers
         final ResultPublisher replies,
         final AttributionHandler attribution,
         final Deduplicator deduplicator,
+        final BarHandler bars,
         final OrderIngress orders,
         final QuoteIngress quotes,
         final ReportQueryRouter reportQueries)
@@ -57,6 +59,7 @@ final class CommandHandlers
         this.replies = replies;
         this.attribution = attribution;
         this.deduplicator = deduplicator;
+        this.bars = bars;
         this.orders = orders;
         this.quotes = quotes;
         this.reportQueries = reportQueries;

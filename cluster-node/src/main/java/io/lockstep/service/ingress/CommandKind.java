@@ -8,14 +8,22 @@ import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
 import io.lockstep.sbe.client.AttributedCommandDecoder;
 import io.lockstep.sbe.client.BalanceQueryDecoder;
+import io.lockstep.sbe.client.BeginEpochDecoder;
+import io.lockstep.sbe.client.BeginEpochEncoder;
 import io.lockstep.sbe.client.CancelAllAfterDecoder;
+import io.lockstep.sbe.client.CancelConnectionOrdersDecoder;
+import io.lockstep.sbe.client.CancelConnectionOrdersEncoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.CancelOrderListDecoder;
 import io.lockstep.sbe.client.ChangeListenKeyDecoder;
 import io.lockstep.sbe.client.ChangeListenKeyEncoder;
+import io.lockstep.sbe.client.ClaimRestoreDecoder;
+import io.lockstep.sbe.client.ClaimRestoreEncoder;
 import io.lockstep.sbe.client.CloseExchangeDecoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalDecoder;
+import io.lockstep.sbe.client.ConfirmHoldsDecoder;
+import io.lockstep.sbe.client.ConfirmHoldsEncoder;
 import io.lockstep.sbe.client.CreateAccountDecoder;
 import io.lockstep.sbe.client.CreateAssetDecoder;
 import io.lockstep.sbe.client.CreateInstrumentDecoder;
@@ -51,24 +59,30 @@ import io.lockstep.sbe.client.ResumeTradingDecoder;
 import io.lockstep.sbe.client.RevokeApiKeyDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleEncoder;
+import io.lockstep.sbe.client.SetCommandBarDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetFillLimitDecoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
-import io.lockstep.sbe.client.CancelConnectionOrdersDecoder;
-import io.lockstep.sbe.client.CancelConnectionOrdersEncoder;
-import io.lockstep.sbe.client.SetMakerProtectionDecoder;
-import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
+import io.lockstep.sbe.client.SetMakerProtectionDecoder;
+import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsDecoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
+import io.lockstep.sbe.client.SetPayoutFenceDecoder;
+import io.lockstep.sbe.client.SetReferencePriceDecoder;
+import io.lockstep.sbe.client.SetReferencePriceEncoder;
+import io.lockstep.sbe.client.SetTransferRuleDecoder;
+import io.lockstep.sbe.client.SetTransferRuleEncoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
+import io.lockstep.sbe.client.StandbyAckDecoder;
 import io.lockstep.sbe.client.StateHashRequestDecoder;
 import io.lockstep.sbe.client.TransferDecoder;
+import io.lockstep.sbe.client.UnlockKeysDecoder;
 import io.lockstep.sbe.client.UpdateAccountDecoder;
 import io.lockstep.sbe.client.UpdateAccountEncoder;
 import io.lockstep.sbe.client.UpdateInstrumentDecoder;
@@ -79,6 +93,7 @@ import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ListenKeyAction;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.service.session.Principal;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -112,6 +127,7 @@ import static io.lockstep.service.session.Role.ADMIN;
 import static io.lockstep.service.session.Role.BRIDGE;
 import static io.lockstep.service.session.Role.CASHIER;
 import static io.lockstep.service.session.Role.GATEWAY;
+import static io.lockstep.service.session.Role.NODE;
 import static io.lockstep.service.session.Role.TRADER;
 
 /**
@@ -267,6 +283,10 @@ public enum CommandKind
         .sample((script) -> script.begin(new UpdateInstrumentEncoder()).instrumentId(INSTRUMENT)
             .tickSize(NULL).minPrice(NULL).maxPrice(3 * PRICE).lotSize(NULL).minQuantity(NULL).maxQuantity(NULL)
             .maxNotional(NULL).maxOpenOrders(100).priceBandBps(5_000))),
+    SET_REFERENCE_PRICE(administration(SetReferencePriceDecoder::new).level(8)
+        .answered((core, message) -> core.setReferencePrice(message.instrumentId(), message.referencePrice()))
+        .sample((script) ->
+            script.begin(new SetReferencePriceEncoder()).instrumentId(INSTRUMENT).referencePrice(PRICE + 1))),
     RESUME_TRADING(administration(ResumeTradingDecoder::new).level(7)
         .answered((core, message) -> core.resumeTrading())
         .blankSample()),
@@ -300,6 +320,32 @@ public enum CommandKind
     OPEN_EXCHANGE(administration(OpenExchangeDecoder::new).level(7)
         .answered((core, message) -> core.openExchange())
         .blankSample()),
+    BEGIN_EPOCH(administration(BeginEpochDecoder::new).roles(NODE).level(8)
+        .answered((core, message) -> core.beginEpoch(message.tokenDigest()))
+        .sample(RejectCode.INVALID_COMBINATION, (script) -> script.begin(new BeginEpochEncoder()))),
+    CLAIM_RESTORE(administration(ClaimRestoreDecoder::new).level(8)
+        .answered((core, message) ->
+            core.claimRestore(new RestoreToken(message.tokenHigh(), message.tokenLow()).digest()))
+        .sample(RejectCode.INVALID_REFERENCE_DATA, (script) -> script.begin(new ClaimRestoreEncoder()))),
+    UNLOCK_KEYS(administration(UnlockKeysDecoder::new).level(8)
+        .answered((core, message) -> core.unlockKeys())
+        .blankSample()),
+    SET_PAYOUT_FENCE(administration(SetPayoutFenceDecoder::new).roles(ADMIN, NODE).level(8)
+        .answered((core, message) -> core.setPayoutFence(isTrue(message.fencedRaw()), isKnownFlag(message.fencedRaw())))
+        .blankSample()),
+    CONFIRM_HOLDS(administration(ConfirmHoldsDecoder::new).level(8)
+        .account(ConfirmHoldsDecoder.accountIdEncodingOffset())
+        .decoded((in, message) -> in.answer(in.accounts.confirmHolds(message)))
+        .sample((script) -> script.begin(new ConfirmHoldsEncoder()).accountId(NULL))),
+    STANDBY_ACK(command(StandbyAckDecoder::new, NODE).level(8)
+        .deduplicated(NONE)
+        .decoded((in, message) -> in.replies.fence().onStandbyAck(message.logPosition()))
+        .blankSample()),
+    SET_TRANSFER_RULE(administration(SetTransferRuleDecoder::new).level(8)
+        .answered((core, message) ->
+            core.setTransferRule(message.assetId(), message.depositsAbove(), message.transfersAbove()))
+        .sample((script) ->
+            script.begin(new SetTransferRuleEncoder()).assetId(QUOTE).depositsAbove(NULL).transfersAbove(NULL))),
     SET_APPROVAL_RULE(administration(SetApprovalRuleDecoder::new).level(7)
         .answered((core, message) ->
             core.setApprovalRule(message.assetId(), message.adjustmentsAbove(), message.withdrawalsAbove()))
@@ -332,6 +378,9 @@ public enum CommandKind
             .accountId(MAKER).keyVersion(1).action(ListenKeyAction.OPEN))),
     REVOKE_API_KEY(administration(RevokeApiKeyDecoder::new).roles(GATEWAY, ADMIN).level(7)
         .answered((core, message) -> core.revokeApiKey(message.digestHigh(), message.digestLow()))
+        .blankSample()),
+    SET_COMMAND_BAR(administration(SetCommandBarDecoder::new).level(8)
+        .decoded((in, message) -> in.bars.set(message.fingerprint()))
         .blankSample()),
     STATE_HASH_REQUEST(administration(StateHashRequestDecoder::new)
         .deduplicated(NONE)

@@ -324,7 +324,7 @@ public final class CommandScript
 
     private void attributedAdjustment()
     {
-        new AttributedCommandEncoder().wrapAndApplyHeader(buffer, 0, header).requestedBy("scratch").reason("warm-up");
+        new AttributedCommandEncoder().wrapAndApplyHeader(buffer, 0, header).requestedBy("staff").reason("warm-up");
         endMessage();
         new AdjustBalanceEncoder().wrapAndApplyHeader(buffer, offset, header)
             .accountId(TAKER).amount(1).requestTimeNs(nowNs).assetId(QUOTE).transferId(nextId()).note("warm-up");

@@ -114,8 +114,7 @@ final class Deduplicator
                 rememberCopyOfReject();
                 return copy();
             }
-            isEvicted = !identity.isMoney() &&
-                verdicts.requests.mayHaveEvicted(idempotencyKey.requestTimeNs, core.nowNs());
+            isEvicted = !identity.isMoney() && mayHaveLostKey();
         }
         final VerdictLog log = identity.isMoney() ? verdicts.moneyRejects : verdicts.commands;
         if (hasOwnKey && log.find(ownKey, ownDigest, first))
@@ -123,6 +122,17 @@ final class Deduplicator
             return copy();
         }
         return isEvicted ? Identity.COPY : Identity.FIRST;
+    }
+
+    private boolean mayHaveLostKey()
+    {
+        return hasKeyBeforeRestore() || verdicts.requests.mayHaveEvicted(idempotencyKey.requestTimeNs, core.nowNs());
+    }
+
+    /** Whether the current command's idempotency key may have had a verdict that a restore has lost. */
+    boolean hasKeyBeforeRestore()
+    {
+        return isKeyed && idempotencyKey.requestTimeNs < core.site().requestFloorNs;
     }
 
     /**
@@ -281,6 +291,10 @@ final class Deduplicator
         final Verdict verdict = command.verdict;
         stamp();
         final boolean isMoneyReject = identity.isMoney() && verdict.isRejected();
+        if (isMoneyReject && awaitsCorrections(verdict.code))
+        {
+            return;
+        }
         if (isKeyed)
         {
             add(isMoneyReject ? verdicts.moneyRejects : verdicts.requests,
@@ -295,10 +309,20 @@ final class Deduplicator
         }
     }
 
+    /** Whether a rejected money command has no verdict yet, because the correction of a restore may apply it. */
+    boolean awaitsCorrections(final RejectCode code)
+    {
+        return core.site().areKeysLocked && Scope.MONEY == identity.scope() && !core.isCorrection() &&
+            (RejectCode.STALE_REQUEST == code || RejectCode.EXCHANGE_CLOSED == code ||
+            RejectCode.UNKNOWN_ACCOUNT == code || RejectCode.UNKNOWN_ASSET == code);
+    }
+
     /** After a restore, a correction may yet apply the very transfer that is rejected now. */
     private boolean isRetryable(final RejectCode code)
     {
-        return RejectCode.BUSY == code || RejectCode.EXCHANGE_CLOSED == code && ClosureReason.RESTORE == core.closure();
+        final boolean mayBeLost = 0 == core.site().epoch || ownRequestTimeNs < core.site().requestFloorNs;
+        return RejectCode.BUSY == code ||
+            RejectCode.EXCHANGE_CLOSED == code && ClosureReason.RESTORE == core.closure() && mayBeLost;
     }
 
     private void stamp()

@@ -17,6 +17,7 @@ import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.Principal;
 import io.lockstep.service.status.ProofFailure;
+import io.lockstep.service.verdict.CommandBars;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 
@@ -39,7 +40,9 @@ public final class IngressAdapter
     private final EventPublisher events;
     private final ExecutionReportPublisher reports;
     private final ResultPublisher replies;
+    private final CommandBars bars;
     private boolean isAttributed;
+    private int failedIndex;
 
     public IngressAdapter(
         final CommandContext command,
@@ -54,12 +57,15 @@ public final class IngressAdapter
         this.events = events;
         this.reports = reports;
         this.replies = replies;
+        replies.fence(reports.newPayoutFence(core));
         final QuoteIngress quotes = new QuoteIngress(core, events, replies, messages.options());
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options(), quotes);
         this.prefetcher = new BatchPrefetcher(core, verdicts);
         this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.attribution = new AttributionHandler(command, events);
+        this.bars = verdicts.bars;
         this.handlers = new CommandHandlers(decoder, core, events, replies, attribution, deduplicator,
+            new BarHandler(command, core, events, replies, bars),
             new OrderIngress(decoder, messages, core, events, replies), quotes, reports.newQueryRouter());
     }
 
@@ -117,15 +123,30 @@ public final class IngressAdapter
         {
             replies.emptyBatch(session);
         }
-        for (int i = 0; i < batch.count(); i++)
+        int i = 0;
+        try
         {
-            if (0 == i % CommandPrefetcher.MAX_COMMANDS)
+            for (; i < batch.count(); i++)
             {
-                prefetcher.prefetch(batch, i);
+                if (0 == i % CommandPrefetcher.MAX_COMMANDS)
+                {
+                    prefetcher.prefetch(batch, i);
+                }
+                onCommand(session, logPosition, timestampNs, batch.buffer(), batch.offset(i), batch.length(i),
+                    prefetcher.blockHash(i));
             }
-            onCommand(session, logPosition, timestampNs, batch.buffer(), batch.offset(i), batch.length(i),
-                prefetcher.blockHash(i));
         }
+        catch (final Throwable ex)
+        {
+            failedIndex = i;
+            throw ex;
+        }
+    }
+
+    /** After {@link #onMessage} has thrown: how many commands of its batch had been applied. */
+    public int failedIndex()
+    {
+        return failedIndex;
     }
 
     private RejectCode beginMessage(
@@ -166,9 +187,16 @@ public final class IngressAdapter
         {
             case FIRST -> apply();
             case APPLIED_MONEY -> handlers.dispatch();
-            default -> deduplicator.answerCopy(decoder, buffer);
+            default -> answerCopy(buffer);
         }
         endCommand();
+    }
+
+    private void answerCopy(final DirectBuffer buffer)
+    {
+        // The fence asks the core who has sent the command.
+        attribution.describe(core.requester());
+        deduplicator.answerCopy(decoder, buffer);
     }
 
     /** Unwraps any envelopes, then checks the feature level and the sender's rights for the inner command. */
@@ -190,7 +218,7 @@ public final class IngressAdapter
         isAttributed = RejectCode.NONE == code && CommandKind.ATTRIBUTED_COMMAND == decoder.kind();
         if (isAttributed)
         {
-            code = checkLevel(attribution.wrap(decoder, buffer));
+            code = checkClaim(checkLevel(attribution.wrap(decoder, buffer)));
         }
         messages.options().clear();
         if (RejectCode.NONE == code && decoder.kind().hasOrderFields())
@@ -214,6 +242,17 @@ public final class IngressAdapter
                 key.wrapReject(decoder, buffer, core.featureLevel());
         }
         return RejectCode.NONE;
+    }
+
+    /** A correction from a session that lacks the restore's token must not pass as an ordinary command. */
+    private RejectCode checkClaim(final RejectCode code)
+    {
+        if (RejectCode.NONE != code || 0 == core.site().tokenDigest || ClosureReason.RESTORE != core.closure())
+        {
+            return code;
+        }
+        attribution.describe(core.requester());
+        return core.requester().isCorrection && !core.isCorrection() ? RejectCode.UNAUTHORISED : code;
     }
 
     /** After a restore, an operator may cancel the orders that were closed in the lost history. */
@@ -240,6 +279,12 @@ public final class IngressAdapter
      */
     private void apply()
     {
+        if (0 != bars.size() && handlers.bars.rejects(decoder))
+        {
+            // A copy must get the same verdict after the bar is lifted.
+            deduplicator.remember();
+            return;
+        }
         if (isAttributed)
         {
             attribution.record(decoder.accountId());
@@ -281,6 +326,7 @@ public final class IngressAdapter
         beginWithoutMessage(logPosition);
         advanceTime(timestampNs);
         endCommand();
+        replies.fence().onTick();
         replies.flush();
     }
 

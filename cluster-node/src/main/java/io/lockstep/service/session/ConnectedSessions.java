@@ -13,6 +13,7 @@ public final class ConnectedSessions
     private final Long2ObjectHashMap<ConnectedSession> byId = new Long2ObjectHashMap<>();
     private final List<ConnectedSession> traders = new ArrayList<>();
     private final List<ConnectedSession> reportServers = new ArrayList<>();
+    private final List<ConnectedSession> standbys = new ArrayList<>();
     private int withoutProofCount;
 
     public void open(final ClientSession clientSession)
@@ -25,6 +26,10 @@ public final class ConnectedSessions
         {
             traders.add(session);
         }
+        if (session.principal().has(Role.NODE))
+        {
+            standbys.add(session);
+        }
     }
 
     /** Closes a session. Returns its principal when all open orders of that trader must now be cancelled, else null. */
@@ -32,6 +37,7 @@ public final class ConnectedSessions
     {
         final ConnectedSession session = byId.remove(clusterSessionId);
         traders.remove(session);
+        standbys.remove(session);
         reportServers.remove(session);
         withoutProofCount -= null == session || session.hasProof() ? 0 : 1;
         final Principal principal = null == session ? Principal.NOBODY : session.principal();
@@ -74,6 +80,12 @@ public final class ConnectedSessions
     public List<ConnectedSession> traders()
     {
         return traders;
+    }
+
+    /** Nodes open no session, so one with their role is that of a standby. */
+    public List<ConnectedSession> standbys()
+    {
+        return standbys;
     }
 
     public void addReportServer(final ConnectedSession session)

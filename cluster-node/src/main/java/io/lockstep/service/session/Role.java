@@ -15,7 +15,7 @@ public enum Role
     BRIDGE,
     /** Replays events, and may send no command. */
     EVENT_READER,
-    /** A node of the cluster. It uses its own archive and those of its peers. */
+    /** A node or a standby. It uses the archives, begins the epoch of a restore, and acknowledges the log. */
     NODE,
     /** An option of a TRADER, not a right: its open orders are cancelled when its last session ends. */
     CANCEL_ON_DISCONNECT;

@@ -5,6 +5,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.lockstep.core.Approval;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.SiteState;
 import io.lockstep.core.StateRestorer;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.instrument.Asset;
@@ -13,6 +14,7 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
@@ -34,20 +36,23 @@ import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
+import io.lockstep.sbe.snapshot.ApprovalExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordDecoder;
+import io.lockstep.sbe.snapshot.CommandBarRecordDecoder;
 import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
-import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.LastPriceRecordDecoder;
+import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
@@ -57,15 +62,20 @@ import io.lockstep.sbe.snapshot.OrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingOrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingWithdrawalRecordDecoder;
 import io.lockstep.sbe.snapshot.ProofCounterRecordDecoder;
+import io.lockstep.sbe.snapshot.SiteRecordDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
+import io.lockstep.sbe.snapshot.TrailingRemainderRecordDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
 import io.lockstep.sbe.snapshot.TransferRecordDecoder;
+import io.lockstep.sbe.snapshot.TransferRuleRecordDecoder;
+import io.lockstep.sbe.snapshot.UnconfirmedHoldRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictRecordDecoder;
 import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
+import io.lockstep.service.verdict.CommandBars;
 import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
@@ -88,6 +98,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final FeatureLevelRecordDecoder featureLevelRecord = new FeatureLevelRecordDecoder();
     private final AssetRecordDecoder assetRecord = new AssetRecordDecoder();
     private final InstrumentRecordDecoder instrumentRecord = new InstrumentRecordDecoder();
+    private final LastPriceRecordDecoder lastPriceRecord = new LastPriceRecordDecoder();
     private final HaltedInstrumentRecordDecoder haltedInstrumentRecord = new HaltedInstrumentRecordDecoder();
     private final AccountRecordDecoder accountRecord = new AccountRecordDecoder();
     private final BalanceRecordDecoder balanceRecord = new BalanceRecordDecoder();
@@ -101,6 +112,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final CountdownRecordDecoder countdownRecord = new CountdownRecordDecoder();
     private final OrderRateRecordDecoder orderRateRecord = new OrderRateRecordDecoder();
     private final TrailingStopRecordDecoder trailingStopRecord = new TrailingStopRecordDecoder();
+    private final TrailingRemainderRecordDecoder remainderRecord = new TrailingRemainderRecordDecoder();
     private final PendingOrderRecordDecoder pendingOrderRecord = new PendingOrderRecordDecoder();
     private final OrderExtrasRecordDecoder orderExtrasRecord = new OrderExtrasRecordDecoder();
     private final OrderLimitsRecordDecoder orderLimitsRecord = new OrderLimitsRecordDecoder();
@@ -119,6 +131,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final Verdict verdict = new Verdict();
     private final List<VerdictLog> verdictLogs;
     private final ProofCounters proofCounters;
+    private final CommandBars bars;
     private int restoredLogCount;
     private long recordCount;
     private boolean hasBegun;
@@ -128,6 +141,7 @@ public final class SnapshotLoader implements FragmentHandler
     {
         this.verdictLogs = verdicts.logs();
         this.proofCounters = verdicts.proofCounters;
+        this.bars = verdicts.bars;
         this.restore = core.restore();
         this.events = events;
     }
@@ -166,6 +180,7 @@ public final class SnapshotLoader implements FragmentHandler
             case FeatureLevelRecordDecoder.TEMPLATE_ID -> onFeatureLevel(buffer, body);
             case AssetRecordDecoder.TEMPLATE_ID -> onAsset(buffer, body);
             case InstrumentRecordDecoder.TEMPLATE_ID -> onInstrument(buffer, body);
+            case LastPriceRecordDecoder.TEMPLATE_ID -> onLastPrice(buffer, body);
             case HaltedInstrumentRecordDecoder.TEMPLATE_ID -> onHaltedInstrument(buffer, body);
             case AccountRecordDecoder.TEMPLATE_ID -> onAccount(buffer, body);
             case BalanceRecordDecoder.TEMPLATE_ID -> onBalance(buffer, body);
@@ -181,6 +196,10 @@ public final class SnapshotLoader implements FragmentHandler
             case ControlRecordDecoder.TEMPLATE_ID -> onControl(buffer, body);
             case ApprovalRuleRecordDecoder.TEMPLATE_ID -> onApprovalRule(buffer, body);
             case ApprovalRecordDecoder.TEMPLATE_ID -> onApproval(buffer, body);
+            case ApprovalExtrasRecordDecoder.TEMPLATE_ID -> onApprovalExtras(buffer, body);
+            case TransferRuleRecordDecoder.TEMPLATE_ID -> onTransferRule(buffer, body);
+            case UnconfirmedHoldRecordDecoder.TEMPLATE_ID -> onUnconfirmedHold(buffer, body);
+            case SiteRecordDecoder.TEMPLATE_ID -> onSite(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case FillLimitRecordDecoder.TEMPLATE_ID -> onFillLimit(buffer, body);
             case MakerProtectionRecordDecoder.TEMPLATE_ID -> onMakerProtection(buffer, body);
@@ -188,11 +207,14 @@ public final class SnapshotLoader implements FragmentHandler
             case OrderExtrasRecordDecoder.TEMPLATE_ID -> onOrderExtras(buffer, body);
             case OrderFieldsRecordDecoder.TEMPLATE_ID -> Invariants.require(
                 OrderFieldsCodec.get(buffer, body, messageHeader.blockLength(), options), "order's fields are whole");
+            case TrailingRemainderRecordDecoder.TEMPLATE_ID -> restore.trailingRemainder(remainderRecord
+                .wrap(buffer, body, messageHeader.blockLength(), messageHeader.version()).bestRemainder());
             case TrailingStopRecordDecoder.TEMPLATE_ID, PendingOrderRecordDecoder.TEMPLATE_ID ->
                 onBeforeOrder(buffer, body);
             case VerdictRecordDecoder.TEMPLATE_ID, VerdictLogRecordDecoder.TEMPLATE_ID ->
                 onVerdict(buffer, body);
             case ProofCounterRecordDecoder.TEMPLATE_ID -> onProofCounter(buffer, body);
+            case CommandBarRecordDecoder.TEMPLATE_ID -> onBar(buffer, body);
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, body);
             default -> throw new IllegalStateException("snapshot has an unknown record: " + templateId);
         }
@@ -237,6 +259,15 @@ public final class SnapshotLoader implements FragmentHandler
         Invariants.require(
             ~(record.sessionId() ^ record.counter()) == record.checksum() &&
             proofCounters.advance(record.sessionId(), record.counter()), "the proof counter record is intact");
+    }
+
+    private void onBar(final DirectBuffer buffer, final int body)
+    {
+        final CommandBarRecordDecoder record =
+            new CommandBarRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        Invariants.require(
+            ~(record.fingerprint() ^ record.sinceNs()) == record.checksum() &&
+            bars.add(record.fingerprint(), record.sinceNs()), "the record of a barred command is intact");
     }
 
     private void onAsset(final DirectBuffer buffer, final int body)
@@ -284,6 +315,13 @@ public final class SnapshotLoader implements FragmentHandler
             instrumentRecord.instrumentId(),
             instrumentRecord.ownMakerFeePpm(),
             instrumentRecord.ownTakerFeePpm());
+    }
+
+    private void onLastPrice(final DirectBuffer buffer, final int body)
+    {
+        lastPriceRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.lastPrice(
+            lastPriceRecord.instrumentId(), lastPriceRecord.lastTradePrice(), lastPriceRecord.operatorPrice());
     }
 
     private void onHaltedInstrument(final DirectBuffer buffer, final int body)
@@ -467,7 +505,46 @@ public final class SnapshotLoader implements FragmentHandler
     {
         final ApprovalRuleRecordDecoder record =
             new ApprovalRuleRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
-        restore.approvalRule(record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove());
+        restore.approvalRule(ApprovalKind.RULE, record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove());
+    }
+
+    private void onApprovalExtras(final DirectBuffer buffer, final int body)
+    {
+        final ApprovalExtrasRecordDecoder record =
+            new ApprovalExtrasRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.approvalExtras(
+            record.approverId(), record.toAccountId(), record.depositsAbove(), record.transfersAbove());
+    }
+
+    private void onTransferRule(final DirectBuffer buffer, final int body)
+    {
+        final TransferRuleRecordDecoder record =
+            new TransferRuleRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.approvalRule(
+            ApprovalKind.TRANSFER_RULE, record.assetId(), record.depositsAbove(), record.transfersAbove());
+    }
+
+    private void onUnconfirmedHold(final DirectBuffer buffer, final int body)
+    {
+        final UnconfirmedHoldRecordDecoder record =
+            new UnconfirmedHoldRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        AsciiFields.get(buffer, body + UnconfirmedHoldRecordDecoder.transferIdEncodingOffset(), requestId);
+        restore.unconfirmedHold(record.accountId(), requestId);
+    }
+
+    private void onSite(final DirectBuffer buffer, final int body)
+    {
+        final SiteRecordDecoder record =
+            new SiteRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final SiteState site = new SiteState();
+        site.epoch = record.siteEpoch();
+        site.requestFloorNs = record.requestFloorNs();
+        site.inheritedUntilNs = record.inheritedUntilNs();
+        site.tokenDigest = record.tokenDigest();
+        site.correctorSessionId = record.correctorSessionId();
+        site.isFenced = Bool.TRUE == record.fenced();
+        site.areKeysLocked = Bool.TRUE == record.keysLocked();
+        restore.site(site);
     }
 
     private void onApproval(final DirectBuffer buffer, final int body)

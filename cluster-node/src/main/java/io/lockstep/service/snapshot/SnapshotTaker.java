@@ -2,8 +2,10 @@ package io.lockstep.service.snapshot;
 
 import io.aeron.logbuffer.BufferClaim;
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.MakerProtection;
+import io.lockstep.core.SiteState;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
@@ -35,12 +37,14 @@ import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordEncoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordEncoder;
+import io.lockstep.sbe.snapshot.ApprovalExtrasRecordEncoder;
 import io.lockstep.sbe.snapshot.ApprovalRecordEncoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordEncoder;
 import io.lockstep.sbe.snapshot.AssetRecordEncoder;
 import io.lockstep.sbe.snapshot.BalanceRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordEncoder;
+import io.lockstep.sbe.snapshot.CommandBarRecordEncoder;
 import io.lockstep.sbe.snapshot.ControlRecordEncoder;
 import io.lockstep.sbe.snapshot.CountdownRecordEncoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordEncoder;
@@ -48,6 +52,7 @@ import io.lockstep.sbe.snapshot.FeeRecordEncoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordEncoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
+import io.lockstep.sbe.snapshot.LastPriceRecordEncoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordEncoder;
@@ -58,16 +63,21 @@ import io.lockstep.sbe.snapshot.OrderRecordEncoder;
 import io.lockstep.sbe.snapshot.PendingOrderRecordEncoder;
 import io.lockstep.sbe.snapshot.PendingWithdrawalRecordEncoder;
 import io.lockstep.sbe.snapshot.ProofCounterRecordEncoder;
+import io.lockstep.sbe.snapshot.SiteRecordEncoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
 import io.lockstep.sbe.snapshot.SnapshotEndEncoder;
+import io.lockstep.sbe.snapshot.TrailingRemainderRecordEncoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordEncoder;
 import io.lockstep.sbe.snapshot.TransferRecordEncoder;
+import io.lockstep.sbe.snapshot.TransferRuleRecordEncoder;
+import io.lockstep.sbe.snapshot.UnconfirmedHoldRecordEncoder;
 import io.lockstep.sbe.snapshot.VarDataEncodingEncoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordEncoder;
 import io.lockstep.sbe.snapshot.VerdictRecordEncoder;
 import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
+import io.lockstep.service.verdict.CommandBars;
 import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
@@ -84,6 +94,7 @@ public final class SnapshotTaker implements StateVisitor
     private final FeatureLevelRecordEncoder featureLevelRecord = new FeatureLevelRecordEncoder();
     private final AssetRecordEncoder assetRecord = new AssetRecordEncoder();
     private final InstrumentRecordEncoder instrumentRecord = new InstrumentRecordEncoder();
+    private final LastPriceRecordEncoder lastPriceRecord = new LastPriceRecordEncoder();
     private final HaltedInstrumentRecordEncoder haltedInstrumentRecord = new HaltedInstrumentRecordEncoder();
     private final AccountRecordEncoder accountRecord = new AccountRecordEncoder();
     private final BalanceRecordEncoder balanceRecord = new BalanceRecordEncoder();
@@ -97,6 +108,7 @@ public final class SnapshotTaker implements StateVisitor
     private final CountdownRecordEncoder countdownRecord = new CountdownRecordEncoder();
     private final OrderRateRecordEncoder orderRateRecord = new OrderRateRecordEncoder();
     private final TrailingStopRecordEncoder trailingStopRecord = new TrailingStopRecordEncoder();
+    private final TrailingRemainderRecordEncoder remainderRecord = new TrailingRemainderRecordEncoder();
     private final PendingOrderRecordEncoder pendingOrderRecord = new PendingOrderRecordEncoder();
     private final OrderExtrasRecordEncoder orderExtrasRecord = new OrderExtrasRecordEncoder();
     private final OrderFieldsRecordEncoder orderFieldsRecord = new OrderFieldsRecordEncoder();
@@ -152,6 +164,7 @@ public final class SnapshotTaker implements StateVisitor
             verdicts.logs().forEach(this::take);
         }
         take(verdicts.proofCounters);
+        take(verdicts.bars);
 
         final long writtenCount = recordCount;
         claim(SnapshotEndEncoder.BLOCK_LENGTH);
@@ -202,6 +215,19 @@ public final class SnapshotTaker implements StateVisitor
         }
     }
 
+    private void take(final CommandBars bars)
+    {
+        for (int i = 0; i < bars.size(); i++)
+        {
+            claim(CommandBarRecordEncoder.BLOCK_LENGTH);
+            new CommandBarRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .fingerprint(bars.fingerprint(i))
+                .sinceNs(bars.sinceNs(i))
+                .checksum(~(bars.fingerprint(i) ^ bars.sinceNs(i)));
+            claim.commit();
+        }
+    }
+
     private void claim(final int blockLength)
     {
         recordCount++;
@@ -234,7 +260,7 @@ public final class SnapshotTaker implements StateVisitor
     public void onInstrument(final Instrument instrument)
     {
         final InstrumentDefinition definition = instrument.definition();
-        final long lastTradePriceTicks = instrument.lastTradePriceTicks();
+        final long lastTradePriceTicks = instrument.steps().ticks(instrument.lastTradePrice());
         claim(InstrumentRecordEncoder.BLOCK_LENGTH);
         instrumentRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .tickSize(definition.tickSize())
@@ -264,6 +290,15 @@ public final class SnapshotTaker implements StateVisitor
         AsciiFields.put(buffer(), body() + InstrumentRecordEncoder.symbolEncodingOffset(), definition.symbol());
         claim.commit();
 
+        if (!instrument.isLastPriceInTicks())
+        {
+            claim(LastPriceRecordEncoder.BLOCK_LENGTH);
+            lastPriceRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .lastTradePrice(instrument.lastTradePrice())
+                .operatorPrice(instrument.operatorPrice())
+                .instrumentId(instrument.instrumentId());
+            claim.commit();
+        }
         if (null != instrument.statusBeforeHalt())
         {
             claim(HaltedInstrumentRecordEncoder.BLOCK_LENGTH);
@@ -496,13 +531,47 @@ public final class SnapshotTaker implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
     {
         claim(ApprovalRuleRecordEncoder.BLOCK_LENGTH);
         new ApprovalRuleRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
-            .adjustmentsAbove(adjustmentsAbove)
-            .withdrawalsAbove(withdrawalsAbove)
+            .adjustmentsAbove(rule.adjustmentsAbove)
+            .withdrawalsAbove(rule.withdrawalsAbove)
             .assetId(assetId);
+        claim.commit();
+        if (rule.hasTransferRule())
+        {
+            claim(TransferRuleRecordEncoder.BLOCK_LENGTH);
+            new TransferRuleRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .depositsAbove(rule.depositsAbove)
+                .transfersAbove(rule.transfersAbove)
+                .assetId(assetId);
+            claim.commit();
+        }
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        claim(UnconfirmedHoldRecordEncoder.BLOCK_LENGTH);
+        new UnconfirmedHoldRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .accountId(accountId);
+        AsciiFields.put(buffer(), body() + UnconfirmedHoldRecordEncoder.transferIdEncodingOffset(), transferId);
+        claim.commit();
+    }
+
+    @Override
+    public void onSite(final SiteState site)
+    {
+        claim(SiteRecordEncoder.BLOCK_LENGTH);
+        new SiteRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .siteEpoch(site.epoch)
+            .requestFloorNs(site.requestFloorNs)
+            .inheritedUntilNs(site.inheritedUntilNs)
+            .tokenDigest(site.tokenDigest)
+            .correctorSessionId(site.correctorSessionId)
+            .fenced(site.isFenced ? Bool.TRUE : Bool.FALSE)
+            .keysLocked(site.areKeysLocked ? Bool.TRUE : Bool.FALSE);
         claim.commit();
     }
 
@@ -516,6 +585,16 @@ public final class SnapshotTaker implements StateVisitor
             .keyPersonId(approval.keyPersonId);
         ApprovalCodec.put(record.approval(), approval);
         claim.commit();
+        if (approval.isExtended() || 0 != approval.approverId)
+        {
+            claim(ApprovalExtrasRecordEncoder.BLOCK_LENGTH);
+            new ApprovalExtrasRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+                .approverId(approval.approverId)
+                .toAccountId(approval.toAccountId)
+                .depositsAbove(approval.depositsAbove)
+                .transfersAbove(approval.transfersAbove);
+            claim.commit();
+        }
     }
 
     @Override
@@ -580,7 +659,8 @@ public final class SnapshotTaker implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
         claim(TrailingStopRecordEncoder.BLOCK_LENGTH);
         trailingStopRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
@@ -588,5 +668,12 @@ public final class SnapshotTaker implements StateVisitor
             .trailingDelta(trailingBps)
             .following(isFollowing ? Bool.TRUE : Bool.FALSE);
         claim.commit();
+
+        if (0 != bestRemainder)
+        {
+            claim(TrailingRemainderRecordEncoder.BLOCK_LENGTH);
+            remainderRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader).bestRemainder(bestRemainder);
+            claim.commit();
+        }
     }
 }

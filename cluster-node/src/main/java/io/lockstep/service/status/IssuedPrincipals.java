@@ -23,6 +23,7 @@ public final class IssuedPrincipals
     private final Map<String, Grant> grants = new ConcurrentSkipListMap<>();
     private final Map<Long, String> filePrincipalIdsBySession = new ConcurrentSkipListMap<>();
     private volatile List<String> sessionPrincipalIds = List.of();
+    private volatile boolean areLocked;
 
     public record Grant(long accountId, long issuedTimeNs)
     {
@@ -45,6 +46,17 @@ public final class IssuedPrincipals
             grants.put(digest, new Grant(key.accountId, key.issuedTimeNs));
         }
         return true;
+    }
+
+    /** After a restore, no key may log on until the keys are corrected. */
+    public boolean areLocked()
+    {
+        return areLocked;
+    }
+
+    void areLocked(final boolean value)
+    {
+        areLocked = value;
     }
 
     /** Null if there is none. */

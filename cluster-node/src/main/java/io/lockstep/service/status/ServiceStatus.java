@@ -1,5 +1,6 @@
 package io.lockstep.service.status;
 
+import io.lockstep.core.SiteState;
 import io.lockstep.core.types.ClosureReason;
 
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,6 +30,9 @@ public final class ServiceStatus
     private final IssuedPrincipals issuedPrincipals = new IssuedPrincipals();
     private final ServiceCounters counters = new ServiceCounters();
     private final AtomicLong newestSnapshotEventPosition = new AtomicLong();
+    private volatile long siteEpoch;
+    private volatile boolean isFenced;
+    private volatile int unconfirmedHoldCount;
     private volatile ClosureReason closure = ClosureReason.NONE;
     private volatile boolean isStarted;
     private volatile boolean isMarkWanted;
@@ -53,6 +57,29 @@ public final class ServiceStatus
         {
             closure = reason;
         }
+    }
+
+    public void onSite(final SiteState site, final int unconfirmedHolds)
+    {
+        siteEpoch = site.epoch;
+        isFenced = site.isFenced;
+        unconfirmedHoldCount = unconfirmedHolds;
+        issuedPrincipals().areLocked(site.areKeysLocked);
+    }
+
+    public long siteEpoch()
+    {
+        return siteEpoch;
+    }
+
+    public boolean isFenced()
+    {
+        return isFenced;
+    }
+
+    public int unconfirmedHoldCount()
+    {
+        return unconfirmedHoldCount;
     }
 
     public ClosureReason closure()

@@ -30,6 +30,8 @@ public final class VerdictStore
     public final VerdictLog moneyRejects;
     /** Detects a replayed message, which is dropped and has no verdict. */
     public final ProofCounters proofCounters = new ProofCounters();
+    /** The commands whose verdict is a reject before they reach the core. */
+    public final CommandBars bars = new CommandBars();
 
     public VerdictStore()
     {

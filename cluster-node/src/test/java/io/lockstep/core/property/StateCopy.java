@@ -1,9 +1,11 @@
 package io.lockstep.core.property;
 
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.MakerProtection;
+import io.lockstep.core.SiteState;
 import io.lockstep.core.StateRestorer;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
@@ -12,6 +14,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
+import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
 import io.lockstep.core.types.OrderLimits;
@@ -56,7 +59,8 @@ public final class StateCopy implements StateVisitor
     @Override
     public void onInstrument(final Instrument instrument)
     {
-        restore.instrument(instrument.definition(), instrument.status(), instrument.lastTradePriceTicks());
+        restore.instrument(instrument.definition(), instrument.status(), Quantities.NULL_VALUE);
+        restore.lastPrice(instrument.instrumentId(), instrument.lastTradePrice(), instrument.operatorPrice());
         restore.fees(0, instrument.instrumentId(), instrument.makerFeePpm(), instrument.takerFeePpm());
         if (null != instrument.statusBeforeHalt())
         {
@@ -186,9 +190,22 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
     {
-        restore.approvalRule(assetId, adjustmentsAbove, withdrawalsAbove);
+        restore.approvalRule(ApprovalKind.RULE, assetId, rule.adjustmentsAbove, rule.withdrawalsAbove);
+        restore.approvalRule(ApprovalKind.TRANSFER_RULE, assetId, rule.depositsAbove, rule.transfersAbove);
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        restore.unconfirmedHold(accountId, transferId);
+    }
+
+    @Override
+    public void onSite(final SiteState site)
+    {
+        restore.site(site);
     }
 
     @Override
@@ -230,8 +247,10 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
         restore.trailingStop(trailingBps, isFollowing, bestTicks);
+        restore.trailingRemainder(bestRemainder);
     }
 }

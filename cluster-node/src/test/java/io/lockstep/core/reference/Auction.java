@@ -27,14 +27,15 @@ final class Auction
         {
             candidates.addAll(List.of(ask.priceTicks, ask.priceTicks - 1));
         }
-        final long target = instrument.anchorTicks();
+        final long tickSize = instrument.definition.tickSize();
+        final long target = instrument.anchorPrice();
         if (NULL_VALUE != target)
         {
-            candidates.add(target);
+            candidates.addAll(List.of(target / tickSize, target / tickSize + 1));
         }
         final Comparator<Long> best = Comparator.comparing(this::traded).reversed()
             .thenComparing(this::surplus)
-            .thenComparing(ticks -> NULL_VALUE == target ? 0 : Math.abs(ticks - target))
+            .thenComparing(ticks -> NULL_VALUE == target ? 0 : Math.abs(ticks * tickSize - target))
             .thenComparing(Comparator.naturalOrder());
         priceTicks = candidates.stream().min(best).orElse(0L);
         quantity = candidates.isEmpty() ? BigInteger.ZERO : traded(priceTicks);

@@ -20,10 +20,12 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.types.ApiKeyAction;
+import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.OrderLimits;
+import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.client.CancelConnectionOrdersEncoder;
 import io.lockstep.sbe.client.CreateAccountEncoder;
 import io.lockstep.sbe.client.HaltTradingEncoder;
@@ -33,6 +35,7 @@ import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
+import io.lockstep.sbe.client.SetReferencePriceEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
 import io.lockstep.service.CommandWire;
 
@@ -168,6 +171,13 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
         UPDATE_INSTRUMENT(form(InstrumentUpdate.class)
             .parse("update", Command::rules).encode(CommandWire::updateInstrument)
             .core(ExchangeStateMachine::updateInstrument).model(ReferenceExchange::updateInstrument)),
+        REFERENCE_PRICE(form(NewPrice.class)
+            .parse("reference-price", (words) -> new NewPrice(parseInt(words[1]), Long.parseLong(words[2])))
+            .encode((wire, c) -> wire.end(
+                wire.begin(new SetReferencePriceEncoder()).instrumentId(c.instrumentId).referencePrice(c.price)))
+            .core((core, c) -> core.setReferencePrice(c.instrumentId, c.price))
+            .model((model, c) -> model.administer(Subject.instrument(c.instrumentId),
+                () -> model.instrumentUpdates.setReferencePrice(c.instrumentId, c.price)))),
         RESUME(form(Object.class)
             .word("resume").encode((wire, none) -> wire.blank(new ResumeTradingEncoder()))
             .core((core, none) -> core.resumeTrading())
@@ -222,8 +232,27 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
             .word("open").core((core, none) -> core.openExchange()).model((model, none) -> model.openExchange())),
         APPROVAL_RULE(form(NewRule.class)
             .core((core, c) -> core.setApprovalRule(c.assetId, c.rule.adjustmentsAbove(), c.rule.withdrawalsAbove()))
-            .model((model, c) ->
-                model.administer(Subject.asset(c.assetId), () -> model.approvals.setRule(c.assetId, c.rule)))),
+            .model((model, c) -> model.administer(
+                Subject.asset(c.assetId), () -> model.approvals.setRule(ApprovalKind.RULE, c.assetId, c.rule)))),
+        TRANSFER_RULE(form(NewRule.class)
+            .core((core, c) -> core.setTransferRule(c.assetId, c.rule.depositsAbove(), c.rule.transfersAbove()))
+            .model((model, c) -> model.administer(Subject.asset(c.assetId),
+                () -> model.approvals.setRule(ApprovalKind.TRANSFER_RULE, c.assetId, c.rule)))),
+        BEGIN_EPOCH(form(Long.class)
+            .print((digest) -> "begin-epoch " + digest).core(ExchangeStateMachine::beginEpoch)
+            .model((model, digest) -> model.administer(Subject.nothing(), () -> model.site.beginEpoch(digest)))),
+        CLAIM(form(Long.class)
+            .print((digest) -> "claim " + digest).core(ExchangeStateMachine::claimRestore)
+            .model((model, digest) -> model.administer(Subject.nothing(), () -> model.site.claim(digest)))),
+        UNLOCK_KEYS(form(Object.class)
+            .word("unlock-keys").core((core, none) -> core.unlockKeys())
+            .model((model, none) -> model.administer(Subject.nothing(), model.site::unlockKeys))),
+        FENCE(form(Boolean.class)
+            .print((isOn) -> "fence " + isOn).core((core, isOn) -> core.setPayoutFence(isOn, true))
+            .model((model, isOn) -> model.administer(Subject.nothing(), () -> model.site.setFence(isOn, false)))),
+        CONFIRM(form(Hold.class)
+            .core((core, c) -> core.confirmHolds(c.accountId, new RequestId().set(c.transferId)))
+            .model((model, c) -> model.administer(Subject.nothing(), () -> model.site.confirm(c)))),
         DECIDE(form(Decision.class)
             .core((core, c) -> core.decideApproval(c.approvalId, c.isApproved, c.isKnown))
             .model(ReferenceExchange::decideApproval)),
@@ -280,6 +309,11 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
     {
     }
 
+    record Hold(long accountId, String transferId)
+    {
+        static final Hold ALL = new Hold(NULL_VALUE, "");
+    }
+
     record Decision(long approvalId, boolean isApproved, boolean isKnown)
     {
     }
@@ -312,6 +346,10 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
      * @param perDay        most orders.
      */
     public record NewRates(long accountId, int perTenSeconds, int perDay)
+    {
+    }
+
+    public record NewPrice(int instrumentId, long price)
     {
     }
 

@@ -1,7 +1,11 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.core.command.MoneyCommand;
+import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.types.ClosureReason;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 
 /** Generates closures, approvals, keys and restarts between the other commands, and chooses the senders. */
@@ -12,6 +16,8 @@ final class ControlGenerator
     private final ReferenceExchange exchange;
     private final ApprovalGenerator approvals;
     private final KeyGenerator keys;
+    /** The commands that come next, with their senders. */
+    private final Deque<Command> script = new ArrayDeque<>();
 
     ControlGenerator(final Workload workload)
     {
@@ -25,6 +31,10 @@ final class ControlGenerator
     /** A command that comes between two of the workload's, or null. */
     Command next(final Sender sender)
     {
+        if (!script.isEmpty())
+        {
+            return script.poll();
+        }
         final boolean isClosed = exchange.closure.isClosed();
         if (chance.oneIn(isClosed ? 70 : 200))
         {
@@ -33,6 +43,10 @@ final class ControlGenerator
         if (exchange.limits.featureLevel >= 8 && chance.oneIn(100))
         {
             return workload.command(Command.Kind.CLOSE_SESSION, sender.sessionId());
+        }
+        if (exchange.limits.featureLevel >= 8 && chance.oneIn(isClosed ? 6 : 20))
+        {
+            return site();
         }
         if (chance.oneIn(isClosed ? 12 : 50))
         {
@@ -47,7 +61,49 @@ final class ControlGenerator
 
     Sender sender()
     {
+        if (!script.isEmpty())
+        {
+            return script.peek().sender();
+        }
+        if (exchange.limits.featureLevel >= 8 && chance.oneIn(5))
+        {
+            return Sender.PREPARER;
+        }
         return chance.oneIn(2) ? Sender.key(keys.name()) : chance.of(Sender.OPERATOR, Sender.CORRECTOR, Sender.CASHIER);
+    }
+
+    private Command site()
+    {
+        final List<ModelMoney.Remembered> holds = exchange.site.holds();
+        final ModelMoney.Remembered hold = holds.isEmpty() || chance.oneIn(6) ? null : chance.of(holds);
+        return switch (chance.below(exchange.closure.isClosed() ? 10 : 5))
+        {
+            case 0 -> workload.command(Command.Kind.CONFIRM, null == hold ? Command.Hold.ALL :
+                new Command.Hold(chance.oneIn(4) ? workload.account() : hold.accountId, hold.transferId));
+            case 1 -> chance.oneIn(6) ? inheritHold() : workload.cashier().complete();
+            case 2, 3 -> workload.command(Command.Kind.FENCE, chance.oneIn(2));
+            case 4, 5 -> workload.command(Command.Kind.CLAIM, exchange.site.tokenDigest + chance.of(0, 0, 0, 1));
+            case 6 -> workload.command(Command.Kind.UNLOCK_KEYS, "");
+            default -> workload.command(Command.Kind.BEGIN_EPOCH, (long)chance.below(9));
+        };
+    }
+
+    private Command inheritHold()
+    {
+        script.add(workload.command(Command.Kind.CLOSE, new Command.NewClosure(ClosureReason.RESTORE, 0))
+            .from(Sender.PREPARER));
+        script.add(workload.command(Command.Kind.BEGIN_EPOCH, 1L));
+        script.add(workload.command(Command.Kind.CLAIM, chance.of(1L, 1L, 1L, 2L)));
+        script.add(workload.cashier().money(Command.Kind.DEPOSIT).from(Sender.key(keys.name())));
+        script.add(workload.command(chance.of(Command.Kind.UNLOCK_KEYS, Command.Kind.TICK), ""));
+        script.add(workload.command(Command.Kind.OPEN, ""));
+        final Command hold = workload.cashier().money(Command.Kind.HOLD);
+        final WithdrawalCompletion release = new WithdrawalCompletion();
+        release.accountId = ((MoneyCommand)hold.content()).accountId;
+        release.transferId.set(((MoneyCommand)hold.content()).transferId);
+        release.isSettleKnown = true;
+        script.add(workload.command(Command.Kind.COMPLETE, release));
+        return hold;
     }
 
     private Command closure()

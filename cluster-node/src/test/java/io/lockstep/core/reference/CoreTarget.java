@@ -75,6 +75,8 @@ public final class CoreTarget
         final String reason = sender.reason();
         Arrays.setAll(requester.reason, i -> PackedText.word(reason, i));
         requester.personId = Requester.personId(requester.name, Sender.Role.API_KEY == sender.role());
+        requester.sessionId = sender.sessionId();
+        requester.isNode = Sender.PREPARER.equals(sender);
         requester.isGateway = Sender.Role.API_KEY == sender.role();
         requester.isOperator = Sender.Role.OPERATOR == sender.role();
         requester.isCorrection = sender.isCorrection();

@@ -1,6 +1,7 @@
 package io.lockstep.core.reference;
 
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.BalanceChange;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.Trade;
@@ -18,6 +19,7 @@ import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 
@@ -139,7 +141,8 @@ public final class FullEventText implements ExchangeEvents
         add(leg(new Line("BALANCE_CHANGED").with("reason", change.reason).with("account", change.accountId)
             .with("with", change.counterpartyAccountId).with("asset", change.assetId)
             .with("available", change.availableDelta).with("held", change.heldDelta)
-            .with("id", change.transferId).with("note", change.note), "after", change.after));
+            .with("id", change.transferId).with("note", change.note).with("epoch", change.siteEpoch),
+            "after", change.after));
     }
 
     @Override
@@ -228,10 +231,10 @@ public final class FullEventText implements ExchangeEvents
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
     {
         add(identity(new Line("ORDER_TRIGGERED"), order).with("type", order.orderType())
-            .with("stop", order.stopPriceTicks()).with("last", lastPriceTicks).with("seq", accountSeq));
+            .with("stop", order.stopPriceTicks()).with("last", lastPrice).with("seq", accountSeq));
     }
 
     @Override
@@ -276,16 +279,18 @@ public final class FullEventText implements ExchangeEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long priceTicks)
+    public void onOrderFollowing(final Order order, final long price)
     {
         add(new Line("ORDER_FOLLOWING").with("order", order.orderId()).with("account", order.accountId())
-            .with("from", priceTicks).with("trailing", order.trailingBps()));
+            .with("from", price).with("trailing", order.trailingBps()));
     }
 
     @Override
-    public void onInstrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    public void onInstrumentUpdated(
+        final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
-        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice));
+        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice)
+            .with("set", isPriceSet));
     }
 
     @Override
@@ -338,15 +343,32 @@ public final class FullEventText implements ExchangeEvents
     }
 
     @Override
-    public void onApprovalRuleChanged(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRuleChanged(final int assetId, final ApprovalRule rule)
     {
-        add(rule(assetId, adjustmentsAbove, withdrawalsAbove));
+        add(rule("APPROVAL_RULE_CHANGED", assetId, ModelApprovals.Rule.of(rule)));
     }
 
-    static Line rule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    @Override
+    public void onSiteChanged(
+        final SiteChange change, final long epoch, final long accountId, final RequestId transferId,
+        final ClosureReason closure, final long lastTradeId)
     {
-        return new Line("APPROVAL_RULE_CHANGED").with("asset", assetId).with("adjustments", adjustmentsAbove)
-            .with("withdrawals", withdrawalsAbove);
+        add(site(change, epoch, accountId, transferId.toString(), closure, lastTradeId));
+    }
+
+    static Line site(
+        final SiteChange change, final long epoch, final long accountId, final String transferId,
+        final ClosureReason closure, final long lastTradeId)
+    {
+        return new Line("SITE_CHANGED").with("change", change).with("epoch", epoch).with("account", accountId)
+            .with("id", transferId).with("closure", closure).with("trade", lastTradeId);
+    }
+
+    static Line rule(final String word, final int assetId, final ModelApprovals.Rule rule)
+    {
+        return new Line(word).with("asset", assetId).with("adjustments", rule.adjustmentsAbove())
+            .with("withdrawals", rule.withdrawalsAbove()).with("deposits", rule.depositsAbove())
+            .with("transfers", rule.transfersAbove());
     }
 
     @Override
@@ -360,6 +382,8 @@ public final class FullEventText implements ExchangeEvents
         return new Line(word).with("id", approval.approvalId).with("kind", approval.kind)
             .with("status", approval.status).with("account", approval.accountId).with("asset", approval.assetId)
             .with("amount", approval.amount).with("withdrawals", approval.withdrawalsAbove)
+            .with("to", approval.toAccountId).with("deposits", approval.depositsAbove)
+            .with("transfers", approval.transfersAbove)
             .with("transfer", approval.transferId).with("note", approval.note)
             .with("requested", approval.requestTimeNs).with("expires", approval.expireTimeNs)
             .with("by", PackedText.of(approval.requestedBy)).with("reason", PackedText.of(approval.reason));

@@ -230,7 +230,7 @@ final class IncomingOrders
             settlement.trigger(order);
             final CloseReason unpegged = order.awaitsPeg() ? peg(order) : CloseReason.NONE;
             events.orderTriggered(
-                order, order.account.nextSeq(), isQueued ? order.reachedTicks : instrument.lastTradeTicks);
+                order, order.account.nextSeq(), isQueued ? order.reachedPrice : instrument.lastPrice);
             if (CloseReason.NONE != unpegged)
             {
                 settlement.close(order, OrderStatus.EXPIRED, unpegged);
@@ -265,6 +265,10 @@ final class IncomingOrders
     /** The lowest rising one, else the highest falling one; the list is by age, and the first of equals wins. */
     static ModelOrder nextReached(final ModelInstrument instrument)
     {
+        if (instrument.isPriceSet)
+        {
+            return null;
+        }
         return instrument.waiting.stream().filter(order -> isRising(order) && isReached(order))
             .min(Comparator.comparingLong(order -> order.stopTicks))
             .or(() -> instrument.waiting.stream().filter(order -> !isRising(order) && isReached(order))
@@ -279,13 +283,13 @@ final class IncomingOrders
     /** Whether the last trade is as far from the best price as the order allows. */
     static boolean hasComeBack(final ModelOrder order)
     {
-        if (NULL_VALUE == order.bestTicks)
+        if (NULL_VALUE == order.bestPrice)
         {
             return false;
         }
         final BigInteger whole = BigInteger.valueOf(10_000);
-        final BigInteger last = BigInteger.valueOf(order.instrument.lastTradeTicks).multiply(whole);
-        final BigInteger best = BigInteger.valueOf(order.bestTicks);
+        final BigInteger last = BigInteger.valueOf(order.instrument.lastPrice).multiply(whole);
+        final BigInteger best = BigInteger.valueOf(order.bestPrice);
         final BigInteger bps = BigInteger.valueOf(order.trailingBps);
         return order.isBuy() ? last.compareTo(best.multiply(whole.add(bps))) >= 0 :
             last.compareTo(best.multiply(whole.subtract(bps))) <= 0;
@@ -298,14 +302,15 @@ final class IncomingOrders
         return isStop == order.isBuy();
     }
 
-    /** Whether the last trade has reached its stop price. */
+    /** Whether the last price has reached its stop price. */
     static boolean isReached(final ModelOrder order)
     {
-        final long lastTicks = order.instrument.lastTradeTicks;
-        if (NULL_VALUE == lastTicks)
+        final long lastPrice = order.instrument.lastPrice;
+        if (NULL_VALUE == lastPrice)
         {
             return false;
         }
-        return isRising(order) ? lastTicks >= order.stopTicks : lastTicks <= order.stopTicks;
+        final long stopPrice = order.instrument.price(order.stopTicks);
+        return isRising(order) ? lastPrice >= stopPrice : lastPrice <= stopPrice;
     }
 }

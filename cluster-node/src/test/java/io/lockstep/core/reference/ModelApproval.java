@@ -10,11 +10,20 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 /** A request for a second person in the reference model. */
 final class ModelApproval
 {
-    /** What is asked for. For a rule, the amount is the threshold of adjustments. */
+    /** What is asked for. The rule has only the thresholds that a request for a rule names. */
     record Terms(
-        ApprovalKind kind, long accountId, int assetId, long amount, long withdrawalsAbove, String transferId,
-        String note)
+        ApprovalKind kind, long accountId, long toAccountId, int assetId, long amount, ModelApprovals.Rule rule,
+        String transferId, String note)
     {
+        static Terms of(final ApprovalKind kind, final int assetId, final ModelApprovals.Rule rule)
+        {
+            return new Terms(kind, NULL_VALUE, NULL_VALUE, assetId, rule.adjustmentsAbove(), rule, "", "");
+        }
+
+        boolean needsPermit()
+        {
+            return !transferId.isEmpty() && ApprovalKind.ADJUSTMENT != kind;
+        }
     }
 
     final Terms terms;
@@ -23,6 +32,7 @@ final class ModelApproval
     List<String> persons;
     /** The sender's reason; for a key, its name. */
     String reason;
+    String approver;
     long approvalId;
     long requestTimeNs;
     long expireTimeNs = NULL_VALUE;
@@ -39,7 +49,9 @@ final class ModelApproval
     {
         return new Line(word).with("id", approvalId).with("kind", terms.kind).with("status", status)
             .with("account", terms.accountId).with("asset", terms.assetId).with("amount", terms.amount)
-            .with("withdrawals", terms.withdrawalsAbove).with("transfer", terms.transferId).with("note", terms.note)
+            .with("withdrawals", terms.rule.withdrawalsAbove()).with("to", terms.toAccountId)
+            .with("deposits", terms.rule.depositsAbove()).with("transfers", terms.rule.transfersAbove())
+            .with("transfer", terms.transferId).with("note", terms.note)
             .with("requested", requestTimeNs).with("expires", expireTimeNs).with("by", sender.name())
             .with("reason", reason);
     }

@@ -1,5 +1,6 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.command.MoneyCommand;
 import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.ApprovalStatus;
@@ -23,14 +24,39 @@ final class ModelApprovals
     static final long DAY_NS = 86_400_000_000_000L;
 
     /** NULL_VALUE stands for no threshold. */
-    record Rule(long adjustmentsAbove, long withdrawalsAbove)
+    record Rule(long adjustmentsAbove, long withdrawalsAbove, long depositsAbove, long transfersAbove)
     {
-        static final Rule NONE = new Rule(NULL_VALUE, NULL_VALUE);
+        static final Rule NONE = new Rule(NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE);
+
+        static Rule of(final ApprovalRule rule)
+        {
+            return new Rule(rule.adjustmentsAbove, rule.withdrawalsAbove, rule.depositsAbove, rule.transfersAbove);
+        }
+
+        /** Takes the two thresholds of this kind from the other rule. */
+        Rule with(final ApprovalKind kind, final Rule other)
+        {
+            return ApprovalKind.RULE == kind ?
+                new Rule(other.adjustmentsAbove, other.withdrawalsAbove, depositsAbove, transfersAbove) :
+                other.with(ApprovalKind.RULE, this);
+        }
+
+        long threshold(final ApprovalKind kind)
+        {
+            return switch (kind)
+            {
+                case ADJUSTMENT -> adjustmentsAbove;
+                case DEPOSIT -> depositsAbove;
+                case TRANSFER -> transfersAbove;
+                default -> withdrawalsAbove;
+            };
+        }
 
         boolean isLooserThan(final Rule other)
         {
             return isHigher(adjustmentsAbove, other.adjustmentsAbove) ||
-                isHigher(withdrawalsAbove, other.withdrawalsAbove);
+                isHigher(withdrawalsAbove, other.withdrawalsAbove) || isHigher(depositsAbove, other.depositsAbove) ||
+                isHigher(transfersAbove, other.transfersAbove);
         }
 
         private static boolean isHigher(final long threshold, final long other)
@@ -62,19 +88,20 @@ final class ModelApprovals
         return rules.getOrDefault(assetId, Rule.NONE);
     }
 
-    Answer setRule(final int assetId, final Rule rule)
+    Answer setRule(final ApprovalKind kind, final int assetId, final Rule asked)
     {
+        final Rule rule = rule(assetId).with(kind, asked);
         Refused.when(!catalog.assets.containsKey(assetId), RejectCode.UNKNOWN_ASSET);
         Refused.when(
-            isNegative(rule.adjustmentsAbove) || isNegative(rule.withdrawalsAbove), RejectCode.INVALID_AMOUNT);
+            isNegative(rule.adjustmentsAbove) || isNegative(rule.withdrawalsAbove) || isNegative(rule.depositsAbove) ||
+            isNegative(rule.transfersAbove), RejectCode.INVALID_AMOUNT);
         if (rule.equals(rule(assetId)))
         {
             return Answer.duplicate();
         }
         if (rule.isLooserThan(rule(assetId)) && !catalog.closure.isCorrection())
         {
-            require(new ModelApproval.Terms(
-                ApprovalKind.RULE, NULL_VALUE, assetId, rule.adjustmentsAbove, rule.withdrawalsAbove, "", ""));
+            require(ModelApproval.Terms.of(kind, assetId, Rule.NONE.with(kind, asked)));
         }
         apply(assetId, rule);
         return Answer.done();
@@ -89,7 +116,7 @@ final class ModelApprovals
     {
         rules.put(assetId, rule);
         rules.values().remove(Rule.NONE);
-        events.add(FullEventText.rule(assetId, rule.adjustmentsAbove, rule.withdrawalsAbove));
+        events.add(FullEventText.rule("APPROVAL_RULE_CHANGED", assetId, rule));
     }
 
     /** The last check of a money command. */
@@ -100,25 +127,24 @@ final class ModelApprovals
             case ADJUSTMENT -> ApprovalKind.ADJUSTMENT;
             case WITHDRAWAL -> ApprovalKind.WITHDRAWAL;
             case WITHDRAWAL_HOLD -> ApprovalKind.WITHDRAWAL_HOLD;
-            default -> null;
+            case DEPOSIT -> ApprovalKind.DEPOSIT;
+            default -> ApprovalKind.TRANSFER;
         };
         final boolean isAdjustment = ApprovalKind.ADJUSTMENT == kind;
-        final Rule rule = rule(command.assetId);
-        final long threshold = isAdjustment ? rule.adjustmentsAbove : rule.withdrawalsAbove;
-        if (null == kind || NULL_VALUE == threshold || Math.abs(command.amount) <= threshold ||
-            catalog.closure.isCorrection())
+        final long threshold = rule(command.assetId).threshold(kind);
+        if (NULL_VALUE == threshold || Math.abs(command.amount) <= threshold || catalog.closure.isCorrection())
         {
             return;
         }
         require(new ModelApproval.Terms(
-            kind, command.accountId, command.assetId, command.amount, NULL_VALUE, command.transferId.toString(),
-            isAdjustment ? command.note.toString() : ""));
+            kind, command.accountId, ApprovalKind.TRANSFER == kind ? command.toAccountId : NULL_VALUE, command.assetId,
+            command.amount, Rule.NONE, command.transferId.toString(), isAdjustment ? command.note.toString() : ""));
     }
 
     /** Uses up a permit for these terms, or leaves a request for them and throws. */
-    private void require(final ModelApproval.Terms terms)
+    void require(final ModelApproval.Terms terms)
     {
-        expire();
+        expire(this::isOver);
         final ModelApproval known = find(approval -> approval.terms.equals(terms));
         if (null == known)
         {
@@ -164,8 +190,7 @@ final class ModelApprovals
     {
         dropKey(name);
         final ModelApproval approval = new ModelApproval(
-            new ModelApproval.Terms(ApprovalKind.KEY, NULL_VALUE, 0, NULL_VALUE, NULL_VALUE, "", ""),
-            catalog.closure.sender);
+            ModelApproval.Terms.of(ApprovalKind.KEY, 0, Rule.NONE), catalog.closure.sender);
         approval.persons = List.of(issuer.person(), Sender.key(name).person());
         approval.reason = name;
         add(approval);
@@ -178,6 +203,19 @@ final class ModelApprovals
         {
             end(waiting, ApprovalStatus.DECLINED);
         }
+    }
+
+    /** A staff key was revoked or has a new secret. */
+    void dropActsOf(final String name)
+    {
+        final String person = Sender.key(name).person();
+        expire(approval -> limits.featureLevel >= 8 && !isOfKey(approval) &&
+            (approval.persons.contains(person) || person.equals(approval.approver)));
+    }
+
+    void checkKeyMayMoveMoney()
+    {
+        Refused.when(limits.featureLevel >= 8 && null != ofKey(unrevokedSender()), RejectCode.SAME_PERSON);
     }
 
     private Sender unrevokedSender()
@@ -206,15 +244,20 @@ final class ModelApprovals
     }
 
     /** @param adjuster applies or rejects an adjustment. */
-    Answer decide(final Command.Decision decision, final Function<ModelApproval.Terms, Answer> adjuster)
+    Answer decide(
+        final Command.Decision decision, final ModelMoney money, final Function<ModelApproval.Terms, Answer> adjuster)
     {
         Refused.when(!decision.isKnown(), RejectCode.INVALID_ENUM_VALUE);
-        expire();
+        expire(this::isOver);
         final ModelApproval approval = find(other -> other.approvalId == decision.approvalId());
         Refused.when(null == approval, RejectCode.UNKNOWN_APPROVAL);
         if (!decision.isApproved())
         {
             Refused.when(isOfKey(approval), RejectCode.INVALID_COMBINATION);
+            if (limits.featureLevel >= 8 && approval.terms.needsPermit())
+            {
+                money.decline(approval.terms.accountId(), approval.terms.transferId());
+            }
             end(approval, ApprovalStatus.DECLINED);
             return Answer.done();
         }
@@ -225,18 +268,20 @@ final class ModelApprovals
             return Answer.duplicate();
         }
         final ModelApproval.Terms terms = approval.terms;
-        if (ApprovalKind.WITHDRAWAL == terms.kind() || ApprovalKind.WITHDRAWAL_HOLD == terms.kind())
+        if (terms.needsPermit())
         {
+            approval.approver = sender.person();
             approval.status = ApprovalStatus.PERMITTED;
             approval.expireTimeNs = nowNs + DAY_NS;
             events.add(approval.line("APPROVAL_CHANGED"));
             return Answer.done();
         }
-        if (ApprovalKind.RULE == terms.kind())
+        if (ApprovalKind.RULE == terms.kind() || ApprovalKind.TRANSFER_RULE == terms.kind())
         {
-            apply(terms.assetId(), new Rule(terms.amount(), terms.withdrawalsAbove()));
+            apply(terms.assetId(), rule(terms.assetId()).with(terms.kind(), terms.rule()));
         }
-        final Answer answer = ApprovalKind.ADJUSTMENT == terms.kind() ? adjuster.apply(terms) : Answer.done();
+        final Answer answer = ApprovalKind.ADJUSTMENT == terms.kind() ? adjuster.apply(terms) :
+            ApprovalKind.FENCE == terms.kind() ? catalog.closure.site.liftApproved() : Answer.done();
         if (RejectCode.NONE == answer.code())
         {
             end(approval, ApprovalStatus.APPLIED);
@@ -245,9 +290,9 @@ final class ModelApprovals
     }
 
     /** The next request or decision reports the approvals whose time is over, newest first. */
-    private void expire()
+    private void expire(final Predicate<ModelApproval> isOver)
     {
-        final List<ModelApproval> over = new ArrayList<>(open.stream().filter(this::isOver).toList());
+        final List<ModelApproval> over = new ArrayList<>(open.stream().filter(isOver).toList());
         Collections.reverse(over);
         over.forEach(approval -> end(approval, ApprovalStatus.EXPIRED));
     }

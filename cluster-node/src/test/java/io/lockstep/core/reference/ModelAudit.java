@@ -94,7 +94,7 @@ final class ModelAudit
                 }
             }
             if (InstrumentStatus.TRADING == instrument.status && !exchange.closure.isClosed() &&
-                instrument.waiting.stream().anyMatch(IncomingOrders::isReached))
+                !instrument.isPriceSet && instrument.waiting.stream().anyMatch(IncomingOrders::isReached))
             {
                 return "left untriggered in " + instrument.definition.instrumentId();
             }

@@ -20,7 +20,7 @@ final class ModelCatalog
     /** By instrument id, and 0 for those without their own; only the limits that are set. 0 is unlimited. */
     final Map<Integer, Integer> fillLimits = new TreeMap<>();
     final ModelClosure closure;
-    private final Limits limits;
+    final Limits limits;
     private final ModelLedger ledger;
     private final ModelEvents events;
 
@@ -66,7 +66,7 @@ final class ModelCatalog
         Refused.when(
             instruments.values().stream().map(other -> other.definition).anyMatch(
                 other -> other.instrumentId() == definition.instrumentId() ||
-                    other.symbol().equals(definition.symbol())),
+                    name(other).equals(name(definition))),
             RejectCode.ALREADY_EXISTS);
         final ModelInstrument instrument = validated(definition);
         Refused.when(!ledger.hasRoomFor(2), RejectCode.BUSY);
@@ -75,6 +75,12 @@ final class ModelCatalog
         instruments.put(definition.instrumentId(), instrument);
         events.instrumentCreated(instrument);
         return Answer.done();
+    }
+
+    private String name(final InstrumentDefinition definition)
+    {
+        final String symbol = definition.symbol().toString();
+        return limits.featureLevel >= 8 ? symbol.replace("_", "") : symbol;
     }
 
     /** An instrument without orders that has these rules, if they are valid. */

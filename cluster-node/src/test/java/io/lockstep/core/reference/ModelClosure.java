@@ -8,15 +8,17 @@ final class ModelClosure
 {
     static final long MAX_ID_FLOOR = 1L << 52;
 
+    final ModelSite site;
     private final ModelOrders orders;
     private final ModelEvents events;
     ClosureReason reason = ClosureReason.NONE;
     /** Of the current command. */
     Sender sender = Sender.OPERATOR;
 
-    ModelClosure(final ModelOrders orders, final ModelEvents events)
+    ModelClosure(final ModelOrders orders, final ModelSite site, final ModelEvents events)
     {
         this.orders = orders;
+        this.site = site;
         this.events = events;
     }
 
@@ -24,7 +26,11 @@ final class ModelClosure
     {
         Refused.when(null == asked || ClosureReason.NONE == asked, RejectCode.INVALID_ENUM_VALUE);
         Refused.when(idFloor < 0 || idFloor > MAX_ID_FLOOR, RejectCode.INVALID_REFERENCE_DATA);
-        final ClosureReason next = ClosureReason.OPERATOR == asked && isClosed() && !isCorrection() ? reason : asked;
+        Refused.when(
+            ClosureReason.RESTORE == asked && asked != reason && !Sender.PREPARER.equals(sender) &&
+            site.needsSecondPerson(), RejectCode.UNAUTHORISED);
+        final boolean mayWeaken = ClosureReason.RESTORE == reason && sender.isCorrection() && !site.lacksToken();
+        final ClosureReason next = ClosureReason.OPERATOR == asked && isClosed() && !mayWeaken ? reason : asked;
         if (next == reason && idFloor <= Math.min(orders.nextOrderId, orders.nextTradeId))
         {
             return Answer.duplicate();
@@ -33,6 +39,10 @@ final class ModelClosure
         events.add(FullEventText.closure(reason, idFloor, orders.nextTradeId - 1));
         orders.nextOrderId = Math.max(orders.nextOrderId, idFloor);
         orders.nextTradeId = Math.max(orders.nextTradeId, idFloor);
+        if (ClosureReason.OPERATOR == reason)
+        {
+            site.unlockKeys();
+        }
         return Answer.done();
     }
 
@@ -43,8 +53,10 @@ final class ModelClosure
         {
             return Answer.duplicate();
         }
+        Refused.when(site.lacksToken(), RejectCode.UNAUTHORISED);
         reason = ClosureReason.NONE;
         events.add(FullEventText.closure(reason, 0, orders.nextTradeId - 1));
+        site.onOpen();
         return Answer.done();
     }
 
@@ -55,7 +67,7 @@ final class ModelClosure
 
     boolean isCorrection()
     {
-        return ClosureReason.RESTORE == reason && sender.isCorrection();
+        return ClosureReason.RESTORE == reason && sender.isCorrection() && !site.needsSecondPerson();
     }
 
     void checkOpen()

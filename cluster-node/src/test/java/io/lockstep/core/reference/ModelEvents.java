@@ -17,6 +17,7 @@ import java.util.List;
 final class ModelEvents
 {
     private final List<String> lines = new ArrayList<>();
+    long siteEpoch;
 
     List<String> take()
     {
@@ -111,7 +112,8 @@ final class ModelEvents
     {
         add(new Line("BALANCE_CHANGED").with("reason", reason).with("account", accountId)
             .with("with", counterpartyAccountId).with("asset", assetId).with("available", availableDelta)
-            .with("held", heldDelta).with("id", transferId).with("note", note).leg("after", after));
+            .with("held", heldDelta).with("id", transferId).with("note", note).with("epoch", siteEpoch)
+            .leg("after", after));
     }
 
     void orderAccepted(final ModelOrder order, final long seq, final Leg after)
@@ -179,10 +181,10 @@ final class ModelEvents
             .with("asset", order.payAssetId()).leg("after", after));
     }
 
-    void orderTriggered(final ModelOrder order, final long seq, final long lastTicks)
+    void orderTriggered(final ModelOrder order, final long seq, final long lastPrice)
     {
         add(identity(new Line("ORDER_TRIGGERED"), order).with("type", order.type).with("stop", order.stopTicks)
-            .with("last", lastTicks).with("seq", seq));
+            .with("last", lastPrice).with("seq", seq));
     }
 
     void trade(final ModelTrade trade)
@@ -218,12 +220,13 @@ final class ModelEvents
     void orderFollowing(final ModelOrder order)
     {
         add(new Line("ORDER_FOLLOWING").with("order", order.orderId).with("account", order.account.accountId)
-            .with("from", order.bestTicks).with("trailing", order.trailingBps));
+            .with("from", order.bestPrice).with("trailing", order.trailingBps));
     }
 
-    void instrumentUpdated(final InstrumentDefinition definition, final long lastPrice)
+    void instrumentUpdated(final InstrumentDefinition definition, final long lastPrice, final boolean isPriceSet)
     {
-        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice));
+        add(new Line("INSTRUMENT_UPDATED").with("definition", definition).with("last", lastPrice)
+            .with("set", isPriceSet));
     }
 
     void orderLimitsChanged(final int instrumentId, final OrderLimits limits)

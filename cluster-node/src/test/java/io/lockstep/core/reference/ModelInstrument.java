@@ -4,7 +4,9 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.Side;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +35,9 @@ final class ModelInstrument
     long basePerLot;
     InstrumentStatus status;
     InstrumentStatus statusBeforeHalt;
-    long lastTradeTicks = NULL_VALUE;
+    /** Mantissa of the last trade's price, or of a later one that an operator has set. */
+    long lastPrice = NULL_VALUE;
+    boolean isPriceSet;
 
     ModelInstrument(final InstrumentDefinition definition, final long quotePerTickLot, final long basePerLot)
     {
@@ -91,17 +95,18 @@ final class ModelInstrument
     void follow(final ModelOrder order)
     {
         order.isWaiting = true;
-        order.bestTicks = lastTradeTicks;
+        order.bestPrice = isPriceSet ? NULL_VALUE : lastPrice;
         followers.add(order);
     }
 
     void onTrade(final long atTicks)
     {
-        lastTradeTicks = atTicks;
+        lastPrice = price(atTicks);
+        isPriceSet = false;
         for (final ModelOrder order : followers)
         {
-            order.bestTicks = NULL_VALUE == order.bestTicks ? atTicks :
-                order.isBuy() ? Math.min(order.bestTicks, atTicks) : Math.max(order.bestTicks, atTicks);
+            order.bestPrice = NULL_VALUE == order.bestPrice ? lastPrice :
+                order.isBuy() ? Math.min(order.bestPrice, lastPrice) : Math.max(order.bestPrice, lastPrice);
         }
     }
 
@@ -114,44 +119,53 @@ final class ModelInstrument
         return copy;
     }
 
-    long referenceTicks()
+    long price(final long ticks)
     {
-        return NULL_VALUE == definition.referencePrice() ? NULL_VALUE :
-            definition.referencePrice() / definition.tickSize();
+        return Math.multiplyExact(ticks, definition.tickSize());
     }
 
+    long anchorPrice()
+    {
+        return NULL_VALUE != lastPrice ? lastPrice : definition.referencePrice();
+    }
+
+    /** An allowed price near the anchor. */
     long anchorTicks()
     {
-        return NULL_VALUE != lastTradeTicks ? lastTradeTicks : referenceTicks();
+        return NULL_VALUE == anchorPrice() ? NULL_VALUE : allowed(ticks(anchorPrice(), 0, RoundingMode.FLOOR));
+    }
+
+    /** A price plus so many basis points of it, in ticks. */
+    BigInteger ticks(final long price, final int bps, final RoundingMode rounding)
+    {
+        return BigDecimal.valueOf(price).multiply(BigDecimal.valueOf(10_000 + bps, 4))
+            .divide(BigDecimal.valueOf(definition.tickSize()), 0, rounding).toBigInteger();
+    }
+
+    /** The nearest ticks within the price limits. */
+    long allowed(final BigInteger ticks)
+    {
+        return ticks.max(BigInteger.valueOf(definition.minPrice() / definition.tickSize()))
+            .min(BigInteger.valueOf(definition.maxPrice() / definition.tickSize())).longValueExact();
     }
 
     private boolean hasBand()
     {
-        return 0 != definition.priceBandBps() && NULL_VALUE != anchorTicks();
-    }
-
-    private long bandDistanceTicks()
-    {
-        final long roundedDown = BigInteger.valueOf(anchorTicks())
-            .multiply(BigInteger.valueOf(definition.priceBandBps()))
-            .divide(BigInteger.valueOf(10_000)).longValueExact();
-        return Math.max(1, roundedDown);
+        return 0 != definition.priceBandBps() && NULL_VALUE != anchorPrice();
     }
 
     long lowestTicks()
     {
-        final long lowest = definition.minPrice() / definition.tickSize();
-        return hasBand() ? Math.max(lowest, anchorTicks() - bandDistanceTicks()) : lowest;
+        return !hasBand() ? definition.minPrice() / definition.tickSize() :
+            allowed(ticks(anchorPrice(), -definition.priceBandBps(), RoundingMode.CEILING)
+            .min(ticks(anchorPrice(), 0, RoundingMode.CEILING).subtract(BigInteger.ONE)));
     }
 
     long highestTicks()
     {
-        final long highest = definition.maxPrice() / definition.tickSize();
-        if (!hasBand() || anchorTicks() > Long.MAX_VALUE - bandDistanceTicks())
-        {
-            return highest;
-        }
-        return Math.min(highest, anchorTicks() + bandDistanceTicks());
+        return !hasBand() ? definition.maxPrice() / definition.tickSize() :
+            allowed(ticks(anchorPrice(), definition.priceBandBps(), RoundingMode.FLOOR)
+            .max(ticks(anchorPrice(), 0, RoundingMode.FLOOR).add(BigInteger.ONE)));
     }
 
     /** The worst price that an order without a price of its own may trade at. */

@@ -31,15 +31,16 @@ final class ModelInstrumentUpdates
     {
         final ModelInstrument instrument = catalog.instrument(update.instrumentId());
         final InstrumentDefinition old = instrument.definition;
-        final InstrumentDefinition next = merge(old, update);
-        final ModelInstrument after = catalog.validated(next);
+        final ModelInstrument after = catalog.validated(merge(old, update));
+        final InstrumentDefinition next =
+            after.definition.withReferencePrice(remembered(old.referencePrice(), after.definition));
         if (next.equals(old))
         {
             return Answer.duplicate();
         }
 
-        after.lastTradeTicks = nearest(instrument.lastTradeTicks, old, next);
-        events.instrumentUpdated(next, times(after.lastTradeTicks, next.tickSize()));
+        after.lastPrice = remembered(instrument.lastPrice, next);
+        events.instrumentUpdated(next, after.lastPrice, false);
         final int cancelled = settlement.closeAll(
             openIn(instrument).stream().filter(order -> !fits(order, next) || isNewlyReached(order, after)).toList(),
             CloseReason.INSTRUMENT_STATUS);
@@ -47,8 +48,22 @@ final class ModelInstrumentUpdates
         instrument.definition = next;
         instrument.quotePerTickLot = after.quotePerTickLot;
         instrument.basePerLot = after.basePerLot;
-        instrument.lastTradeTicks = after.lastTradeTicks;
+        instrument.lastPrice = after.lastPrice;
         return Answer.cancelled(cancelled);
+    }
+
+    Answer setReferencePrice(final int instrumentId, final long price)
+    {
+        final ModelInstrument instrument = catalog.instrument(instrumentId);
+        Refused.when(price < 1, RejectCode.INVALID_REFERENCE_DATA);
+        if (price == instrument.lastPrice)
+        {
+            return Answer.duplicate();
+        }
+        instrument.lastPrice = price;
+        instrument.isPriceSet = true;
+        events.instrumentUpdated(instrument.definition, price, true);
+        return Answer.done();
     }
 
     private List<ModelOrder> openIn(final ModelInstrument instrument)
@@ -69,8 +84,7 @@ final class ModelInstrumentUpdates
             given(update.minQuantity(), old.minQuantity() + Math.floorMod(-old.minQuantity(), lot)),
             given(update.maxQuantity(), old.maxQuantity() / lot * lot),
             given(update.minNotional(), old.minNotional()), given(update.maxNotional(), old.maxNotional()),
-            NULL_VALUE == old.referencePrice() ? NULL_VALUE :
-                Math.min(maxPrice, Math.max(minPrice, old.referencePrice() / tick * tick)),
+            NULL_VALUE,
             InstrumentUpdate.UNCHANGED == update.maxOpenOrders() ? old.maxOpenOrders() : update.maxOpenOrders(),
             old.makerFeePpm(), old.takerFeePpm(),
             InstrumentUpdate.UNCHANGED == update.priceBandBps() ? old.priceBandBps() : update.priceBandBps(),
@@ -87,11 +101,16 @@ final class ModelInstrumentUpdates
         return NULL_VALUE == count ? NULL_VALUE : Math.multiplyExact(count, step);
     }
 
-    /** The new ticks at or below a price in old ticks, within the new limits. */
-    private static long nearest(final long ticks, final InstrumentDefinition old, final InstrumentDefinition next)
+    /** Level 7 rounds it down to the new tick, within the new limits. */
+    private long remembered(final long price, final InstrumentDefinition next)
     {
-        return NULL_VALUE == ticks ? NULL_VALUE :
-            Math.min(next.maxPrice(), Math.max(next.minPrice(), times(ticks, old.tickSize()))) / next.tickSize();
+        return NULL_VALUE == price || catalog.limits.featureLevel >= 8 ? price :
+            Math.min(next.maxPrice(), Math.max(next.minPrice(), price)) / next.tickSize() * next.tickSize();
+    }
+
+    private static long ticks(final long ticks, final InstrumentDefinition old, final InstrumentDefinition next)
+    {
+        return NULL_VALUE == ticks ? NULL_VALUE : times(ticks, old.tickSize()) / next.tickSize();
     }
 
     private static boolean fits(final ModelOrder order, final InstrumentDefinition next)
@@ -104,11 +123,11 @@ final class ModelInstrumentUpdates
             .allMatch(lots -> NULL_VALUE == lots || 0 == times(lots, old.lotSize()) % next.lotSize());
     }
 
-    private static boolean isNewlyReached(final ModelOrder order, final ModelInstrument after)
+    private boolean isNewlyReached(final ModelOrder order, final ModelInstrument after)
     {
         final ModelOrder converted = order.copy();
         converted.stopTicks = order.stopTicks;
-        converted.bestTicks = order.bestTicks;
+        converted.bestPrice = order.bestPrice;
         converted.trailingBps = order.trailingBps;
         converted.instrument = after;
         convert(converted, order.instrument.definition, after.definition);
@@ -120,11 +139,11 @@ final class ModelInstrumentUpdates
             !IncomingOrders.isReached(order) && IncomingOrders.isReached(converted);
     }
 
-    private static void convert(final ModelOrder order, final InstrumentDefinition old, final InstrumentDefinition next)
+    private void convert(final ModelOrder order, final InstrumentDefinition old, final InstrumentDefinition next)
     {
-        order.priceTicks = nearest(order.priceTicks, old, next);
-        order.stopTicks = nearest(order.stopTicks, old, next);
-        order.bestTicks = nearest(order.bestTicks, old, next);
+        order.priceTicks = ticks(order.priceTicks, old, next);
+        order.stopTicks = ticks(order.stopTicks, old, next);
+        order.bestPrice = remembered(order.bestPrice, next);
         order.lots = lots(order.lots, old, next);
         order.leaves = lots(order.leaves, old, next);
         order.cum = lots(order.cum, old, next);

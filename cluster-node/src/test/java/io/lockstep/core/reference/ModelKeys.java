@@ -67,9 +67,14 @@ final class ModelKeys
         key.listenOpenedTimeNs = null == known ? 0 : known.listenOpenedTimeNs;
         all.put(key.digest, key);
         events.add(key.line("API_KEY_CHANGED").with("action", action));
+        if (isIssued && null != known)
+        {
+            approvals.dropActsOf(key.name);
+        }
         if (mustWait)
         {
-            approvals.awaitKey(key.name, isRestore ? Sender.key(key.issuedBy) : catalog.closure.sender);
+            final boolean namesIssuer = isRestore && (limits.featureLevel < 8 || catalog.closure.isCorrection());
+            approvals.awaitKey(key.name, namesIssuer ? Sender.key(key.issuedBy) : catalog.closure.sender);
         }
         return Answer.done();
     }
@@ -87,6 +92,10 @@ final class ModelKeys
         key.listenExpireTimeNs = 0;
         events.add(key.line("API_KEY_REVOKED"));
         approvals.dropKey(key.name);
+        if (0 != (key.permissions & STAFF_PERMISSIONS))
+        {
+            approvals.dropActsOf(key.name);
+        }
         return Answer.done();
     }
 

@@ -168,9 +168,9 @@ final class ModelListHandler
         if (0 != trailingBps)
         {
             ModelTrailingStops.checkDistance(order, trailingBps);
-            final long fromTicks = null == working ? instrument.anchorTicks() : working.priceTicks;
-            Refused.when(NULL_VALUE == order.stopPrice && NULL_VALUE == fromTicks, RejectCode.NO_LIQUIDITY);
-            order = ModelTrailingStops.trail(checked, order, trailingBps, fromTicks);
+            final long fromPrice = null == working ? instrument.anchorPrice() : instrument.price(working.priceTicks);
+            Refused.when(NULL_VALUE == order.stopPrice && NULL_VALUE == fromPrice, RejectCode.NO_LIQUIDITY);
+            order = ModelTrailingStops.trail(checked, order, trailingBps, fromPrice);
         }
         if (null == working)
         {
@@ -185,9 +185,9 @@ final class ModelListHandler
 
     private static boolean isBehindTheLastPrice(final ModelOrder profit)
     {
-        final long lastTicks = profit.instrument.lastTradeTicks;
-        return OrderType.LIMIT_MAKER == profit.type && NULL_VALUE != lastTicks &&
-            profit.accepts(lastTicks, profit.priceTicks);
+        final long lastPrice = profit.instrument.lastPrice;
+        return OrderType.LIMIT_MAKER == profit.type && NULL_VALUE != lastPrice &&
+            profit.accepts(lastPrice, profit.instrument.price(profit.priceTicks));
     }
 
     /** One takes a profit and the other stops a loss, of the same quantity. */

@@ -29,6 +29,7 @@ final class ModelMoney
         /** Of a withdrawal in two phases. */
         boolean isTwoPhase;
         boolean isPending;
+        boolean isUnconfirmed;
         boolean wasSettled;
         int assetId;
         long amount;
@@ -57,7 +58,7 @@ final class ModelMoney
      *
      * @param accountId  owner.
      * @param transferId id.
-     * @param kind       0: of a command; 1: that a withdrawal was settled; 2: that it was released.
+     * @param kind       0: of a command; 1: that a withdrawal was settled; 2: that it was released; 3: a decline.
      * @param timeNs     when it was given first.
      * @param sequence   of all answers, the how many.
      * @param answer     that.
@@ -69,24 +70,57 @@ final class ModelMoney
     private final Limits limits;
     private final ModelCatalog catalog;
     private final ModelLedger ledger;
+    private final ModelApprovals approvals;
     private final ModelEvents events;
+    private final List<Record> declines = new ArrayList<>();
     /** By account and transfer id, oldest first. */
     final Map<String, Remembered> memory = new LinkedHashMap<>();
     private long nowNs;
     private long answers;
 
     ModelMoney(
-        final Limits limits, final ModelCatalog catalog, final ModelLedger ledger, final ModelEvents events)
+        final Limits limits, final ModelCatalog catalog, final ModelLedger ledger, final ModelApprovals approvals,
+        final ModelEvents events)
     {
         this.limits = limits;
         this.catalog = catalog;
         this.ledger = ledger;
+        this.approvals = approvals;
         this.events = events;
     }
 
     void advanceTime(final long timeNs)
     {
         nowNs = timeNs;
+        declines.removeIf(decline -> !isRemembered(decline.timeNs));
+    }
+
+    void decline(final long accountId, final String transferId)
+    {
+        Refused.when(!hasRoomFor(1), RejectCode.BUSY);
+        declines.add(new Record(accountId, transferId, 3, nowNs, answers++, new Leg(0, 0, 0)));
+    }
+
+    private void checkNotRejected(final MoneyCommand command, final BalanceReason kind)
+    {
+        if (!catalog.closure.isCorrection())
+        {
+            Refused.when(declines.stream().anyMatch(decline -> decline.accountId == command.accountId &&
+                decline.transferId.equals(command.transferId.toString())), RejectCode.APPROVAL_DECLINED);
+            Refused.when(BalanceReason.DEPOSIT != kind &&
+                (command.hasKeyBeforeRestore || command.requestTimeNs < catalog.closure.site.requestFloorNs),
+                RejectCode.STALE_REQUEST);
+        }
+    }
+
+    private void inherit(final Remembered remembered, final BalanceReason kind)
+    {
+        final ModelSite site = catalog.closure.site;
+        if (0 != site.epoch && catalog.closure.isCorrection())
+        {
+            remembered.isUnconfirmed = remembered.isPending;
+            site.inheritedUntilNs = BalanceReason.WITHDRAWAL == kind ? nowNs : site.inheritedUntilNs;
+        }
     }
 
     /** @param lastCheck runs after all other checks, and may throw. */
@@ -107,12 +141,14 @@ final class ModelMoney
             Refused.when(!known.fields.equals(fields) || !isAnswerKnown(known), RejectCode.DUPLICATE_TRANSFER_ID);
             return Answer.duplicate(known.answer.available(), known.answer.held());
         }
+        checkNotRejected(command, kind);
         Refused.when(command.mayBeForgottenCopy, RejectCode.STALE_REQUEST);
         checkTime(command.requestTimeNs);
         Refused.when(account == payee, RejectCode.INVALID_COMBINATION);
         Refused.when(!catalog.assets.containsKey(command.assetId), RejectCode.UNKNOWN_ASSET);
         Refused.when(isAmountInvalid(command.amount, isAdjustment), RejectCode.INVALID_AMOUNT);
         Refused.when(catalog.closure.isGatewayBarred(), RejectCode.EXCHANGE_CLOSED);
+        approvals.checkKeyMayMoveMoney();
         final boolean isIn = BalanceReason.DEPOSIT == kind || (isAdjustment && command.amount > 0);
         if (isIn)
         {
@@ -144,6 +180,7 @@ final class ModelMoney
         remembered.isPending = remembered.isTwoPhase;
         remembered.assetId = command.assetId;
         remembered.amount = command.amount;
+        inherit(remembered, kind);
         // Not in the place of one that was forgotten.
         memory.remove(key(command.accountId, command.transferId.toString()));
         memory.put(key(command.accountId, command.transferId.toString()), remembered);
@@ -167,7 +204,7 @@ final class ModelMoney
     private boolean hasRoomFor(final int count)
     {
         return memory.values().stream().mapToInt(this::answers).sum() + pendingWithdrawals() + count <=
-            limits.maxTransfers;
+            limits.maxTransfers - declines.size();
     }
 
     private int answers(final Remembered known)
@@ -237,7 +274,9 @@ final class ModelMoney
             if (!command.isSettle)
             {
                 catalog.closure.checkRestored();
+                Refused.when(known.isUnconfirmed && !catalog.closure.isCorrection(), RejectCode.HOLD_UNCONFIRMED);
             }
+            approvals.checkKeyMayMoveMoney();
             return complete(known, command.isSettle);
         }
         if (null != known && known.isTwoPhase && known.wasSettled == command.isSettle)
@@ -300,7 +339,7 @@ final class ModelMoney
     /** All answers that can be given again, oldest first. */
     List<Record> records()
     {
-        final List<Record> records = new ArrayList<>();
+        final List<Record> records = new ArrayList<>(declines);
         for (final Remembered known : memory.values())
         {
             if (isAnswerKnown(known))

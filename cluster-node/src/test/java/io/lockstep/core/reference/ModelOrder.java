@@ -58,7 +58,7 @@ final class ModelOrder
     /** Basis points that the price must come back, 0 for an order that does not follow it. */
     int trailingBps;
     /** Best price since the order started trailing. */
-    long bestTicks = NULL_VALUE;
+    long bestPrice = NULL_VALUE;
     boolean isTriggered;
 
     OrderFieldValues options = new OrderFieldValues();
@@ -66,10 +66,10 @@ final class ModelOrder
     int amendments;
 
     /** The price of the trade that reached its stop price, while it is queued to trigger. */
-    long reachedTicks;
+    long reachedPrice;
 
     /** The price from which a trailing stop is expected to trail, while its hold is worked out. */
-    long trailsFromTicks;
+    long trailsFromPrice;
     /** By quote quantity, and what is left does not buy one lot. */
     boolean isSpent;
     OrderStatus endStatus;

@@ -2,11 +2,10 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceTrailingStop;
-import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.RejectCode;
 
-import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
@@ -14,8 +13,6 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 /** The reference model's placement of trailing stops. */
 final class ModelTrailingStops
 {
-    private static final BigInteger WHOLE = BigInteger.valueOf(10_000);
-
     private final ModelCatalog catalog;
     private final ModelOrderHandler desk;
 
@@ -43,9 +40,9 @@ final class ModelTrailingStops
         final ModelInstrument instrument = catalog.instrument(command.instrumentId);
         checkDistance(command, stop.trailingBps);
         Refused.when(
-            NULL_VALUE == command.stopPrice && NULL_VALUE == instrument.anchorTicks(), RejectCode.NO_LIQUIDITY);
+            NULL_VALUE == command.stopPrice && NULL_VALUE == instrument.anchorPrice(), RejectCode.NO_LIQUIDITY);
         final ModelOrder order = ModelOrderHandler.order(command, account, instrument, command.side, fields, nowNs);
-        desk.check(trail(order, command, stop.trailingBps, instrument.anchorTicks()), order);
+        desk.check(trail(order, command, stop.trailingBps, instrument.anchorPrice()), order);
         follow(order, command);
         desk.counts.check(List.of(order));
         desk.accept(order);
@@ -68,34 +65,24 @@ final class ModelTrailingStops
 
     /** Makes the order trail. Returns the command to check, which has an assumed stop price if it had none. */
     static PlaceOrder trail(
-        final ModelOrder order, final PlaceOrder command, final int trailingBps, final long fromTicks)
+        final ModelOrder order, final PlaceOrder command, final int trailingBps, final long fromPrice)
     {
         final long tickSize = order.instrument.definition.tickSize();
         final PlaceOrder copy = Mutations.copy(command);
         order.trailingBps = trailingBps;
-        order.trailsFromTicks = NULL_VALUE == command.stopPrice ? fromTicks : command.stopPrice / tickSize;
+        order.trailsFromPrice = NULL_VALUE == command.stopPrice ? fromPrice : command.stopPrice;
         if (NULL_VALUE == command.stopPrice)
         {
-            copy.stopPrice = assumedStopTicks(order, fromTicks) * tickSize;
+            copy.stopPrice = assumedStopTicks(order, fromPrice) * tickSize;
         }
         return copy;
     }
 
-    static BigInteger distance(final ModelOrder order, final long fromTicks)
-    {
-        return BigInteger.valueOf(fromTicks).multiply(BigInteger.valueOf(order.trailingBps))
-            .add(WHOLE).subtract(BigInteger.ONE).divide(WHOLE);
-    }
-
     /** Never where the instrument has no prices. */
-    static long assumedStopTicks(final ModelOrder order, final long fromTicks)
+    static long assumedStopTicks(final ModelOrder order, final long fromPrice)
     {
-        final InstrumentDefinition definition = order.instrument.definition;
-        final BigInteger from = BigInteger.valueOf(fromTicks);
-        final BigInteger distance = distance(order, fromTicks);
-        return (IncomingOrders.isRising(order) ?
-            from.add(distance).min(BigInteger.valueOf(definition.maxPrice() / definition.tickSize())) :
-            from.subtract(distance).max(BigInteger.valueOf(definition.minPrice() / definition.tickSize())))
-            .longValueExact();
+        return order.instrument.allowed(IncomingOrders.isRising(order) ?
+            order.instrument.ticks(fromPrice, order.trailingBps, RoundingMode.CEILING) :
+            order.instrument.ticks(fromPrice, -order.trailingBps, RoundingMode.FLOOR));
     }
 }

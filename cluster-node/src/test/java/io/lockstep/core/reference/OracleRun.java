@@ -75,7 +75,7 @@ public final class OracleRun
     /** Logs of lower levels must replay, so every sixth seed runs the rules of level 5. */
     private int featureLevel()
     {
-        return 4 == seed % 6 ? GOLDEN_LEVEL : FeatureLevel.LATEST;
+        return Integer.getInteger("lockstep.level", 4 == seed % 6 ? GOLDEN_LEVEL : FeatureLevel.LATEST);
     }
 
     private void give(final Differential differential, final Command command)

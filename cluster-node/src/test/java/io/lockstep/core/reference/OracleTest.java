@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,7 +47,11 @@ class OracleTest
         System.out.println("oracle: seeds " + FIRST_SEED + " to " + (FIRST_SEED + SEEDS - 1) + ", " + COMMANDS +
             " commands each, the core's state compared every " + AUDIT_EVERY + ", " + coverage.acceptedPercent() +
             " % of orders accepted; long run: -Dlockstep.seeds=500 -Dlockstep.commands=20000 -Dlockstep.audit=1");
-        if (SEEDS * COMMANDS >= ENOUGH_COMMANDS)
+        System.out.println("oracle: applied " + Stream.of(
+            "UPDATE_INSTRUMENT", "REFERENCE_PRICE", "PLACE", "PLACE_TRAILING", "PLACE_LIST", "QUOTES")
+            .map(kind -> coverage.of(kind + " done") + " " + kind).toList());
+        // The goals include the rules of several levels.
+        if (SEEDS * COMMANDS >= ENOUGH_COMMANDS && null == Integer.getInteger("lockstep.level"))
         {
             final List<String> missed = CoverageGoals.missed(coverage);
             assertEquals(List.of(), missed, () -> "not reached: " + missed + "; reached:\n" + coverage);

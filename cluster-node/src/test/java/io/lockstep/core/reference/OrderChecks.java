@@ -8,6 +8,7 @@ import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RejectCode;
 
 import java.math.BigInteger;
+import java.math.RoundingMode;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -179,9 +180,9 @@ final class OrderChecks
             return CloseReason.NO_LIQUIDITY;
         }
         final long stopTicks = order.stopTicks;
-        order.trailsFromTicks = NULL_VALUE == stopTicks ? instrument.lastTradeTicks : stopTicks;
+        order.trailsFromPrice = NULL_VALUE == stopTicks ? instrument.lastPrice : instrument.price(stopTicks);
         order.stopTicks = isConditional && NULL_VALUE == stopTicks ?
-            ModelTrailingStops.assumedStopTicks(order, instrument.lastTradeTicks) : stopTicks;
+            ModelTrailingStops.assumedStopTicks(order, instrument.lastPrice) : stopTicks;
         final BigInteger notional = notional(order, trial);
         final BigInteger hold = hold(order, trial);
         order.stopTicks = stopTicks;
@@ -262,8 +263,8 @@ final class OrderChecks
         }
         final BigInteger atStop = 0 == order.trailingBps || !limits.isLevel6() ?
             instrument.notional(order.stopTicks, order.lots) :
-            instrument.notional(order.trailsFromTicks, order.lots).add(
-                instrument.notional(ModelTrailingStops.distance(order, order.trailsFromTicks).longValue(), order.lots));
+            instrument.notional(1, order.lots)
+                .multiply(instrument.ticks(order.trailsFromPrice, order.trailingBps, RoundingMode.CEILING));
         return atStop.add(atStop.add(TWENTY).subtract(BigInteger.ONE).divide(TWENTY));
     }
 

@@ -45,13 +45,14 @@ public final class ReferenceExchange
     final ModelRates rates;
     final ModelOrderLimits counts;
     final ModelCountdowns countdowns;
+    final ModelSite site = new ModelSite(this);
     final ModelClosure closure;
     final ModelApprovals approvals;
     final ModelKeys keys;
     private final IncomingOrders incoming;
     private final ModelOrderHandler desk;
     final ModelStates states;
-    private final ModelInstrumentUpdates instrumentUpdates;
+    final ModelInstrumentUpdates instrumentUpdates;
     private final ModelTrailingStops trailingStops;
     private final ModelListHandler lists;
     private final ModelQuotes quotes;
@@ -64,12 +65,12 @@ public final class ReferenceExchange
         limits = new Limits(featureLevel);
         ledger = new ModelLedger(limits);
         orders = new ModelOrders(limits);
-        closure = new ModelClosure(orders, events);
+        closure = new ModelClosure(orders, site, events);
         catalog = new ModelCatalog(limits, ledger, closure, events);
         keys = new ModelKeys(limits, catalog, events);
         approvals = new ModelApprovals(limits, catalog, keys, events);
         fees = new ModelFees(limits, catalog, events);
-        money = new ModelMoney(limits, catalog, ledger, events);
+        money = new ModelMoney(limits, catalog, ledger, approvals, events);
         rates = new ModelRates(catalog, events);
         counts = new ModelOrderLimits(catalog, orders, events);
         final Settlement settlement = new Settlement(limits, ledger, orders, fees, rates, events);
@@ -374,7 +375,7 @@ public final class ReferenceExchange
     {
         return administer(
             !decision.isApproved(), approvals.subject(decision),
-            () -> approvals.decide(decision, this::adjustApproved));
+            () -> approvals.decide(decision, money, this::adjustApproved));
     }
 
     private Answer adjustApproved(final ModelApproval.Terms terms)

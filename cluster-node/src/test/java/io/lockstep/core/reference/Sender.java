@@ -15,6 +15,8 @@ public record Sender(String name, Role role, boolean isCorrection)
 
     static final Sender OPERATOR = new Sender("1", Role.OPERATOR, false);
     static final Sender CORRECTOR = new Sender("1", Role.OPERATOR, true);
+    /** The node that prepares a restore. */
+    static final Sender PREPARER = new Sender("3", Role.OPERATOR, false);
     static final Sender CASHIER = new Sender("2", Role.CASHIER, false);
 
     static Sender key(final String name)

@@ -85,7 +85,7 @@ final class Settlement implements Matching.Effects
             else
             {
                 instrument.followers.remove(order);
-                order.reachedTicks = instrument.lastTradeTicks;
+                order.reachedPrice = instrument.lastPrice;
                 instrument.reached.add(order);
             }
         }

@@ -1,8 +1,10 @@
 package io.lockstep.core.reference;
 
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.MakerProtection;
+import io.lockstep.core.SiteState;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
@@ -71,7 +73,8 @@ final class StateText implements StateVisitor
     public void onInstrument(final Instrument instrument)
     {
         add(new Line("INSTRUMENT").with("definition", instrument.definition()).with("status", instrument.status())
-            .with("last", instrument.lastTradePriceTicks()).with("low", instrument.lowestBandTicks())
+            .with("last", instrument.lastPrice()).with("set", NULL_VALUE != instrument.operatorPrice())
+            .with("low", instrument.lowestBandTicks())
             .with("high", instrument.highestBandTicks()).with("resumes", instrument.statusBeforeHalt()));
     }
 
@@ -176,10 +179,24 @@ final class StateText implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
     {
-        add(new Line("APPROVAL_RULE").with("asset", assetId).with("adjustments", adjustmentsAbove)
-            .with("withdrawals", withdrawalsAbove));
+        add(FullEventText.rule("APPROVAL_RULE", assetId, ModelApprovals.Rule.of(rule)));
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+        add(new Line("UNCONFIRMED").with("account", accountId).with("id", transferId));
+    }
+
+    @Override
+    public void onSite(final SiteState site)
+    {
+        add(new Line("SITE").with("epoch", site.epoch).with("floor", site.requestFloorNs)
+            .with("inherited", site.inheritedUntilNs).with("token", site.tokenDigest)
+            .with("corrector", site.correctorSessionId).with("fenced", site.isFenced)
+            .with("locked", site.areKeysLocked));
     }
 
     @Override
@@ -216,9 +233,11 @@ final class StateText implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
-        add(new Line("TRAILING").with("bps", trailingBps).with("follows", isFollowing).with("best", bestTicks));
+        add(new Line("TRAILING").with("bps", trailingBps).with("follows", isFollowing).with("best", bestTicks)
+            .with("remainder", bestRemainder));
     }
 
     private void show(final ReferenceExchange exchange)
@@ -251,9 +270,15 @@ final class StateText implements StateVisitor
         {
             showMemory(exchange);
         }
-        exchange.money.memory.values().stream().filter(known -> known.isPending).forEach(
-            known -> add(new Line("PENDING").with("account", known.accountId).with("id", known.transferId)
-                .with("asset", known.assetId).with("amount", known.amount)));
+        for (final ModelMoney.Remembered hold : exchange.site.holds())
+        {
+            final RequestId transferId = new RequestId().set(hold.transferId);
+            onPendingWithdrawal(hold.accountId, transferId, hold.assetId, hold.amount);
+            if (hold.isUnconfirmed)
+            {
+                onUnconfirmedHold(hold.accountId, transferId);
+            }
+        }
         exchange.fees.groupRates().forEach((key, rates) -> add(new Line("FEES").with("group", key.feeGroupId())
             .with("instrument", key.instrumentId()).with("maker", rates.makerPpm())
             .with("taker", rates.takerPpm())));
@@ -276,9 +301,12 @@ final class StateText implements StateVisitor
         {
             onControl(exchange.closure.reason, approvals.lastApprovalId);
         }
-        approvals.rules.forEach(
-            (assetId, rule) -> onApprovalRule(assetId, rule.adjustmentsAbove(), rule.withdrawalsAbove()));
+        approvals.rules.forEach((assetId, rule) -> add(FullEventText.rule("APPROVAL_RULE", assetId, rule)));
         approvals.open.forEach(approval -> add(approval.line("APPROVAL")));
+        if (0 != exchange.site.epoch || exchange.site.isFenced)
+        {
+            add(exchange.site.line());
+        }
     }
 
     private void showPending(final ReferenceExchange exchange)
@@ -323,7 +351,7 @@ final class StateText implements StateVisitor
     private void show(final ModelInstrument instrument)
     {
         add(new Line("INSTRUMENT").with("definition", instrument.definition).with("status", instrument.status)
-            .with("last", instrument.lastTradeTicks).with("low", instrument.lowestTicks())
+            .with("last", instrument.lastPrice).with("set", instrument.isPriceSet).with("low", instrument.lowestTicks())
             .with("high", instrument.highestTicks()).with("resumes", instrument.statusBeforeHalt));
     }
 
@@ -332,7 +360,10 @@ final class StateText implements StateVisitor
         if (0 != order.trailingBps)
         {
             final boolean isFollowing = order.instrument.followers.contains(order);
-            onTrailingStop(order.trailingBps, isFollowing, isFollowing ? order.bestTicks : NULL_VALUE);
+            final boolean hasBest = isFollowing && NULL_VALUE != order.bestPrice;
+            final long tickSize = order.instrument.definition.tickSize();
+            onTrailingStop(order.trailingBps, isFollowing, hasBest ? order.bestPrice / tickSize : NULL_VALUE,
+                hasBest ? order.bestPrice % tickSize : 0);
         }
         add(new Line("OPEN").with("order", order.orderId).with("side", order.side).with("price", order.priceTicks)
             .with("stop", order.stopTicks).with("lots", order.lots).with("leaves", order.leaves)

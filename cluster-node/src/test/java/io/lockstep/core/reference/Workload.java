@@ -33,6 +33,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 final class Workload
 {
     private static final int REMEMBERED = 200;
+    private static final int MARKET_CHANGE_EVERY = Integer.getInteger("lockstep.changes", 90);
 
     final WorkloadIds ids;
     final Chance chance;
@@ -67,7 +68,7 @@ final class Workload
         this.baits = new EdgeCaseGenerator(this);
         this.lists = new OrderListGenerator(this);
         this.options = new OptionsGenerator(this);
-        this.marketChanges = new MarketChangeGenerator(this);
+        this.marketChanges = new MarketChangeGenerator(this, options);
         this.quotes = new QuoteGenerator(this);
     }
 
@@ -155,7 +156,7 @@ final class Workload
     /** The choices of level 5 draw no other random numbers, because the golden run depends on them. */
     private Command choose()
     {
-        if (exchange.limits.featureLevel >= 7 && chance.oneIn(90))
+        if (exchange.limits.featureLevel >= 7 && chance.oneIn(MARKET_CHANGE_EVERY))
         {
             return marketChanges.next();
         }

@@ -90,9 +90,11 @@ public final class EventText extends NoEvents
     }
 
     @Override
-    public void onInstrumentUpdated(final InstrumentDefinition d, final long lastPrice)
+    public void onInstrumentUpdated(
+        final InstrumentDefinition d, final long lastPrice, final boolean isPriceSet)
     {
-        lines.add("UPDATED " + d.instrumentId() + " tick " + d.tickSize() + " from " + d.minPrice() + " to " +
+        lines.add(isPriceSet ? "REFERENCE_PRICE " + d.instrumentId() + " " + lastPrice :
+            "UPDATED " + d.instrumentId() + " tick " + d.tickSize() + " from " + d.minPrice() + " to " +
             d.maxPrice() + ", lot " + d.lotSize() + " from " + d.minQuantity() + " to " + d.maxQuantity() +
             (Quantities.NULL_VALUE == lastPrice ? "" : ", last " + lastPrice));
     }
@@ -116,9 +118,9 @@ public final class EventText extends NoEvents
     }
 
     @Override
-    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPriceTicks)
+    public void onOrderTriggered(final Order order, final long accountSeq, final long lastPrice)
     {
-        lines.add("TRIGGERED #" + order.orderId() + " by " + lastPriceTicks);
+        lines.add("TRIGGERED #" + order.orderId() + " by " + lastPrice);
     }
 
     @Override
@@ -250,10 +252,10 @@ public final class EventText extends NoEvents
     }
 
     @Override
-    public void onOrderFollowing(final Order order, final long priceTicks)
+    public void onOrderFollowing(final Order order, final long price)
     {
         lines.add("FOLLOWING #" + order.orderId() + " by " + order.trailingBps() + " from " +
-            (Quantities.NULL_VALUE == priceTicks ? "-" : priceTicks));
+            (Quantities.NULL_VALUE == price ? "-" : price));
     }
 
     @Override

@@ -49,7 +49,7 @@ class InstrumentUpdateScenarioTest
     @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldReachNoStopAtTheLargestPrice(final boolean hadTrailingStop)
     {
-        final Scenario scenario = Scenario.simple().run(Scenario.FUNDS).run("""
+        final Scenario scenario = Scenario.atLevel(7).run(Scenario.FUNDS).run("""
             place 8 a SELL LIMIT 1@5
             => ACCEPTED #1 hold 1 of 1 (99/1 v2)
             place 7 b BUY LIMIT 1@5
@@ -131,9 +131,9 @@ class InstrumentUpdateScenarioTest
     }
 
     @Test
-    void shouldCancelAStopRatherThanTriggerItByRounding()
+    void shouldCancelAStopRatherThanTriggerItByRoundingAtLevel7()
     {
-        final Scenario scenario = Scenario.simple().run(Scenario.FUNDS).run("""
+        final Scenario scenario = Scenario.atLevel(7).run(Scenario.FUNDS).run("""
             place 8 a SELL LIMIT 1@13
             => ACCEPTED #1 hold 1 of 1 (99/1 v2)
             place 9 b BUY LIMIT 1@13

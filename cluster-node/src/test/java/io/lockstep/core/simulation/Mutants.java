@@ -113,7 +113,7 @@ final class Mutants
         add("twentieth rounded down", "OrderRules.java",
             "notional / 20 + (0 == notional % 20 ? 0 : 1)", "notional / 20");
         add("stop that has triggered is taken", "OrderRules.java",
-            "lastTicks >= draft.stopTicks :", "lastTicks > draft.stopTicks :");
+            "lastPrice >= stopPrice :", "lastPrice > stopPrice :");
         add("amend below what is filled", "OrderCommandHandler.java",
             "lots <= target.cumLots()", "lots < target.cumLots()");
         add("older move takes it back", "OrderCommandHandler.java",
@@ -154,15 +154,17 @@ final class Mutants
         add("best price forgets the next page", "book/BookSide.java",
             "null == page.higher ? NONE : ticks(page.higher,", "true ? NONE : ticks(page.higher,");
         add("stop triggers above and not at", "instrument/Instrument.java",
-            "anchorPriceTicks > belowRisingStopsTicks", "anchorPriceTicks - 1 > belowRisingStopsTicks");
+            "tradePrice > belowRisingStopsPrice", "tradePrice - 1 > belowRisingStopsPrice");
+        add("remembered prices rounded", "InstrumentUpdateHandler.java",
+            "? price : next.fit(price)", "? next.fit(price) : next.fit(price)");
         add("falling stops first", "book/StopOrderBook.java",
-            "if (!rising.isEmpty() && rising.bestTicks() <= lastTicks)",
-            "if (!rising.isEmpty() && rising.bestTicks() <= lastTicks && " +
-                "(falling.isEmpty() || falling.bestTicks() < lastTicks))");
+            "if (!rising.isEmpty() && instrument.price(rising.bestTicks()) <= lastPrice)",
+            "if (!rising.isEmpty() && instrument.price(rising.bestTicks()) <= lastPrice && " +
+                "(falling.isEmpty() || instrument.price(falling.bestTicks()) < lastPrice))");
         add("trailing distance rounded down", "book/TrailingStops.java",
-            "Quantities.shareRoundedUp(bestTicks, ppm)", "Quantities.shareRoundedDown(bestTicks, ppm)");
+            "Quantities.shareRoundedUp(bestPrice, ppm)", "Quantities.shareRoundedDown(bestPrice, ppm)");
         add("trailing stop takes the best price before it", "book/TrailingStops.java",
-            "if (0 == bests.size() || bests.key(bests.size() - 1) < lastNumber)", "if (0 == bests.size())");
+            "if (!hasBest(lastNumber))", "if (0 == bests.size())");
         add("trailing stop triggers at its stop price", "StopTrigger.java",
             "if (0 == order.trailingBps() || waiting.isFollowing(order))", "if (order.trailingBps() >= 0)");
         add("gtd expires one nanosecond late", "book/ExpiryQueue.java",

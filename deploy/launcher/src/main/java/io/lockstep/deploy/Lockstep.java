@@ -33,6 +33,7 @@ import io.lockstep.deploy.command.recover.LossCommand;
 import io.lockstep.deploy.command.recover.OpenCommand;
 import io.lockstep.deploy.command.recover.PromoteCommand;
 import io.lockstep.deploy.command.recover.RestoreCommand;
+import io.lockstep.deploy.command.recover.UnbarCommand;
 import io.lockstep.deploy.command.run.DemoCommand;
 import io.lockstep.deploy.command.run.DownCommand;
 import io.lockstep.deploy.command.run.KeysCommand;
@@ -78,7 +79,7 @@ import java.util.Locale;
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,
         DrillCommand.class, PromoteCommand.class, LossCommand.class, HaltCommand.class, ResumeCommand.class,
         RestoreCommand.class, CloseCommand.class, OpenCommand.class,
-        BadDayCommand.class, ClusterCommand.class, PreflightCommand.class})
+        BadDayCommand.class, ClusterCommand.class, PreflightCommand.class, UnbarCommand.class})
 public final class Lockstep extends BaseCommand implements Runnable
 {
     public static void main(final String[] arguments)

@@ -172,6 +172,8 @@ class AdminCommandTest
     {
         assertEquals(2, admin("deposit", "7", "EUR", "1"));
         assertEquals(2, admin("audit", "--from", "yesterday"));
+        assertEquals(2, admin("lift-fence"));
+        assertEquals(2, admin("confirm-hold", "7"));
         assertEquals(2, admin("audit", "--limit", "0"));
         assertEquals(2, admin("create-key", "7", "READ", "--out", dir.resolve("staff.key").toString()));
         assertEquals(2, admin("request", "GET", "no-path"));
@@ -203,6 +205,18 @@ class AdminCommandTest
         assertTrue(err.toString().startsWith("Feature level " + FeatureLevel.LATEST + " cannot be undone"));
         assertEquals(true, Json.asObject(Json.parse(out.toString())).get("success"));
         assertEquals(List.of(new Request("POST", "/api/v1/admin/feature-level", Map.of())), requests);
+    }
+
+    @Test
+    void shouldRequireRouteSignaturesOfANewStaffKeyUnlessToldOtherwise()
+    {
+        for (final String key : List.of("0 ADMIN,CASHIER", "0 CASHIER --require-route-signature false", "7 READ,TRADE"))
+        {
+            responses.add(OK);
+            assertEquals(0, admin(("create-key " + key).split(" ")));
+        }
+        assertEquals(List.of("true", "false", ""),
+            requests.stream().map((sent) -> sent.parameters().getOrDefault("requireRouteSignature", "")).toList());
     }
 
     @Test

@@ -69,7 +69,8 @@ final class BackOfficeTour
         final String anna = Files.readString(keys.resolve("anna.key")).split(":")[0];
         final String shortAnna = anna.substring(0, 8) + "...";
         assertTrue(admin(0, "audit --by " + shortAnna).matches("(?s).* \\Q" + shortAnna + "\\E +AdjustBalance .*"));
-        assertTrue(admin(0, "audit --command PutApiKey").matches("(?s).*Anna, operations[^\n]*" + anna + ".*"));
+        assertTrue(admin(0, "audit --command PutApiKey").contains(anna));
+        assertTrue(admin(0, "keys --account 0").matches("(?s).*" + anna + "[^\n]*Anna, operations.*"));
         assertFalse(admin(0, "audit --all --json --key-file carl.key").contains(anna));
 
         final String customer = Files.readString(keys.resolve("customer.key")).split(":")[0];

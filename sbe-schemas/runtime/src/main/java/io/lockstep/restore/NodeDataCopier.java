@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Copies the recordings and cluster files of a node or a backup. Blocks of zeros become holes, because each recording
@@ -19,6 +20,10 @@ public final class NodeDataCopier
 {
     /** The subdirectories that every data directory and every backup has. */
     public static final List<String> FOLDERS = List.of("archive", "cluster");
+    /** This file marks the data of a node whose events differ from the majority's. */
+    public static final String DIVERGED_MARK = "differs-from-others";
+    /** The subdirectory in which a standby keeps its copy of a node's data. */
+    public static final String REPLICA = "replica";
 
     private static final int BLOCK_BYTES = 256 * 1024;
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
@@ -61,6 +66,12 @@ public final class NodeDataCopier
         {
             throw new UncheckedIOException("cannot copy " + from + " to " + to + ": " + ex, ex);
         }
+    }
+
+    /** Whether a directory holds a node's recordings, or a standby's copy of them. */
+    public static boolean hasRecordings(final Path dir)
+    {
+        return Stream.of(dir, dir.resolve(REPLICA)).anyMatch((data) -> Files.isDirectory(data.resolve(FOLDERS.get(0))));
     }
 
     /** The {@link #FOLDERS} of a directory, and everything in them. */

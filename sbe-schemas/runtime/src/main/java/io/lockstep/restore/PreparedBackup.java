@@ -22,6 +22,9 @@ import java.util.zip.CheckedInputStream;
  */
 public record PreparedBackup(Path folder, RestoreManifest manifest)
 {
+    /** Lists the log entries that a restore up to a {@link LogPoint} has left out. */
+    public static final String DROPPED = "dropped-commands.txt";
+
     private static final String CHECKSUMS = "prepared.crc32c";
 
     public static boolean isPrepared(final Path folder)
@@ -57,6 +60,10 @@ public record PreparedBackup(Path folder, RestoreManifest manifest)
         {
             throw new IllegalStateException(folder + " is damaged: " + lacking.get(0).replaceFirst("\\S* ", "") +
                 " is missing or has changed since the preparation; copy the folder again");
+        }
+        if (Files.exists(folder.resolve(DROPPED)))
+        {
+            UncheckedIo.run(() -> Files.copy(folder.resolve(DROPPED), target.resolve(DROPPED)));
         }
         manifest.write(target);
         DurableFiles.syncTree(target);

@@ -81,6 +81,11 @@ public final class Rule<T>
         return matching("a host name or address", HOST);
     }
 
+    public static Rule<Boolean> flag()
+    {
+        return of("true or false", (text) -> text.matches("true|false") ? Boolean.valueOf(text) : null);
+    }
+
     /** Accepts a comma-separated list of host names and IP addresses. */
     public static Rule<String> hosts()
     {

@@ -2,9 +2,11 @@ package io.lockstep.settlement.journal;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.idle.Sleeper;
+import io.lockstep.restore.DurableFiles;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.util.UncheckedIo;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.core.time.SystemTimeProvider;
 import net.openhft.chronicle.core.time.TimeProvider;
@@ -30,7 +32,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,7 +49,8 @@ import java.util.zip.CRC32C;
  * </pre>
  * Chronicle has no checksums, and a page lost in a power failure hides all later excerpts. So every read checks the
  * CRC, and the last valid excerpt is the checkpoint. On any corruption the whole journal is discarded: a new generation
- * directory is started, and readers switch to it.
+ * directory is started, and readers switch to it. The old one stays on disk until the nodes have
+ * delivered its last event again, because they may have lost it.
  * <p>
  * One thread appends, discards and purges. Each reader belongs to one thread.
  */
@@ -71,6 +76,9 @@ public final class EventJournal implements AutoCloseable
     private final UnsafeBuffer excerpt = new UnsafeBuffer(new byte[HEADER_LENGTH + EventStream.MAX_EVENT_LENGTH]);
     private final CRC32C crc = new CRC32C();
     private final List<Sleeper> sleepers = new CopyOnWriteArrayList<>();
+    /** The last event of each discarded generation that is still on disk, by its folder. */
+    private final Map<Path, Checkpoint> discardedEnds = new HashMap<>();
+    private final Map<Path, Content> discardedContents = new HashMap<>();
     private SingleChronicleQueue queue;
     private ExcerptAppender appender;
     private boolean readBackDue;
@@ -116,7 +124,7 @@ public final class EventJournal implements AutoCloseable
         this.clock = clock;
     }
 
-    /** Opens or creates the journal. A corrupt journal is discarded. */
+    /** Opens or creates the journal. A corrupt journal is set aside. */
     public static EventJournal open(final Path directory)
     {
         return open(directory, RollCycles.TEN_MINUTELY, SystemTimeProvider.INSTANCE);
@@ -143,8 +151,11 @@ public final class EventJournal implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            LOG.warn("journal discarded at start-up: {}", ex.getMessage());
-            journal.discard();
+            final Path damaged = journal.generationDirectory(journal.newestGeneration());
+            LOG.warn("journal set aside in {} for lockstep loss record, because it is damaged: {}",
+                damaged, ex.getMessage());
+            DurableFiles.write(damaged.resolve(SET_ASIDE), "");
+            journal.beginGeneration();
         }
         journal.deleteOtherGenerations();
         return journal;
@@ -238,14 +249,57 @@ public final class EventJournal implements AutoCloseable
             firstEventSeq = eventSeq;
         }
         lastEventSeq = eventSeq;
+        if (!discardedEnds.isEmpty())
+        {
+            deleteRefetched(buffer, offset, length);
+        }
+    }
+
+    /** Deletes the discarded generations that end with the event just appended, or with the one before it. */
+    private void deleteRefetched(final DirectBuffer buffer, final int offset, final int length)
+    {
+        for (final Path folder : List.copyOf(discardedEnds.keySet()))
+        {
+            final Checkpoint end = discardedEnds.get(folder);
+            if (end.eventSeq() <= lastEventSeq)
+            {
+                discardedEnds.remove(folder);
+                final Content old = discardedContents.remove(folder);
+                if (end.chainHash() == last.chainHash() ||
+                    EventChain.next(end.chainHash(), buffer, offset, length) == last.chainHash())
+                {
+                    deleteWithLastReader(folder, old);
+                }
+            }
+        }
+    }
+
+    private static void deleteWithLastReader(final Path folder, final Content old)
+    {
+        if (null != old)
+        {
+            old.discarded = true;
+        }
+        if (null == old || 0 == old.holders.get())
+        {
+            IoUtil.delete(folder.toFile(), true);
+        }
     }
 
     /** Discards all events and starts a new generation. Readers detect this with {@link Reader#isCurrent()}. */
     public void discard()
     {
-        if (null != content)
+        final Path folder = content.folder;
+        final String[] files = folder.toFile().list((dir, name) -> name.endsWith(".cq4"));
+        if (null == files || 0 == files.length || Files.exists(folder.resolve(RELEASED)))
         {
             content.discarded = true;
+        }
+        else
+        {
+            DurableFiles.write(folder.resolve(SET_ASIDE), lastEventSeq + " " + last.chainHash());
+            discardedEnds.put(folder, last);
+            discardedContents.put(folder, content);
         }
         beginGeneration();
     }
@@ -254,14 +308,7 @@ public final class EventJournal implements AutoCloseable
     public Path setAside()
     {
         final Path folder = content.folder;
-        try
-        {
-            Files.writeString(folder.resolve(SET_ASIDE), "");
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        DurableFiles.write(folder.resolve(SET_ASIDE), "");
         beginGeneration();
         return folder;
     }
@@ -402,6 +449,14 @@ public final class EventJournal implements AutoCloseable
                 (!Files.exists(folder.resolve(SET_ASIDE)) || Files.exists(folder.resolve(RELEASED))))
             {
                 IoUtil.delete(folder.toFile(), true);
+            }
+            else if (Files.exists(folder.resolve(SET_ASIDE)))
+            {
+                final String[] end = UncheckedIo.get(() -> Files.readString(folder.resolve(SET_ASIDE))).split(" ");
+                if (2 == end.length)
+                {
+                    discardedEnds.put(folder, new Checkpoint(Long.parseLong(end[0]), 0, Long.parseLong(end[1])));
+                }
             }
         }
     }

@@ -1,6 +1,8 @@
 package io.lockstep.settlement.kafka;
 
 import io.lockstep.client.event.Decimals;
+import io.lockstep.client.event.EventType;
+import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLeg;
 import io.lockstep.client.event.ReferenceData;
 
@@ -14,8 +16,12 @@ public final class BalanceEventEncoder
 {
     private final StringBuilder out = new StringBuilder(512);
 
-    /** Returns UTF-8 JSON. No string needs escaping, because the core validates ids and codes. */
-    public byte[] encode(final LedgerLeg leg, final ReferenceData.Asset asset)
+    /**
+     * Returns UTF-8 JSON. No string needs escaping, because the core validates ids and codes.
+     *
+     * @param siteEpoch is left out unless it is positive.
+     */
+    public byte[] encode(final LedgerLeg leg, final ReferenceData.Asset asset, final long siteEpoch)
     {
         out.setLength(0);
         out.append("{\"event_seq\":").append(leg.eventSeq())
@@ -38,8 +44,18 @@ public final class BalanceEventEncoder
         {
             out.append(",\"note\":\"").append(leg.note()).append('"');
         }
+        if (siteEpoch > 0)
+        {
+            out.append(",\"site_epoch\":").append(siteEpoch);
+        }
         out.append(",\"time_ns\":\"").append(leg.clusterTimeNs()).append("\"}");
         return out.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The epoch of a money command's event, or 0. */
+    public static long siteEpochOf(final EventView event)
+    {
+        return EventType.BALANCE_CHANGED == event.type() ? Math.max(0, event.balance().siteEpoch()) : 0;
     }
 
     private void amount(final String name, final long value, final int scale)

@@ -405,7 +405,7 @@ public final class KafkaSink implements EventSink
         }
         final ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
             KafkaTopics.BALANCE_EVENTS, partition, timestampMs, key,
-            json.encode(leg, referenceData.asset(leg.assetId())));
+            json.encode(leg, referenceData.asset(leg.assetId()), BalanceEventEncoder.siteEpochOf(view)));
         record.headers()
             .add(RecordHeaders.EVENT_SEQ, eventSeqText)
             .add(RecordHeaders.LEG, RecordHeaders.smallText(leg.leg()))

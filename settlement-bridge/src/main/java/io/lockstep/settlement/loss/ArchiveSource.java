@@ -6,8 +6,10 @@ import io.lockstep.sbe.archive.EventFile;
 import io.lockstep.sbe.archive.EventFileName;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.util.Threads;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,6 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -30,18 +37,23 @@ final class ArchiveSource
     private final EventArchive archive;
     private final List<EventFileName> names;
     private final Consumer<String> onUnreadable;
+    private final Duration timeout;
+    private IOException hang;
     private EventFileName cachedName;
     private List<SettlementEvent> cachedEvents;
 
     /**
      * @param onUnreadable is told the reason whenever a needed file cannot be read.
+     * @param timeout for the listing, and for each file.
      * @throws IOException if the folder is not mounted, or cannot be listed.
      */
-    ArchiveSource(final EventArchive archive, final Consumer<String> onUnreadable) throws IOException
+    ArchiveSource(final EventArchive archive, final Consumer<String> onUnreadable, final Duration timeout)
+        throws IOException
     {
+        this.timeout = timeout;
         this.archive = archive;
         this.onUnreadable = onUnreadable;
-        names = archive.files().stream()
+        names = inTime(archive::files).stream()
             .map((file) -> EventFileName.parse(file.getFileName().toString())).filter(Objects::nonNull).toList();
     }
 
@@ -73,6 +85,30 @@ final class ArchiveSource
         return chains;
     }
 
+    /** A call on a hung mount cannot be interrupted, so its thread is abandoned, and no further call is made. */
+    private <T> T inTime(final Callable<T> call) throws IOException
+    {
+        if (null == hang)
+        {
+            final FutureTask<T> task = new FutureTask<>(call);
+            Threads.daemon("archive-reader", task).start();
+            try
+            {
+                return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            }
+            catch (final ExecutionException ex)
+            {
+                throw new IOException(ex.getCause().getMessage(), ex);
+            }
+            catch (final TimeoutException | InterruptedException ex)
+            {
+                hang = new IOException("events.archive.dir: " + archive.dir() + " has not answered within " +
+                    timeout.toSeconds() + " s", ex);
+            }
+        }
+        throw hang;
+    }
+
     /** Returns no events if the file is unreadable. */
     private List<SettlementEvent> events(final EventFileName name, final long chainId)
     {
@@ -82,7 +118,7 @@ final class ArchiveSource
             cachedEvents = new ArrayList<>();
             try
             {
-                final EventFile file = archive.read(name);
+                final EventFile file = inTime(() -> archive.read(name));
                 while (file.next())
                 {
                     final byte[] bytes = new byte[file.length()];
@@ -100,7 +136,7 @@ final class ArchiveSource
     }
 
     /** Consecutive files of one history. An unreadable one leaves a gap. */
-    final class Chain implements EventStore
+    final class Chain implements FileStore
     {
         private final List<EventFileName> files;
         private final long chainId;
@@ -117,14 +153,15 @@ final class ArchiveSource
             }
         }
 
-        /** The first event of each file, newest first and without its position. */
-        Stream<Checkpoint> fileStarts()
+        @Override
+        public Stream<Checkpoint> fileStarts()
         {
             return files.stream().sorted(Comparator.comparingLong(EventFileName::firstSeq).reversed())
                 .map((name) -> new Checkpoint(name.firstSeq(), 0, name.firstHash()));
         }
 
-        long firstSeq()
+        @Override
+        public long firstSeq()
         {
             return files.get(0).firstSeq();
         }

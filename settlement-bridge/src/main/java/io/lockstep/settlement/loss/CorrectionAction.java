@@ -11,6 +11,7 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.InstrumentStatus;
+import io.lockstep.settlement.operations.OperationKeys;
 import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.HexFormat;
@@ -55,8 +56,14 @@ enum CorrectionAction
         .lotSize(it.number("lotSize")).minQuantity(it.number("minQuantity")).maxQuantity(it.number("maxQuantity"))
         .minNotional(it.number("minNotional")).maxNotional(it.number("maxNotional"))
         .maxOpenOrders(it.integer("maxOpenOrders")).priceBandBps(it.integer("priceBandBps")))),
+    /** The price of the last lost trade, or a later one that an operator had set. */
+    SET_REFERENCE_PRICE((to, it) -> to.setReferencePrice(it.integer("instrumentId"), it.number("price"))),
     SET_APPROVAL_RULE((to, it) ->
         to.setApprovalRule(it.integer("assetId"), it.number("adjustmentsAbove"), it.number("withdrawalsAbove"))),
+    SET_TRANSFER_RULE((to, it) ->
+        to.setTransferRule(it.integer("assetId"), it.number("depositsAbove"), it.number("transfersAbove"))),
+    SET_FENCE((to, it) -> to.setPayoutFence(true)),
+    REPEAT_REJECT(CorrectionAction::repeatReject),
     DECLINE_APPROVAL((to, it) -> to.decideApproval(it.number("approvalId"), false)),
     REVOKE_KEY((to, it) -> to.revokeApiKey(
         HexFormat.fromHexDigitsToLong(it.text("digest"), 0, 16),
@@ -86,6 +93,19 @@ enum CorrectionAction
             return to.putApiKey(new ApiKeyRequest().restore(new EventView().wrap(event.buffer(), 0).apiKeyChanged()));
         }
         return command.applyAsLong(to, correction);
+    }
+
+    /**
+     * The copy of a Kafka record without a timestamp looks new. So its withdrawal is sent with a stale time, and the
+     * cluster stores that reject under the record's key.
+     */
+    private static long repeatReject(final ExchangeCommands to, final Correction it)
+    {
+        final long staleTimeNs = 1;
+        final int assetId = it.integer("assetId");
+        return to.idempotent(
+            OperationKeys.of(false, it.accountId(), assetId, it.number("units"), it.transferId(), staleTimeNs),
+            (keyed) -> keyed.withdraw(it.accountId(), assetId, it.number("units"), it.transferId(), staleTimeNs));
     }
 
     private static long adjust(final ExchangeCommands to, final Correction it)

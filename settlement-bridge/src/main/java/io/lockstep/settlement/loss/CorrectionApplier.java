@@ -1,7 +1,10 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.AccountRequest;
+import io.lockstep.client.ExchangeCommands;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.tools.Reply;
 
@@ -11,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * Applies the open corrections of a record to the closed exchange. It may be interrupted and run again: the exchange's
@@ -22,11 +26,13 @@ final class CorrectionApplier
     static final String REASON_PREFIX = "restore:";
 
     private static final int SYNC_INTERVAL = 5_000;
+    private static final String STATUS_KEPT = "the status that was set since the restore stays";
 
     private final RestoredHistory restored;
     private final CommandSender sender;
     private final String requestedBy;
     private final Map<Long, SettlementEvent> keyEvents = new HashMap<>();
+    private RestrictionTracker restrictions;
 
     CorrectionApplier(final RestoredHistory restored, final CommandSender sender, final String requestedBy)
     {
@@ -47,6 +53,7 @@ final class CorrectionApplier
         final Set<String> keptIds = log.keptIds();
         requireRestoreClosure();
         loadKeyEvents(record);
+        restrictions = restored.restrictionsSince(record);
         final List<String> ids = log.openIds();
         final Map<CorrectionLog.Outcome, Integer> counts = new EnumMap<>(CorrectionLog.Outcome.class);
         try
@@ -68,6 +75,31 @@ final class CorrectionApplier
         return counts;
     }
 
+    static String reason(final LossRecord record, final String id)
+    {
+        return REASON_PREFIX + " correction " + id + " of record " + record.folder().getFileName();
+    }
+
+    /** Returns false if the token is of another restore, or the exchange has been open since. */
+    boolean claim(final RestoreToken token)
+    {
+        return call("corrections", (to) -> to.claimRestore(token)).applied();
+    }
+
+    void unlockKeys()
+    {
+        final Reply reply = call("no correction is open", ExchangeCommands::unlockKeys);
+        if (!reply.applied())
+        {
+            throw new LossException("the API keys stay locked: " + reply.code());
+        }
+    }
+
+    private Reply call(final String reason, final ToLongFunction<ExchangeCommands> command)
+    {
+        return sender.send((commands) -> commands.attributed(requestedBy, reason, command));
+    }
+
     static String undone(final LossRecord record)
     {
         return record.name() + " was made for a restore that has been undone. Run loss record for this one. Then " +
@@ -79,11 +111,13 @@ final class CorrectionApplier
     {
         if (ClosureReason.OPERATOR == restored.closure())
         {
-            final RejectCode code = sender.send((commands) -> commands.attributed(
-                requestedBy, "corrections", (to) -> to.closeExchange(ClosureReason.RESTORE, 0))).rejectCode();
+            final RejectCode code =
+                call("corrections", (to) -> to.closeExchange(ClosureReason.RESTORE, 0)).rejectCode();
             if (RejectCode.NONE != code)
             {
-                throw new LossException("the exchange cannot be closed for corrections: " + code);
+                throw new LossException("the exchange cannot be closed for corrections: " + code +
+                    (RejectCode.UNAUTHORISED == code ? ". Once a restored exchange has opened, an approval rule " +
+                    "binds corrections too: make them by hand with a second person, and waive them" : ""));
             }
         }
         else if (ClosureReason.RESTORE != restored.closure())
@@ -107,7 +141,7 @@ final class CorrectionApplier
         final LossRecord record, final CorrectionLog log, final String id, final boolean isKept) throws IOException
     {
         final Correction correction = log.correction(id);
-        final String reason = REASON_PREFIX + " correction " + id + " of record " + record.folder().getFileName();
+        final String reason = reason(record, id);
         final CorrectionLog.Outcome outcome;
         String detail = "";
         if (restored.hasApplied(reason, record.restoredSeq()))
@@ -133,16 +167,42 @@ final class CorrectionApplier
             outcome = CorrectionLog.Outcome.FAILED;
             detail = "it waits for the SET_MARKET_STATUS corrections before it";
         }
+        else if (CorrectionAction.SET_MARKET_STATUS == correction.action() && restrictions.isLiftedBy(correction))
+        {
+            outcome = CorrectionLog.Outcome.WAIVED;
+            detail = STATUS_KEPT;
+        }
         else
         {
-            final Reply result = sender.send((commands) ->
-                commands.attributed(requestedBy, reason, (to) ->
+            final boolean keepsStatus = restrictions.isLiftedBy(correction);
+            final Reply result = sender.send((commands) -> commands.attributed(requestedBy, reason, (to) ->
+                keepsStatus ? setFeeGroup(to, correction) :
                 correction.action().send(to, correction, keyEvents.get(correction.eventSeq()))));
             outcome = outcome(correction, result);
-            detail = RejectCode.NONE == result.rejectCode() ? "" : result.rejectCode().name();
+            detail = RejectCode.NONE != result.rejectCode() ? result.rejectCode().name() :
+                keepsStatus ? STATUS_KEPT : "";
+        }
+        if (restrictions.needsHaltAfter(correction))
+        {
+            repeatHalt();
         }
         log.add(id, outcome, requestedBy, detail);
         return outcome;
+    }
+
+    private static long setFeeGroup(final ExchangeCommands to, final Correction it)
+    {
+        return to.updateAccount(new AccountRequest().accountId(it.accountId()).feeGroupId(it.integer("feeGroupId")));
+    }
+
+    private void repeatHalt()
+    {
+        final RejectCode code = sender.send((commands) -> commands.attributed(
+            requestedBy, REASON_PREFIX + " " + STATUS_KEPT, ExchangeCommands::haltTrading)).rejectCode();
+        if (RejectCode.NONE != code)
+        {
+            throw new LossException("the halt that was made since the restore cannot be repeated: " + code);
+        }
     }
 
     /** A status that is set after the halt would let that market trade. */
@@ -162,8 +222,23 @@ final class CorrectionApplier
             // The approval has expired, or was declined meanwhile.
             case UNKNOWN_APPROVAL -> CorrectionLog.Outcome.DUPLICATE;
             case UNAUTHORISED -> throw new LossException("the cluster answers UNAUTHORISED to " + correction.action() +
-                ": the key must have the roles ADMIN and CASHIER, and not GATEWAY");
-            default -> CorrectionLog.Outcome.FAILED;
+                ": the key must have the roles ADMIN and CASHIER, and not GATEWAY. Under an approval rule, " +
+                "loss.dir must also have the prepared backup's " + RestoreToken.FILE + ". Run apply again");
+            case UNKNOWN_MESSAGE -> unsupported(correction);
+            default -> CorrectionAction.REPEAT_REJECT == correction.action() ?
+                CorrectionLog.Outcome.APPLIED : CorrectionLog.Outcome.FAILED;
         };
+    }
+
+    /** Every lost trade plans a price, which must not keep an exchange of a lower feature level closed. */
+    private static CorrectionLog.Outcome unsupported(final Correction correction)
+    {
+        if (CorrectionAction.SET_REFERENCE_PRICE != correction.action())
+        {
+            return CorrectionLog.Outcome.FAILED;
+        }
+        System.err.println(correction.subject() + " keeps the last price of the backup, because setting it needs " +
+            "feature level 8; if the price has left the band, set priceBandBps to 0 until the first trade");
+        return CorrectionLog.Outcome.WAIVED;
     }
 }

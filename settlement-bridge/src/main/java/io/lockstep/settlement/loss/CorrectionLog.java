@@ -46,7 +46,7 @@ final class CorrectionLog
     private final Map<String, String> failures = new HashMap<>();
     private final Set<String> proposed;
     private boolean isUntouched = true;
-    private boolean hasApplied;
+    private String lastAppliedId;
 
     CorrectionLog(final LossRecord record) throws IOException
     {
@@ -74,7 +74,7 @@ final class CorrectionLog
         {
             open.remove(id);
             isUntouched = false;
-            hasApplied |= Outcome.APPLIED == outcome;
+            lastAppliedId = Outcome.APPLIED == outcome ? id : lastAppliedId;
         }
     }
 
@@ -86,7 +86,13 @@ final class CorrectionLog
 
     boolean hasApplied()
     {
-        return hasApplied;
+        return null != lastAppliedId;
+    }
+
+    /** Null if none was applied. */
+    String lastAppliedId()
+    {
+        return lastAppliedId;
     }
 
     List<String> openIds()

@@ -1,9 +1,11 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.common.ApprovalKind;
 import io.lockstep.sbe.common.ApprovalStatus;
+import io.lockstep.sbe.common.SiteChange;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
@@ -38,6 +40,7 @@ final class CorrectionPlanner
     private final long highestSharedOrderId;
     private final MoneyPlanner money;
     private final MarketStatusPlanner statuses;
+    private final Set<Integer> transferRuleAssetIds = new HashSet<>();
     private final Set<Long> lostApprovalIds = new HashSet<>();
     private final List<Correction> creations = new ArrayList<>();
     private final Map<Long, Correction> cancels = new TreeMap<>();
@@ -63,7 +66,11 @@ final class CorrectionPlanner
         OrderTouch.of(event).forEach((order) -> cancel(eventSeq, order));
         switch (event.templateId())
         {
-            case TradeDecoder.TEMPLATE_ID -> money.onTrade(event);
+            case TradeDecoder.TEMPLATE_ID ->
+            {
+                money.onTrade(event);
+                onState(event, true);
+            }
             case BalanceChangedDecoder.TEMPLATE_ID -> money.onMovement(eventSeq, event.balance());
             case AssetCreatedDecoder.TEMPLATE_ID -> creations.add(
                 correction(event, CorrectionAction.CREATE_ASSET, 0, event.asset().code(),
@@ -102,21 +109,46 @@ final class CorrectionPlanner
             case ORDER_RATES_CHANGED -> rates(event, event.orderRates());
             case ORDER_LIMITS_CHANGED -> limits(event, event.orderLimits());
             case INSTRUMENT_UPDATED -> rules(event, event.instrumentUpdated());
+            case TRADE -> price(event, event.trade().instrumentId(), event.trade().price());
             case APPROVAL_RULE_CHANGED -> approvalRule(event, event.approvalRule());
             case API_KEY_CHANGED -> key(event, event.apiKeyChanged());
             case API_KEY_REVOKED -> revocation(event, event.apiKeyRevoked());
             case APPROVAL_CHANGED -> approval(event, event.approval().approval());
+            // A lost step that lifted the fence is not repeated: the new site decides on its own standby.
+            case CLOSURE_CHANGED -> SiteChange.FENCE_SET == event.closure().siteChange() ?
+                correction(event, CorrectionAction.SET_FENCE, 0, "") : null;
             // onEvent plans these.
-            case TRADE, BALANCE_CHANGED, ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED,
+            case BALANCE_CHANGED, ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED,
                 INSTRUMENT_STATUS_CHANGED -> null;
             // A touched order is cancelled.
             case ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, ORDER_REPLACED, ORDER_MOVED,
                 ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_PENDING, ORDER_RENAMED, ORDER_FOLLOWING, ORDER_OPTIONS_SET,
                 ORDER_PEGGED, SELF_TRADE_PREVENTED, CANCEL_REQUESTED -> null;
             // These change nothing, or what a restore sets anew, or what a client opens again.
-            case GENESIS_RECORDED, COMMAND_REJECTED, STATE_HASH_TAKEN, COMMAND_ATTRIBUTED, CLOSURE_CHANGED,
-                LISTEN_KEY_CHANGED, SKIPPABLE -> null;
+            case GENESIS_RECORDED, COMMAND_REJECTED, STATE_HASH_TAKEN, COMMAND_ATTRIBUTED, LISTEN_KEY_CHANGED,
+                SKIPPABLE -> null;
         };
+        keep(state, isNew);
+        if (EventType.APPROVAL_RULE_CHANGED == event.type())
+        {
+            keep(transferRule(event, event.approvalRule()), isNew);
+        }
+    }
+
+    /** An event without these thresholds may be of any feature level, so it removes only those that were lost too. */
+    private Correction transferRule(final EventView event, final ApprovalRuleChangedDecoder it)
+    {
+        if (ApprovalRuleChangedDecoder.depositsAboveNullValue() != Math.max(it.depositsAbove(), it.transfersAbove()))
+        {
+            transferRuleAssetIds.add(it.assetId());
+        }
+        return !transferRuleAssetIds.contains(it.assetId()) ? null :
+            correction(event, CorrectionAction.SET_TRANSFER_RULE, 0, names.asset(it.assetId()).code(),
+            "assetId", it.assetId(), "depositsAbove", it.depositsAbove(), "transfersAbove", it.transfersAbove());
+    }
+
+    private void keep(final Correction state, final boolean isNew)
+    {
         if (null != state)
         {
             final String key = switch (state.action())
@@ -126,10 +158,17 @@ final class CorrectionPlanner
                 case SET_FEES -> state.action() + " " + state.text("feeGroupId") + " " + state.subject();
                 default -> state.action() + " " + state.accountId() + " " + state.subject();
             };
+            final boolean isRule = CorrectionAction.SET_APPROVAL_RULE == state.action() ||
+                CorrectionAction.SET_TRANSFER_RULE == state.action();
+            if (isRule && !isNew)
+            {
+                states.keySet().removeIf((other) -> other.startsWith(key + "@"));
+            }
             states.remove(key);
             if (isNew)
             {
-                states.put(key, state);
+                // Every change of a rule stays, because a key between two of them must wait for approval.
+                states.put(isRule ? key + "@" + state.eventSeq() : key, state);
             }
         }
     }
@@ -188,8 +227,18 @@ final class CorrectionPlanner
             "maxAmendments", it.maxAmendments());
     }
 
+    private Correction price(final EventView event, final int instrumentId, final long price)
+    {
+        return correction(event, CorrectionAction.SET_REFERENCE_PRICE, 0, names.symbol(instrumentId),
+            "instrumentId", instrumentId, "price", price);
+    }
+
     private Correction rules(final EventView event, final InstrumentUpdatedDecoder it)
     {
+        if (InstrumentUpdatedDecoder.newReferencePriceNullValue() != it.newReferencePrice())
+        {
+            return price(event, it.instrumentId(), it.newReferencePrice());
+        }
         return correction(event, CorrectionAction.UPDATE_MARKET, 0, names.symbol(it.instrumentId()),
             "instrumentId", it.instrumentId(), "tickSize", it.tickSize(), "minPrice", it.minPrice(),
             "maxPrice", it.maxPrice(), "lotSize", it.lotSize(), "minQuantity", it.minQuantity(),
@@ -250,7 +299,8 @@ final class CorrectionPlanner
     {
         // A revoked or rotated key can read until its correction is applied, so keys precede the money. The rules keep
         // their place among the keys, because they decide whether a key needs a second person.
-        final Set<CorrectionAction> rights = Set.of(CorrectionAction.RESTORE_KEY, CorrectionAction.SET_APPROVAL_RULE);
+        final Set<CorrectionAction> rights = Set.of(
+            CorrectionAction.RESTORE_KEY, CorrectionAction.SET_APPROVAL_RULE, CorrectionAction.SET_TRANSFER_RULE);
         final List<Correction> all = new ArrayList<>(states((action) -> CorrectionAction.REVOKE_KEY == action));
         all.addAll(creations);
         all.addAll(states(rights::contains));

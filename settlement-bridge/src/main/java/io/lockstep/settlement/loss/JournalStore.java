@@ -29,9 +29,10 @@ final class JournalStore implements EventStore, AutoCloseable
                 last = SinkPosition.after(event);
             }
         }
-        catch (final JournalDamagedException ex)
+        catch (final RuntimeException ex)
         {
-            damage = ex.getMessage();
+            // Chronicle reports some damage with exceptions of its own.
+            damage = ex instanceof JournalDamagedException ? ex.getMessage() : ex.toString();
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -64,7 +65,7 @@ final class LossRecorder
         final List<LossRecord> undone = earlier.untouched();
         final List<EventStore> forked = new ArrayList<>(Stream.concat(sources.stores().stream(), undone.stream())
             .filter(this::hasNews).toList());
-        forked.addAll(sources.archiveChains(restored.chainId()).stream()
+        forked.addAll(sources.fileStores(restored.chainId()).stream()
             .filter((chain) -> hasNews(chain) && isLinked(chain, forked)).toList());
         TableStore tables = sources.tables();
         tables = null != tables && isForked("the CQL store", tables.last()) ? tables : null;
@@ -101,6 +102,20 @@ final class LossRecorder
         return made;
     }
 
+    /** Returns why the cluster is not the one that the records describe; empty if it is. */
+    Optional<String> findSecondLoss() throws IOException
+    {
+        final LossRecord newest = records.all().get(records.all().size() - 1);
+        final String appliedId = new CorrectionLog(newest).lastAppliedId();
+        if (!newest.belongsTo(restored) || null != appliedId &&
+            !restored.hasApplied(CorrectionApplier.reason(newest, appliedId), newest.restoredSeq()))
+        {
+            return Optional.of("the cluster lacks the corrections of " + newest.name());
+        }
+        return sources.stores().stream().filter(this::hasNews).findFirst()
+            .map((store) -> store.name() + " has events that neither the cluster nor a record has");
+    }
+
     /** A line for each source: how far it reaches. */
     List<String> reaches()
     {
@@ -133,7 +148,7 @@ final class LossRecorder
     }
 
     /** The files of another exchange must not become corrections, so a chain counts only if it shares an event. */
-    private boolean isLinked(final ArchiveSource.Chain chain, final List<EventStore> others)
+    private boolean isLinked(final FileStore chain, final List<EventStore> others)
     {
         final boolean isLinked = hasBranch(chain) || chain.fileStarts().anyMatch((start) ->
             RestoredHistory.Verdict.SHARED == restored.judge(start) ||

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.journal.EventJournal;
@@ -9,9 +10,9 @@ import org.agrona.CloseHelper;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.DirectoryIteratorException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +22,9 @@ import java.util.function.Consumer;
 /** The sources that could be opened, and the reasons why others could not. Single-threaded. */
 final class LossSources implements AutoCloseable
 {
+    private static final Duration ARCHIVE_TIMEOUT = Duration.ofSeconds(60);
+
+    private final List<Path> dataDirs = new ArrayList<>();
     private final List<EventStore> stores = new ArrayList<>();
     private final Set<String> failures = new LinkedHashSet<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
@@ -76,14 +80,33 @@ final class LossSources implements AutoCloseable
         });
     }
 
+    /** @param directory a node's data directory, or a standby's. */
+    void addOldData(final Path directory)
+    {
+        final Path replica = directory.resolve(NodeDataCopier.REPLICA);
+        if (Files.exists(directory.resolve(NodeDataCopier.DIVERGED_MARK)))
+        {
+            System.err.println("passing over " + directory + ", whose events diverged from the majority");
+        }
+        else
+        {
+            dataDirs.add(Files.isDirectory(replica) ? replica : directory);
+        }
+    }
+
     void openArchive(final Path directory)
+    {
+        openArchive(directory, ARCHIVE_TIMEOUT);
+    }
+
+    void openArchive(final Path directory, final Duration timeout)
     {
         try
         {
             archive = new ArchiveSource(
-                new EventArchive(directory), (reason) -> onUnread("a file of the event archive", reason));
+                new EventArchive(directory), (reason) -> onUnread("a file of the event archive", reason), timeout);
         }
-        catch (final IOException | UncheckedIOException | DirectoryIteratorException ex)
+        catch (final IOException ex)
         {
             onUnread("the event archive", ex.getMessage());
         }
@@ -111,10 +134,13 @@ final class LossSources implements AutoCloseable
         failures.add(what);
     }
 
-    /** Returns the histories in the event archive, if that was read. */
-    List<ArchiveSource.Chain> archiveChains(final long chainId)
+    /** Returns the histories on old nodes' disks and in the event archive. */
+    List<FileStore> fileStores(final long chainId)
     {
-        return null == archive ? List.of() : archive.chains(chainId);
+        final List<FileStore> all = new ArrayList<>();
+        dataDirs.forEach((dir) -> open("the node data in " + dir, () -> all.add(new NodeDiskStore(dir, chainId))));
+        all.addAll(null == archive ? List.of() : archive.chains(chainId));
+        return all;
     }
 
     List<EventStore> stores()

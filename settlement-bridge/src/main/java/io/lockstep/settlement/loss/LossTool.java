@@ -2,6 +2,7 @@ package io.lockstep.settlement.loss;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -28,21 +29,24 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static io.lockstep.settlement.sink.ToolCommandLine.CONFIG;
 
 /**
  * The main class of {@code lockstep loss}. Exit codes: 0 on success, 1 on a failure, 2 for an invalid command line, 3
- * while corrections are open, 4 when there is no record.
+ * while corrections are open, 4 when there is no record, 5 when the cluster has lost changes again.
  */
 @Command(name = "LossTool", mixinStandardHelpOptions = true, scope = ScopeType.INHERIT)
 public final class LossTool
 {
     private static final int EXIT_OPEN = 3;
     private static final int EXIT_NO_RECORD = 4;
+    private static final int EXIT_LOST_AGAIN = 5;
     private static final int MAX_LINES = 50;
 
     private final PrintStream out;
@@ -124,7 +128,8 @@ public final class LossTool
         @Option(names = "--shared-seq", paramLabel = "N") final Long sharedSeq,
         @Option(names = "--sources", paramLabel = "LIST", defaultValue = "journal,kafka,cql,archive")
         final String wanted,
-        @Option(names = "--journal", paramLabel = "DIR,...", defaultValue = "") final String others) throws IOException
+        @Option(names = "--journal", paramLabel = "DIR,...", defaultValue = "") final String others,
+        @Option(names = "--old-data", paramLabel = "DIR") final List<Path> oldData) throws IOException
     {
         requireNoOption(surplus);
         openLocked(bridge);
@@ -139,6 +144,7 @@ public final class LossTool
         {
             // The sources are opened first: a running bridge adds to them what the cluster has by then.
             journals.forEach(sources::openJournal);
+            Stream.ofNullable(oldData).flatMap(List::stream).forEach(sources::addOldData);
             if (wanted.contains("kafka"))
             {
                 sources.openKafka(configuration);
@@ -245,6 +251,28 @@ public final class LossTool
         return 0 == count ? 0 : EXIT_OPEN;
     }
 
+    @Command(name = "check", description = "As status, and check that the cluster has lost nothing since the record.")
+    int check(@Parameters(paramLabel = CONFIG) final SettlementConfiguration bridge) throws IOException
+    {
+        open(bridge);
+        final int exitCode = status(LossRecorder.UNKNOWN);
+        if (0 != exitCode)
+        {
+            return exitCode;
+        }
+        try (LossSources sources = new LossSources())
+        {
+            sources.openJournal(configuration.journalDir());
+            try (ClusterHistorySource cluster = new ClusterHistorySource(configuration);
+                RestoredHistory restored = RestoredHistory.read(records.directory(), cluster, Long.MAX_VALUE))
+            {
+                final Optional<String> loss = new LossRecorder(records, restored, sources).findSecondLoss();
+                loss.ifPresent((reason) -> out.println("But " + reason + "."));
+                return loss.isPresent() ? EXIT_LOST_AGAIN : 0;
+            }
+        }
+    }
+
     private int noRecord()
     {
         out.println(records.directory() + " has no record of this restore; make one with lockstep loss record");
@@ -259,7 +287,7 @@ public final class LossTool
     {
         openLocked(bridge);
         requireName(requestedBy);
-        if (records.hasOpenCorrections())
+        if (records.hasOpenCorrections() || RestoreToken.read(records.directory()).isPresent())
         {
             try (ClusterHistorySource cluster = new ClusterHistorySource(configuration);
                 RestoredHistory restored = RestoredHistory.read(records.directory(), cluster, Long.MAX_VALUE))
@@ -283,6 +311,7 @@ public final class LossTool
             .listener(listener))))
         {
             final CorrectionApplier applier = new CorrectionApplier(restored, sender, requestedBy);
+            final boolean isClaimed = RestoreToken.read(records.directory()).filter(applier::claim).isPresent();
             for (final LossRecord record : records.all())
             {
                 final boolean isOpen = Files.exists(record.folder().resolve(LossRecord.OPEN));
@@ -296,6 +325,10 @@ public final class LossTool
                         .map((count) -> count.getValue() + " " + count.getKey().name().toLowerCase(Locale.ROOT))
                         .collect(Collectors.joining(", ")));
                 }
+            }
+            if (isClaimed && !records.hasOpenCorrections())
+            {
+                applier.unlockKeys();
             }
         }
         finally
@@ -354,7 +387,8 @@ public final class LossTool
         {
             try (JournalStore journal = new JournalStore(folder))
             {
-                if (records.covers(journal.last()))
+                // What follows a damaged event was not read.
+                if (journal.damage().isEmpty() && records.covers(journal.last()))
                 {
                     EventJournal.release(folder);
                 }

@@ -17,8 +17,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Builds one record from the lost events, which it is given in order. Single-threaded. */
@@ -42,6 +44,7 @@ final class RecordWriter implements AutoCloseable
     private final List<String> sourceEnds = new ArrayList<>();
     private final List<String> origins = new ArrayList<>();
     private final List<String> unknowns = new ArrayList<>();
+    private final Set<Correction> rejects = new LinkedHashSet<>();
     private SettlementEvent lastExact;
     private long exactCount;
     private boolean mustReconcile;
@@ -134,6 +137,14 @@ final class RecordWriter implements AutoCloseable
         sourceEnds.add(LossRecord.end(end));
     }
 
+    void onRejectedWithdrawal(final Correction correction)
+    {
+        if (!isIn(recordedEarlier, correction.eventSeq()))
+        {
+            rejects.add(correction);
+        }
+    }
+
     void onUnknown(final String what)
     {
         unknowns.add(what);
@@ -183,6 +194,7 @@ final class RecordWriter implements AutoCloseable
                 Correction.arguments("idFloor", Math.max(IdFloor.at(System.currentTimeMillis()), highestId + 1))));
         }
         corrections.addAll(planner.finish());
+        corrections.addAll(rejects);
         if (mustReconcile)
         {
             corrections.add(new Correction(lastSeq(), CorrectionAction.RECONCILE, 0, LossRecord.SUMMARY, "", "", ""));

@@ -1,6 +1,7 @@
 package io.lockstep.settlement.loss;
 
 import io.lockstep.client.Checkpoint;
+import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
@@ -72,6 +73,9 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     private final DataOutputStream out;
     private final List<byte[]> creations = new ArrayList<>();
     private final LongHashSet accountIds = new LongHashSet();
+    /** For a {@link RestrictionTracker}: the events of each operator's command, by its last event. */
+    private final NavigableMap<Long, List<byte[]>> statusCommands = new TreeMap<>();
+    private final List<byte[]> statusEvents = new ArrayList<>();
     private final Set<String> appliedReasons = new HashSet<>();
     private final NavigableMap<Long, Long> idFloorsBySeq = new TreeMap<>();
     private final Map<Checkpoint, Verdict> verdicts = new HashMap<>();
@@ -234,6 +238,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
                 SKIPPABLE -> NOTHING;
         };
         lesson.run();
+        noteStatus(event);
         if (0 != view.header().lastOfCommand() && null != attributedReason)
         {
             if (attributedReason.startsWith(CorrectionApplier.REASON_PREFIX))
@@ -242,6 +247,40 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
             }
             attributedReason = null;
         }
+    }
+
+    private void noteStatus(final RecordedEvent event)
+    {
+        if (EventType.COMMAND_REJECTED == event.view().type())
+        {
+            statusEvents.clear();
+        }
+        else if (RestrictionTracker.needs(event.view()) &&
+            (null == attributedReason || !attributedReason.startsWith(CorrectionApplier.REASON_PREFIX)))
+        {
+            statusEvents.add(event.bytes());
+        }
+        if (0 != event.view().header().lastOfCommand() && !statusEvents.isEmpty())
+        {
+            statusCommands.put(lastSeq, List.copyOf(statusEvents));
+            statusEvents.clear();
+        }
+    }
+
+    /** What operators have frozen and halted since the restore of a record. */
+    RestrictionTracker restrictionsSince(final LossRecord record)
+    {
+        // No operator reaches the cluster before the snapshot of the preparation, which is the first after the fork.
+        extendTo(source.snapshots().stream().mapToLong((snapshot) -> snapshot.last().eventSeq())
+            .filter((eventSeq) -> eventSeq > record.sharedSeq()).reduce(record.restoredSeq(), Math::min));
+        final NavigableMap<Long, List<byte[]>> commands = new TreeMap<>();
+        for (RestoredHistory part = this; null != part; part = part.older)
+        {
+            commands.putAll(part.statusCommands.tailMap(record.sharedSeq(), false));
+        }
+        final RestrictionTracker restrictions = new RestrictionTracker();
+        commands.values().forEach(restrictions::onCommand);
+        return restrictions;
     }
 
     private void order(final long orderId)

@@ -156,6 +156,7 @@ final class RowEventEncoder
                 .availableDelta(row.number("delta_avail")).heldDelta(row.number("delta_frozen"))
                 .counterpartyAccountId(row.number("counterparty_user_id"))
                 .transferId(row.text("ref_id")).note(row.text("note"))
+                .siteEpoch(BalanceChangedEncoder.siteEpochNullValue())
                 .balance().available(row.number("avail"));
             emit(row, "created_at");
         }

@@ -62,6 +62,14 @@ final class AnswerEncoder
             {
                 generator.writeNumberField("event_seq", answer.eventSeq());
             }
+            if (0 != answer.siteEpoch())
+            {
+                generator.writeNumberField("site_epoch", answer.siteEpoch());
+                if (answer.isApplied() && !operation.isDeposit())
+                {
+                    generator.writeBooleanField("inherited", answer.isInherited());
+                }
+            }
             generator.writeNumberField("partition", partition);
             generator.writeNumberField("offset", offset);
             generator.writeEndObject();

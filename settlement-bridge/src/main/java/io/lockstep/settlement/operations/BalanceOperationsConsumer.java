@@ -83,12 +83,14 @@ public final class BalanceOperationsConsumer implements AutoCloseable
      * Connects to the cluster and to Kafka.
      *
      * @param isStopped aborts waits when it returns true.
+     * @param onWithheld gets the reason whenever the cluster withholds a result, for which {@link #poll} waits.
      * @param failPoints called at each fail point; may throw.
      * @throws Exception when either is unreachable, or the topics do not exist yet.
      */
     public BalanceOperationsConsumer(
         final SettlementConfiguration configuration,
         final BooleanSupplier isStopped,
+        final Consumer<String> onWithheld,
         final Consumer<FailPoint> failPoints) throws Exception
     {
         this.isStopped = isStopped;
@@ -99,7 +101,7 @@ public final class BalanceOperationsConsumer implements AutoCloseable
             admin.describeTopics(topics).allTopicNames().get();
             new TopicProvisioner(admin, configuration).requireFence(topics);
         }
-        cashier = new CashierClient(configuration, isStopped);
+        cashier = new CashierClient(configuration, isStopped, onWithheld);
         KafkaConsumer<byte[], byte[]> member = null;
         try
         {

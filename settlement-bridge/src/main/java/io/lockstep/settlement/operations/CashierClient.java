@@ -3,14 +3,14 @@ package io.lockstep.settlement.operations;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.NoOpListener;
-import io.lockstep.client.RequestKey;
+import io.lockstep.projection.PayoutTexts;
 import io.lockstep.sbe.client.CommandResultDecoder;
+import io.lockstep.sbe.client.PayoutState;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.common.Bool;
-import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Submits deposits and withdrawals to the cluster as the cashier, and collects the replies. Each user has at most one
@@ -29,17 +30,28 @@ final class CashierClient extends NoOpListener implements AutoCloseable
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long WITHHELD_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long MIN_BACK_OFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long MAX_BACK_OFF_NS = TimeUnit.SECONDS.toNanos(4);
 
     private final BooleanSupplier isStopped;
+    private final Consumer<String> onWithheld;
     private final ExchangeClient client;
     private final Set<Long> busyUsers = new HashSet<>();
     private List<PendingOperation> batch = List.of();
     private int openCount;
+    private long progressNs;
+    private boolean isWithheld;
     private String failure;
 
-    /** @param isStopped aborts waits when it returns true. */
-    CashierClient(final SettlementConfiguration configuration, final BooleanSupplier isStopped)
+    /**
+     * @param isStopped aborts waits when it returns true.
+     * @param onWithheld gets the reason whenever the cluster withholds a result.
+     */
+    CashierClient(
+        final SettlementConfiguration configuration, final BooleanSupplier isStopped, final Consumer<String> onWithheld)
     {
+        this.onWithheld = onWithheld;
         this.isStopped = isStopped;
         this.client = ExchangeClient.connect(new ExchangeClient.Context()
             .ingressEndpoints(configuration.clusterIngress())
@@ -66,18 +78,13 @@ final class CashierClient extends NoOpListener implements AutoCloseable
     {
         batch = operations;
         openCount = operations.size();
-        int lastOpenCount = openCount;
-        long progressNs = System.nanoTime();
+        isWithheld = false;
+        progressNs = System.nanoTime();
         while (openCount > 0)
         {
             if (0 == send() + client.poll())
             {
-                LockSupport.parkNanos(IDLE_NS);
-            }
-            if (openCount < lastOpenCount)
-            {
-                lastOpenCount = openCount;
-                progressNs = System.nanoTime();
+                LockSupport.parkNanos(isWithheld ? WITHHELD_IDLE_NS : IDLE_NS);
             }
             if (isStopped.getAsBoolean())
             {
@@ -101,7 +108,8 @@ final class CashierClient extends NoOpListener implements AutoCloseable
         for (final PendingOperation pending : batch)
         {
             if (null == pending.answer && busyUsers.add(pending.operation.userId()) &&
-                PendingOperation.NOT_SENT == pending.correlationId)
+                PendingOperation.NOT_SENT == pending.correlationId &&
+                (0 == pending.backOffNs || System.nanoTime() - pending.withheldAtNs >= pending.backOffNs))
             {
                 final long correlationId = send(pending);
                 if (correlationId < 0)
@@ -121,7 +129,9 @@ final class CashierClient extends NoOpListener implements AutoCloseable
         // The client would replace a request time of 0 with the current time, which differs on every resend. So such a
         // request gets an idempotency key, like one without a timestamp.
         return it.hasTimestamp() && ExchangeCommands.NOW != it.requestTimeNs() ? move(client, it) :
-            client.idempotent(keyOf(it), (commands) -> move(commands, it));
+            client.idempotent(OperationKeys.of(
+            it.isDeposit(), it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs()),
+            (commands) -> move(commands, it));
     }
 
     private static long move(final ExchangeCommands commands, final BalanceOperation it)
@@ -129,18 +139,6 @@ final class CashierClient extends NoOpListener implements AutoCloseable
         return it.isDeposit() ?
             commands.deposit(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs()) :
             commands.withdraw(it.userId(), it.assetId(), it.amount(), it.requestId(), it.requestTimeNs());
-    }
-
-    /**
-     * Returns the idempotency key of a request without a timestamp of its own. The key derives from the request's
-     * fields only, because each duplicate of the record has a different Kafka timestamp.
-     */
-    private static RequestKey keyOf(final BalanceOperation it)
-    {
-        final String fields = "balance.operations " + it.isDeposit() + ' ' + it.userId() + ' ' + it.assetId() + ' ' +
-            it.amount() + ' ' + it.requestId();
-        return RequestKey.of(
-            it.requestTimeNs(), ClientOrderIdReuse.AS_COMMAND, fields.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Returns the operation with this correlation id, or null for a late reply to one that was resent. */
@@ -157,6 +155,28 @@ final class CashierClient extends NoOpListener implements AutoCloseable
     }
 
     @Override
+    public void onSiteReport(final SiteReportDecoder report)
+    {
+        final PendingOperation pending = find(report.correlationId());
+        if (null == pending)
+        {
+            return;
+        }
+        pending.siteEpoch = report.siteEpoch();
+        pending.isInherited = PayoutState.INHERITED == report.payoutState();
+        final String reason = PayoutTexts.whyWithheld(report.payoutState());
+        if (null != reason)
+        {
+            // The cluster is alive, so this wait has no deadline.
+            progressNs = System.nanoTime();
+            isWithheld = true;
+            pending.withheldAtNs = progressNs;
+            pending.backOffNs = Math.min(MAX_BACK_OFF_NS, Math.max(MIN_BACK_OFF_NS, 2 * pending.backOffNs));
+            onWithheld.accept(reason);
+        }
+    }
+
+    @Override
     public void onCommandResult(final CommandResultDecoder result)
     {
         final PendingOperation pending = find(result.correlationId());
@@ -169,13 +189,14 @@ final class CashierClient extends NoOpListener implements AutoCloseable
         switch (code)
         {
             case NONE -> answer(pending, new OperationAnswer(
-                RejectCode.NONE, "", isDuplicate, result.available(), result.held(), result.eventSeq()));
+                RejectCode.NONE, "", isDuplicate, result.available(), result.held(), result.eventSeq(),
+                pending.siteEpoch, pending.isInherited));
             // These errors are not caused by the record, so it stays unanswered and is retried.
             case UNAUTHORISED -> failure = "the cluster answers UNAUTHORISED: the principal of " +
                 "operations.key.file must have the role CASHIER";
             case NOT_INITIALISED, UNKNOWN_MESSAGE, MALFORMED_MESSAGE -> failure = "the cluster answers " + code;
             default -> answer(pending, new OperationAnswer(
-                code, message(result, pending.operation), isDuplicate, 0, 0, result.eventSeq()));
+                code, message(result, pending), isDuplicate, 0, 0, result.eventSeq(), pending.siteEpoch, false));
         }
     }
 
@@ -183,10 +204,12 @@ final class CashierClient extends NoOpListener implements AutoCloseable
     {
         pending.answer = answer;
         openCount--;
+        progressNs = System.nanoTime();
     }
 
-    private static String message(final CommandResultDecoder result, final BalanceOperation it)
+    private static String message(final CommandResultDecoder result, final PendingOperation pending)
     {
+        final BalanceOperation it = pending.operation;
         final RejectCode code = result.code();
         final long clusterTimeNs = result.clusterTimeNs();
         return switch (code)
@@ -203,7 +226,11 @@ final class CashierClient extends NoOpListener implements AutoCloseable
                 " more, all accounts together would have more than " + Long.MAX_VALUE;
             case STALE_REQUEST -> "timestamp: must be within the seven days, less a minute, before " +
                 time(clusterTimeNs) + " or the minute after it, not " + time(it.requestTimeNs()) +
-                "; an operation this old may have been applied when it was new";
+                "; an operation this old may have been applied when it was new" +
+                PayoutTexts.staleSuffix(pending.siteEpoch);
+            case APPROVAL_REQUIRED -> "amount: " + it.amount() + " is above the asset's approval rule; once a second " +
+                "person has approved it, send it again with a new timestamp";
+            case APPROVAL_DECLINED -> "request_id: " + it.requestId() + " was declined by an administrator";
             case BUSY -> "the exchange has no room for more movements of money now; ask again later, " +
                 "with a new timestamp";
             default -> "the exchange answers " + code;

@@ -12,13 +12,15 @@ import io.lockstep.sbe.common.RejectCode;
  * @param held the held balance afterwards, in minor units; set only if applied.
  * @param eventSeq the operation's event, or the last event before a rejection; 0 if the operation never reached the
  *     exchange.
+ * @param isInherited whether a withdrawal was debited in an earlier epoch.
  */
 record OperationAnswer(
-    RejectCode code, String message, boolean isDuplicate, long available, long held, long eventSeq)
+    RejectCode code, String message, boolean isDuplicate, long available, long held, long eventSeq, long siteEpoch,
+    boolean isInherited)
 {
     static OperationAnswer rejected(final RejectCode code, final String message, final long eventSeq)
     {
-        return new OperationAnswer(code, message, false, 0, 0, eventSeq);
+        return new OperationAnswer(code, message, false, 0, 0, eventSeq, 0, false);
     }
 
     boolean isApplied()

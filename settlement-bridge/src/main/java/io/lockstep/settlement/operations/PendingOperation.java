@@ -9,6 +9,12 @@ final class PendingOperation
     final BalanceOperation operation;
     long correlationId = NOT_SENT;
     OperationAnswer answer;
+    /** From the SiteReport of the last attempt. */
+    long siteEpoch;
+    boolean isInherited;
+    /** The pause after the last result that was withheld; 0 if there was none. */
+    long backOffNs;
+    long withheldAtNs;
 
     PendingOperation(final BalanceOperation operation)
     {

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.kafka.RecordHeaders;
 import org.agrona.collections.LongArrayList;
@@ -11,7 +12,9 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +29,8 @@ final class BalanceTopicCheck
     private static final List<String> AMOUNTS = List.of("delta_avail", "delta_frozen", "avail", "frozen");
     private static final List<String> AS_IN_LEDGER = List.of(
         "event_seq", "leg", "user_id", "asset_id", "version", "event_type", "ref_id", "counterparty_user_id", "note");
+    private static final Set<String> MONEY_TYPES =
+        Stream.of(BalanceReason.values()).map(MoneyMovementModel::word).collect(Collectors.toSet());
     private static final long NONE_RETAINED = Long.MAX_VALUE;
 
     private final Check check = new Check("kafka " + KafkaTopics.BALANCE_EVENTS);
@@ -132,6 +137,8 @@ final class BalanceTopicCheck
         }
         fields.put("asset", model.reference().assetCode(leg.number("asset_id")));
         fields.put("time_ns", Long.toString(model.timeNs(leg.number("event_seq"))));
+        fields.put("site_epoch",
+            MONEY_TYPES.contains(leg.text("event_type")) ? model.site().fieldAt(leg.number("event_seq")) : null);
         fields.forEach(record::expectField);
         record.expectNoFieldsBut(fields.keySet());
     }

@@ -88,6 +88,11 @@ public final class EventModel
         }
     }
 
+    SiteModel site()
+    {
+        return money.site();
+    }
+
     RestoreTracker restores()
     {
         return restores;

@@ -14,6 +14,7 @@ import java.util.Map;
 final class MoneyMovementModel
 {
     private final Ledger ledger;
+    private final SiteModel site = new SiteModel();
     private final Check movements = new Check("money movements");
     private final Map<WithdrawalKey, Withdrawal> pendingWithdrawals = new HashMap<>();
     private TransferOut transfer;
@@ -39,6 +40,7 @@ final class MoneyMovementModel
     /** Checks that a transfer's debit is followed immediately by its credit. */
     void begin(final EventView event)
     {
+        site.onEvent(event, movements);
         if (null != transfer && !event.isSkippable() && (BalanceChangedDecoder.TEMPLATE_ID != event.templateId() ||
             BalanceReason.TRANSFER_IN != event.balance().reason()))
         {
@@ -140,6 +142,11 @@ final class MoneyMovementModel
             case ADJUSTMENT -> "adjustment";
             default -> "unknown";
         };
+    }
+
+    SiteModel site()
+    {
+        return site;
     }
 
     Check movements()

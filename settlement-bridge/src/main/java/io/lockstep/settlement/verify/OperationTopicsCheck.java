@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 final class OperationTopicsCheck
 {
     private static final List<String> FIELDS = List.of("request_id", "success", "message", "code", "type", "user_id",
-        "asset_id", "amount_raw", "avail_raw", "frozen_raw", "duplicate", "event_seq", "partition", "offset");
+        "asset_id", "amount_raw", "avail_raw", "frozen_raw", "duplicate", "event_seq", "partition", "offset",
+        "site_epoch", "inherited");
     private static final Set<String> DEPOSIT_TYPES = Set.of("transferin", "transfer_in", "deposit");
     private static final Set<String> REJECT_CODES = Arrays.stream(RejectCode.values())
         .filter((code) -> RejectCode.NONE != code).map(Enum::name).collect(Collectors.toSet());
@@ -40,6 +41,7 @@ final class OperationTopicsCheck
     private final StreamCheck stream;
     private final ExpectedLegs legs;
     private final RestoreTracker restores;
+    private final SiteModel site;
     private int resultPartitions;
     private long newestSeq;
 
@@ -59,6 +61,7 @@ final class OperationTopicsCheck
         this.stream = stream;
         legs = model.tables().legs();
         restores = model.restores();
+        site = model.site();
         results.tally(Check.REPEATS, 0);
     }
 
@@ -182,6 +185,9 @@ final class OperationTopicsCheck
         answer.expectField("amount_raw", Long.toString(Math.abs(leg.number("delta_avail"))));
         answer.expectField("avail_raw", leg.text("avail"));
         answer.expectField("frozen_raw", leg.text("frozen"));
+        final Long epoch = site.fieldAt(eventSeq);
+        answer.expectField("site_epoch", epoch);
+        answer.expectField("inherited", null == epoch || leg.number("delta_avail") > 0 ? null : Boolean.FALSE);
     }
 
     void onOperation(final ConsumerRecord<byte[], byte[]> stored)

@@ -92,14 +92,26 @@ final class ReferenceDataModel
 
         state.tickSize = rules.tickSize();
         state.lotSize = rules.lotSize();
-        if (0 != state.lastPrice)
+        if (InstrumentUpdatedDecoder.newReferencePriceNullValue() != rules.newReferencePrice())
         {
-            final long onTick = state.lastPrice / state.tickSize * state.tickSize;
-            state.lastPrice = Math.min(Math.max(onTick, rules.minPrice()), rules.maxPrice());
+            state.lastPrice = rules.newReferencePrice();
         }
+        final long onTick = state.lastPrice / state.tickSize * state.tickSize;
+        final long rounded = 0 == state.lastPrice ? 0 : Math.min(Math.max(onTick, rules.minPrice()), rules.maxPrice());
         final long reported = Math.max(0, rules.lastPrice());
-        changes.require(state.lastPrice == reported,
-            () -> "instrument " + instrumentId + " has the last price " + reported + " instead of " + state.lastPrice);
+        changes.require(rounded == reported,
+            () -> "instrument " + instrumentId + " has the last price " + reported + " instead of " + rounded);
+        final long exact = rules.exactLastPrice();
+        if (InstrumentUpdatedDecoder.exactLastPriceNullValue() == exact)
+        {
+            // Feature level 7 goes on from the rounded price.
+            state.lastPrice = rounded;
+        }
+        else
+        {
+            changes.require(state.lastPrice == exact, () ->
+                "instrument " + instrumentId + " has the exact last price " + exact + " instead of " + state.lastPrice);
+        }
     }
 
     boolean isTrading(final int instrumentId)

@@ -2,6 +2,7 @@ package io.lockstep.settlement.verify;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.common.SiteChange;
 import io.lockstep.sbe.event.ClosureChangedDecoder;
 
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class RestoreTracker
             firstSeqOfTerm = event.header().eventSeq();
         }
         if (ClosureChangedDecoder.TEMPLATE_ID == event.templateId() &&
-            ClosureReason.RESTORE == event.closure().reason())
+            ClosureReason.RESTORE == event.closure().reason() && SiteChange.NULL_VAL == event.closure().siteChange())
         {
             restores.add(new Restore(firstSeqOfTerm, TimeUnit.NANOSECONDS.toMillis(event.header().clusterTimeNs())));
         }

@@ -8,6 +8,8 @@ import net.openhft.chronicle.queue.rollcycles.TestRollCycles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -105,6 +107,44 @@ class EventJournalTest
     }
 
     @Test
+    void shouldKeepTheIntactEventsOfADamagedJournal() throws IOException
+    {
+        try (EventJournal journal = EventJournal.open(directory))
+        {
+            append(journal, events.subList(0, 465));
+        }
+        damage(events.get(464).bytes(), (file) -> file.writeLong(-2));
+
+        EventJournal.open(directory).close();
+        EventJournal.open(directory).close();
+
+        try (EventJournal old = EventJournal.inspect(EventJournal.generations(directory).get(0));
+            EventJournal.Reader reader = old.reader())
+        {
+            events.subList(0, 464).forEach((event) -> assertArrayEquals(event.bytes(), reader.next().bytes()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0, 99, 2", "1, 0, 100, 1", "1, 100, 101, 1", "2, 0, 200, 2"})
+    void shouldKeepADiscardedJournalUntilTheNodesHaveDeliveredItsEnd(
+        final long seed, final int from, final int to, final int generations)
+    {
+        try (EventJournal journal = EventJournal.open(directory))
+        {
+            append(journal, events.subList(0, 100));
+            journal.discard();
+        }
+
+        try (EventJournal journal = EventJournal.open(directory))
+        {
+            append(journal, (1 == seed ? events : EventStreamFixture.random(seed, 500).events()).subList(from, to));
+        }
+
+        assertEquals(generations, EventJournal.generations(directory).size());
+    }
+
+    @Test
     void shouldBeginAgainWhenAPageIsLost() throws IOException
     {
         try (EventJournal journal = EventJournal.open(directory))
@@ -174,6 +214,8 @@ class EventJournalTest
                     assertTrue(fresh.seek(101));
                     assertEquals(101, fresh.next().eventSeq());
                 }
+                append(journal, events.subList(200, events.size()));
+                assertEquals(11, reader.next().eventSeq());
             }
             try (Stream<Path> folders = Files.list(directory))
             {

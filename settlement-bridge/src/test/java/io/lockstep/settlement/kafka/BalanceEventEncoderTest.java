@@ -24,7 +24,7 @@ class BalanceEventEncoderTest
             "\"delta_frozen\":\"0.01000000\",\"delta_frozen_raw\":\"1000000\"," +
             "\"avail\":\"9999.99000000\",\"avail_raw\":\"999999000000\"," +
             "\"frozen\":\"0.01000000\",\"frozen_raw\":\"1000000\",\"time_ns\":\"1765\"}",
-            new String(new BalanceEventEncoder().encode(leg, new ReferenceData.Asset(1, 8, "BTC")),
+            new String(new BalanceEventEncoder().encode(leg, new ReferenceData.Asset(1, 8, "BTC"), 0),
             StandardCharsets.UTF_8));
     }
 
@@ -33,7 +33,7 @@ class BalanceEventEncoderTest
     {
         final LedgerLeg leg = new LedgerLeg(
             7, 0, 1001, 1, -5, 0, 95, 0, 2, LegType.TRANSFER_OUT, "t-1", 1002, "ticket-9", 1_765L);
-        final String json = new String(new BalanceEventEncoder().encode(leg, new ReferenceData.Asset(1, 0, "BTC")),
+        final String json = new String(new BalanceEventEncoder().encode(leg, new ReferenceData.Asset(1, 0, "BTC"), 0),
             StandardCharsets.UTF_8);
         assertTrue(json.endsWith(
             "\"frozen_raw\":\"0\",\"counterparty_user_id\":1002,\"note\":\"ticket-9\",\"time_ns\":\"1765\"}"), json);

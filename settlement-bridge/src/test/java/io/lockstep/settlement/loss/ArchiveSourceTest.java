@@ -1,21 +1,30 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.restore.NodeDataCopier;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.settlement.source.SettlementEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 import static io.lockstep.settlement.loss.RestoreFixture.EVENTS_PER_FILE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The event archive as a source of a record. */
+/** The event archive and old nodes' disks as sources of a record. */
 class ArchiveSourceTest
 {
     @TempDir
@@ -159,5 +168,76 @@ class ArchiveSourceTest
 
         assertUnknown(record, "nothing links them to this exchange");
         assertEquals(List.of(), record.ranges());
+    }
+
+    /** Opening a named pipe blocks as a hung mount does. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldGiveUpAHungArchive() throws Exception
+    {
+        final Path last = files.get(files.size() - 1);
+        Files.delete(last);
+        assertEquals(0, new ProcessBuilder("mkfifo", last.toString()).start().waitFor());
+
+        try (LossSources sources = new LossSources())
+        {
+            sources.openArchive(archive, Duration.ofMillis(200));
+            assertUnknown(restore.record(restore.sharedSeq, sources).get(0), "has not answered within");
+        }
+        assertTrue(restore.records.hasOpenCorrections());
+    }
+
+    @Test
+    void shouldFillADamagedNodesGapFromAStandbysCopy() throws IOException
+    {
+        final int damagedSeq = restore.sharedSeq + 50;
+        disk("node", restore.lost.subList(10, restore.lost.size()), damagedSeq);
+        disk("standby/replica", restore.lost.subList(0, damagedSeq + 5), 0);
+
+        assertUnknown(recordFromDisks("node").get(0), "events " + damagedSeq + "-" + damagedSeq + ": no source");
+        assertTrue(recordFromDisks("node", "standby").get(0).isComplete());
+        assertCorrectedByAllRecords();
+    }
+
+    @Test
+    void shouldTakeNoCorrectionFromADivergedOrForeignDisk() throws IOException
+    {
+        disk("diverged", restore.lost, 0);
+        Files.createFile(directory.resolve("diverged").resolve(NodeDataCopier.DIVERGED_MARK));
+        try (RestoreFixture other = new RestoreFixture(directory.resolve("other"), 2, 0, 1_200))
+        {
+            disk("foreign", other.lost.subList(restore.sharedSeq, other.lost.size()), 0);
+        }
+
+        final LossRecord record = recordFromDisks("diverged", "foreign").get(0);
+
+        assertUnknown(record, "nothing links them to this exchange");
+        assertEquals(List.of(), record.ranges());
+    }
+
+    private List<LossRecord> recordFromDisks(final String... names) throws IOException
+    {
+        try (LossSources sources = new LossSources())
+        {
+            Stream.of(names).map(directory::resolve).forEach(sources::addOldData);
+            return restore.record(restore.sharedSeq, sources);
+        }
+    }
+
+    private void disk(final String name, final List<SettlementEvent> events, final long damagedSeq) throws IOException
+    {
+        final ByteBuffer segment = ByteBuffer.allocate(1 << 21).order(ByteOrder.LITTLE_ENDIAN);
+        for (final SettlementEvent event : events)
+        {
+            final int length = (int)EventStream.positionAfter(0, event.bytes().length);
+            final int frame = (int)event.position() - length;
+            final CRC32C crc = new CRC32C();
+            crc.update(segment.put(frame + 32, event.bytes()).slice(frame + 32, length - 32));
+            segment.putInt(frame, 32 + event.bytes().length).putShort(frame + 6, (short)1)
+                .putInt(frame + 12, damagedSeq == event.eventSeq() ? 0 : (int)crc.getValue())
+                .putInt(frame + 16, EventStream.STREAM_ID);
+        }
+        final Path folder = Files.createDirectories(directory.resolve(name).resolve("archive"));
+        Files.write(folder.resolve("1-0.rec"), segment.array());
     }
 }

@@ -117,9 +117,17 @@ final class HistoryOutcome
                 settings.put("steps " + it.instrumentId(), it.tickSize() + " " + it.lotSize());
                 settings.put("fees 0 " + it.instrumentId(), it.makerFeePpm() + " " + it.takerFeePpm());
             }
-            case InstrumentUpdatedDecoder.TEMPLATE_ID -> settings.put(
-                "steps " + view.instrumentUpdated().instrumentId(),
-                view.instrumentUpdated().tickSize() + " " + view.instrumentUpdated().lotSize());
+            case InstrumentUpdatedDecoder.TEMPLATE_ID ->
+            {
+                final InstrumentUpdatedDecoder it = view.instrumentUpdated();
+                settings.put("steps " + it.instrumentId(), it.tickSize() + " " + it.lotSize());
+                if (it.newReferencePrice() > 0)
+                {
+                    settings.put("price " + it.instrumentId(), Long.toString(it.newReferencePrice()));
+                }
+            }
+            case TradeDecoder.TEMPLATE_ID ->
+                settings.put("price " + view.trade().instrumentId(), Long.toString(view.trade().price()));
             case InstrumentStatusChangedDecoder.TEMPLATE_ID -> settings.put(
                 "status " + view.instrumentStatus().instrumentId(), view.instrumentStatus().instrumentStatus().name());
             case FeesChangedDecoder.TEMPLATE_ID -> settings.put(

@@ -1,10 +1,13 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.AccountRequest;
 import io.lockstep.client.ApiKeyRequest;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.InstrumentRequest;
+import io.lockstep.client.InstrumentUpdateRequest;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ApprovalKind;
 import io.lockstep.sbe.common.ApprovalStatus;
@@ -12,6 +15,7 @@ import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.event.ApprovalChangedEncoder;
+import io.lockstep.settlement.operations.OperationKeys;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -96,6 +101,21 @@ class LostRestrictionsTest
     }
 
     @Test
+    void shouldSetALostReferencePriceThatIsOffALaterTick() throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of(
+            market(NEW_MARKET, InstrumentStatus.TRADING), (to) -> to.setReferencePrice(NEW_MARKET, 114),
+            (to) -> to.updateInstrument(new InstrumentUpdateRequest().instrumentId(NEW_MARKET).tickSize(10)))))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+
+            final Map<String, String> settings = new HistoryOutcome(restore.restoredEvents()).settings;
+            assertEquals("114", settings.get("price " + NEW_MARKET));
+            assertEquals("10 1", settings.get("steps " + NEW_MARKET));
+        }
+    }
+
+    @Test
     void shouldResumeAfterALostHaltOfTheOnlyTradingMarket() throws IOException
     {
         try (RestoreFixture restore = lose(List.of(
@@ -122,6 +142,48 @@ class LostRestrictionsTest
             final List<String> open = restore.apply(record);
 
             assertTrue(open.get(open.size() - 1).contains("HALT_TRADING: FAILED, it waits"), open::toString);
+        }
+    }
+
+    @Test
+    void shouldSetALostTransferRuleAndALostFence() throws IOException
+    {
+        try (RestoreFixture restore =
+            lose(List.of((to) -> to.setTransferRule(71, 5, 6), (to) -> to.setPayoutFence(true))))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+            assertTrue(restore.send((to) -> to.setTransferRule(71, 5, 6)).duplicate());
+            assertTrue(restore.send((to) -> to.setPayoutFence(true)).duplicate());
+        }
+    }
+
+    @Test
+    void shouldRejectTheCopyOfAKafkaRecordWithoutATimestamp() throws IOException
+    {
+        try (RestoreFixture restore =
+            lose(List.of((to) -> to.createAccount(7_001, 0), (to) -> to.deposit(7_001, 71, 10, "in"))))
+        {
+            restore.apply(restore.recordAll());
+            final Correction reject = Correction.of("1.1,9,REPEAT_REJECT,7001,,,rejected,assetId=71 units=5");
+            restore.send((all) -> all.attributed("alice", "restore:", (to) -> reject.action().send(to, reject, null)));
+            restore.send(ExchangeCommands::openExchange);
+
+            assertEquals(List.of(RejectCode.STALE_REQUEST, RejectCode.NONE), Stream.of("rejected", "new").map((id) ->
+                restore.send((to) -> to.idempotent(OperationKeys.of(false, 7_001, 71, 5, id, restore.nowNs()),
+                (keyed) -> keyed.withdraw(7_001, 71, 5, id))).rejectCode()).toList());
+        }
+    }
+
+    @Test
+    void shouldRestoreAKeyUnderTheRuleOfItsTime() throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of((to) -> to.setApprovalRule(71, 9, 9),
+            (to) -> to.putApiKey(new ApiKeyRequest().action(ApiKeyAction.CREATE).digest(1, 1).name("staff")
+                .permissions(8).keyVersion(1).sealed(new byte[]{1})), (to) -> to.setApprovalRule(71, 5, 5))))
+        {
+            final CorrectionLog log = new CorrectionLog(restore.recordAll());
+            assertEquals("[CREATE_ASSET, CREATE_ASSET, SET_APPROVAL_RULE, RESTORE_KEY, SET_APPROVAL_RULE]",
+                log.openIds().stream().map((id) -> log.correction(id).action()).toList().toString());
         }
     }
 
@@ -169,6 +231,46 @@ class LostRestrictionsTest
             corrections.forEach((it) -> restore.send((to) -> it.action().send(to, it, null)));
             assertEquals(0 == count ? RejectCode.SAME_PERSON : RejectCode.UNKNOWN_APPROVAL,
                 restore.send((to) -> to.decideApproval(approvalId, true)).rejectCode());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, HALT, POST_ONLY", "false, TRADING, HALT"})
+    void shouldKeepAHaltThatWasMadeSinceTheRestore(final boolean isOfAll, final String other, final String resumed)
+        throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of(market(NEW_MARKET, InstrumentStatus.TRADING),
+            status(NEW_MARKET, InstrumentStatus.POST_ONLY), market(NEW_MARKET + 1, InstrumentStatus.TRADING))))
+        {
+            restore.send((to) -> to.createAsset(71, 8, "LOSTA"));
+            restore.send((to) -> to.createAsset(72, 8, "LOSTB"));
+            restore.send(market(NEW_MARKET, InstrumentStatus.TRADING));
+            restore.send(isOfAll ? LostRestrictionsTest::halt : status(NEW_MARKET, InstrumentStatus.HALT));
+
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+
+            assertEquals(List.of("HALT", other), statuses(restore, 2));
+            restore.send(ExchangeCommands::resumeTrading);
+            assertEquals(List.of(resumed, "TRADING"), statuses(restore, 2));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ACTIVE, SUSPENDED", "CANCEL_ONLY, SUSPENDED", "SUSPENDED, CANCEL_ONLY"})
+    void shouldKeepTheStricterStatusOfAnAccountAndCorrectItsFees(final AccountStatus lost, final AccountStatus since)
+        throws IOException
+    {
+        try (RestoreFixture restore = lose(List.of((to) -> to.createAccount(7_001, 0),
+            (to) -> to.updateAccount(new AccountRequest().accountId(7_001).feeGroupId(3).accountStatus(lost)))))
+        {
+            final LossRecord record = restore.recordAll();
+            restore.send((to) -> to.createAccount(7_001, 0));
+            restore.send((to) -> to.updateAccount(new AccountRequest().accountId(7_001).accountStatus(since)));
+
+            assertEquals(List.of(), restore.apply(record));
+
+            assertTrue(restore.send((to) -> to.updateAccount(new AccountRequest().accountId(7_001).feeGroupId(3)
+                .accountStatus(AccountStatus.SUSPENDED))).duplicate());
         }
     }
 }

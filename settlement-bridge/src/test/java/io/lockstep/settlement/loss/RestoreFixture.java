@@ -108,6 +108,11 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         return sender.send(command);
     }
 
+    long nowNs()
+    {
+        return restored.nowNs();
+    }
+
     void pass(final Duration duration)
     {
         restored.restartAt(restored.nowNs() + duration.toNanos());
@@ -216,7 +221,7 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         return log.openIds().stream().map(log::describe).toList();
     }
 
-    private RestoredHistory history()
+    RestoredHistory history()
     {
         return RestoredHistory.read(records.directory(), this, Long.MAX_VALUE);
     }

@@ -203,7 +203,7 @@ class BalanceOperationsConsumerTest
         {
             if (null == operations)
             {
-                operations = new BalanceOperationsConsumer(configuration, () -> false, this::onFailPoint);
+                operations = new BalanceOperationsConsumer(configuration, () -> false, (why) -> {}, this::onFailPoint);
             }
             operations.poll(counts);
         }

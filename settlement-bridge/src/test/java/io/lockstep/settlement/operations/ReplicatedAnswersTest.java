@@ -85,7 +85,7 @@ class ReplicatedAnswersTest
         while (true)
         {
             try (BalanceOperationsConsumer operations = new BalanceOperationsConsumer(
-                configuration, () -> false, (point) ->
+                configuration, () -> false, (why) -> {}, (point) ->
             {
             }))
             {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -21,6 +22,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
  */
 public final class ProjectionConsumer implements Function<List<byte[]>, List<Object>>
 {
+    private static final Set<Object> RELEASED_KINDS =
+        Set.of("ADJUSTMENT", "WITHDRAWAL", "WITHDRAWAL_HOLD", "RULE", "KEY");
+
     @Override
     public List<Object> apply(final List<byte[]> events)
     {
@@ -38,8 +42,12 @@ public final class ProjectionConsumer implements Function<List<byte[]>, List<Obj
                 assertArrayEquals(event, AuditEvent.copyOf(view, buffer, 0).bytes());
                 final Map<String, Object> change = new HashMap<>(
                     Objects.requireNonNullElse(AuditChanges.describe(view, feed.referenceData()), Map.of()));
-                // An appended field, which that release does not see.
-                change.remove("maxFills");
+                // That release does not see the appended price of an operator.
+                change.remove("referencePrice");
+                if (!RELEASED_KINDS.contains(change.getOrDefault("kind", "KEY")))
+                {
+                    change.keySet().retainAll(Set.of("approvalId", "status", "requestedBy"));
+                }
                 results.add(change);
             }
             if (feed.isBetweenCommands())

@@ -3,12 +3,15 @@ package io.lockstep.settlement.released;
 import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.UnknownEventException;
+import io.lockstep.projection.AuditEvent;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.service.OracleStream;
 import io.lockstep.service.RandomExchange;
+import io.lockstep.service.RestoredStream;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -68,13 +71,31 @@ class ReleasedConsumersTest
     {
         for (final OracleStream stream : LATEST)
         {
-            final Object projected = new ProjectionConsumer().apply(stream.events());
+            final Object projected = projectWithoutAppendedFields(stream.events());
             for (final List<byte[]> events : List.of(stream.events(), FutureEvents.extended(stream.events())))
             {
                 assertEquals(stream.balances(), run(RELEASE_0_6, StreamConsumer.class, events));
                 assertEquals(projected, run(RELEASE_0_6, ProjectionConsumer.class, events));
             }
         }
+    }
+
+    @Test
+    void shouldTakeTheLastReleaseThroughSiteChangesAndTheNewApprovals() throws Exception
+    {
+        final List<byte[]> events = RestoredStream.create().events();
+
+        assertEquals(new StreamConsumer().apply(events), run(RELEASE_0_6, StreamConsumer.class, events));
+        assertEquals(projectWithoutAppendedFields(events), run(RELEASE_0_6, ProjectionConsumer.class, events));
+    }
+
+    /** Without siteChange, a feed begins a session at each change of a site that is being restored. */
+    private static Object projectWithoutAppendedFields(final List<byte[]> events)
+    {
+        final List<byte[]> copies = events.stream().map(byte[]::clone).toList();
+        copies.stream().map(UnsafeBuffer::new).filter((event) -> AuditEvent.isAudited(new EventView().wrap(event, 0)))
+            .forEach((event) -> new MessageHeaderEncoder().wrap(event, 0).version(0));
+        return new ProjectionConsumer().apply(copies);
     }
 
     /** Through the ingress, so that the cluster's level decides which commands take effect. */

@@ -2,18 +2,26 @@ package io.lockstep.settlement.verify;
 
 import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
+import io.lockstep.client.event.LedgerLegs;
+import io.lockstep.client.event.ReferenceData;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.SiteChange;
 import io.lockstep.sbe.event.InstrumentUpdatedEncoder;
 import io.lockstep.sbe.event.OrderLimitsChangedEncoder;
 import io.lockstep.service.OracleStream;
 import io.lockstep.service.RandomExchange;
+import io.lockstep.service.RestoredStream;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.checkpoint.Checkpoints;
+import io.lockstep.settlement.kafka.BalanceEventEncoder;
+import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.kafka.RecordHeaders;
 import io.lockstep.settlement.released.FutureEvents;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,9 +29,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -44,6 +54,63 @@ class CoreEventsVerificationTest
 
         assertEquals(List.of(), VerifiedStream.lines(VerifiedStream.failed(verified.model().checks())));
         assertEquals(List.of(), VerifiedStream.lines(verified.failed(new MemoryTables(events))));
+    }
+
+    @Test
+    void shouldFollowEpochsAndInheritedHolds(@TempDir final Path dir) throws IOException
+    {
+        final RestoredStream stream = RestoredStream.create();
+        final List<SettlementEvent> events = events(stream.events());
+        final VerifiedStream verified = VerifiedStream.of(events);
+
+        assertEquals(List.of(), VerifiedStream.lines(VerifiedStream.failed(verified.model().checks())));
+        assertEquals(List.of(), VerifiedStream.lines(verified.failed(new MemoryTables(events))));
+        assertTrue(balanceTopic(verified, events, BalanceEventEncoder::siteEpochOf).isOk());
+        assertTrue(balanceTopic(verified, events, (event) -> 0).line().contains("site_epoch"));
+        assertTrue(findingsWithout(SiteChange.EPOCH_BEGUN, stream).contains("has epoch"));
+        assertTrue(findingsWithout(SiteChange.HOLDS_CONFIRMED, stream).contains("releases the unconfirmed hold lost"));
+        verified.model().beginRange();
+        assertEquals(
+            stream.siteEpoch(), Checkpoints.copy(dir, verified.model(), new EventModel()).site().fieldAt(1_000));
+    }
+
+    private static String findingsWithout(final SiteChange change, final RestoredStream stream)
+    {
+        final EventModel model = new EventModel();
+        final EventView view = new EventView();
+        stream.events().stream().map(UnsafeBuffer::new)
+            .filter((it) -> EventType.CLOSURE_CHANGED != view.wrap(it, 0).type() ||
+            change != view.closure().siteChange())
+            .forEach((event) -> model.onEvent(event, 0));
+        return VerifiedStream.lines(VerifiedStream.failed(model.checks())).toString();
+    }
+
+    private static Check balanceTopic(
+        final VerifiedStream verified, final List<SettlementEvent> events, final ToLongFunction<EventView> epochs)
+    {
+        final BalanceTopicCheck check = new BalanceTopicCheck(verified.stream(), verified.model());
+        final ReferenceData assets = new ReferenceData();
+        for (final SettlementEvent event : events)
+        {
+            final EventView view = new EventView().wrap(event.buffer(), 0);
+            assets.learn(view);
+            LedgerLegs.forEach(view, (leg) ->
+            {
+                final ConsumerRecord<byte[], byte[]> record = new ConsumerRecord<>(
+                    KafkaTopics.BALANCE_EVENTS, ExpectedLegs.partition(leg.accountId()), 0, text(leg.accountId()),
+                    new BalanceEventEncoder().encode(leg, assets.asset(leg.assetId()), epochs.applyAsLong(view)));
+                record.headers().add(RecordHeaders.EVENT_SEQ, text(leg.eventSeq()))
+                    .add(RecordHeaders.LEG, text(leg.leg()))
+                    .add(RecordHeaders.CHAIN_ID, text(verified.stream().chainId()));
+                check.onRecord(record);
+            });
+        }
+        return check.finish();
+    }
+
+    private static byte[] text(final long number)
+    {
+        return Long.toUnsignedString(number).getBytes(StandardCharsets.US_ASCII);
     }
 
     @Test
@@ -121,6 +188,8 @@ class CoreEventsVerificationTest
         new InstrumentUpdatedEncoder().wrapAndApplyHeader(new UnsafeBuffer(update), 0, new MessageHeaderEncoder())
             .instrumentId(1).tickSize(10).minPrice(10).maxPrice(1_000).lotSize(1)
             .lastPrice(InstrumentUpdatedEncoder.lastPriceNullValue())
+            .exactLastPrice(InstrumentUpdatedEncoder.exactLastPriceNullValue())
+            .newReferencePrice(InstrumentUpdatedEncoder.newReferencePriceNullValue())
             .eventHeader().eventSeq(stream.events().size() + 1).lastOfCommand((short)1);
         final EventModel model = new EventModel();
         stream.events().forEach((event) -> model.onEvent(event.buffer(), 0));

@@ -67,7 +67,7 @@ final class VerifiedSystem
         try
         {
             return JSON.readerForMapOf(Object.class)
-                .readValue(new BalanceEventEncoder().encode(leg, new ReferenceData.Asset(leg.assetId(), 8, code)));
+                .readValue(new BalanceEventEncoder().encode(leg, new ReferenceData.Asset(leg.assetId(), 8, code), 0));
         }
         catch (final IOException ex)
         {

@@ -1,8 +1,10 @@
 package io.lockstep.benchmarks.replay;
 
 import io.lockstep.core.Approval;
+import io.lockstep.core.ApprovalRule;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.MakerProtection;
+import io.lockstep.core.SiteState;
 import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
@@ -250,7 +252,17 @@ final class FinalStateCollector implements StateVisitor
     }
 
     @Override
-    public void onApprovalRule(final int assetId, final long adjustmentsAbove, final long withdrawalsAbove)
+    public void onApprovalRule(final int assetId, final ApprovalRule rule)
+    {
+    }
+
+    @Override
+    public void onUnconfirmedHold(final long accountId, final RequestId transferId)
+    {
+    }
+
+    @Override
+    public void onSite(final SiteState site)
     {
     }
 
@@ -292,7 +304,8 @@ final class FinalStateCollector implements StateVisitor
     }
 
     @Override
-    public void onTrailingStop(final int trailingBps, final boolean isFollowing, final long bestTicks)
+    public void onTrailingStop(
+        final int trailingBps, final boolean isFollowing, final long bestTicks, final long bestRemainder)
     {
     }
 }

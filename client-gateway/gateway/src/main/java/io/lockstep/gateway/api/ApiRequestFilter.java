@@ -390,6 +390,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         {
             throw ApiErrors.noKey();
         }
+        keys.requireUnlocked();
         if (needsFreshKeys)
         {
             keys.requireFresh();

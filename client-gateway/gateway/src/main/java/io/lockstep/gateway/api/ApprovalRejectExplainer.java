@@ -1,14 +1,15 @@
 package io.lockstep.gateway.api;
 
+import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
-import io.lockstep.gateway.model.ApprovalRegistry;
 import io.lockstep.gateway.model.ApprovalView;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.sbe.common.ApprovalKind;
 import io.lockstep.sbe.common.RejectCode;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
@@ -21,17 +22,25 @@ public final class ApprovalRejectExplainer
     {
     }
 
-    public static ApiException error(final ApprovalRegistry.Rule rule, final ReadModel model)
+    /** As {@link ClusterFacade#execute}, for a change that may have to wait for the given reason. */
+    public static CompletableFuture<Outcome> execute(
+        final ClusterFacade cluster,
+        final HttpCall call,
+        final ClusterCommand.Change change,
+        final String why,
+        final Predicate<ApprovalView> isOfIt)
     {
-        return error("it loosens the asset's approval rule", model, (approval) ->
-            ApprovalKind.RULE == approval.kind() &&
-            rule.equals(new ApprovalRegistry.Rule(approval.assetId(), approval.amount(), approval.withdrawalsAbove())));
+        return cluster.submit(call, call.attributed(change)).thenCompose((outcome) ->
+            RejectCode.APPROVAL_REQUIRED != outcome.reject() ? cluster.requireApplied(call, change, outcome) :
+            cluster.readOrElse(call, (model) -> error(why, model, isOfIt), () -> error(why, null, isOfIt))
+                .thenCompose(CompletableFuture::failedFuture));
     }
 
     static ApiException error(final MoveMoney movement, final ReadModel model)
     {
         return error("it is above the asset's approval rule", model, (approval) ->
             movement.accountId() == approval.accountId() && movement.assetId() == approval.assetId() &&
+            movement.toAccountId() == approval.toAccountId() &&
             movement.amount() == Math.abs(approval.amount()) && movement.requestId().equals(approval.transferId()));
     }
 

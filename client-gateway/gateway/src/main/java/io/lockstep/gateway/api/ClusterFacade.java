@@ -8,6 +8,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +41,11 @@ public final class ClusterFacade
             .thenCompose((outcome) ->
             {
                 call.chargeFills(outcome.fillCount());
+                if (command instanceof ClusterCommand.MoveMoney &&
+                    (Outcome.Kind.REJECTED == outcome.kind() || PayoutState.NONE != outcome.payoutState()))
+                {
+                    call.siteEpoch(outcome.siteEpoch());
+                }
                 if (outcome.isDuplicate() || outcome.isReplay())
                 {
                     call.markDuplicate();
@@ -100,7 +106,8 @@ public final class ClusterFacade
         {
             case APPLIED -> false;
             case REJECTED -> true;
-            case UNKNOWN -> throw ApiErrors.outcomeUnknown();
+            case UNKNOWN -> throw PayoutState.NONE == outcome.payoutState() ? ApiErrors.outcomeUnknown() :
+                ApiErrors.outcomeUnknown("do not pay, and send it again later: " + outcome.detail());
             case EXPIRED -> throw ApiErrors.stale(outcome.detail());
             case INVALID -> throw ApiErrors.badRequest(
                 -1130, "Data sent for a parameter is not valid.", outcome.detail());

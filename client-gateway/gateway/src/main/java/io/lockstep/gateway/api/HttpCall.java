@@ -75,6 +75,8 @@ public final class HttpCall
     /** Null unless the request places orders. */
     private FillRateLimiter fillLimits;
     private volatile boolean isDuplicate;
+    /** Null unless the cluster has answered a money command. */
+    private volatile Long siteEpoch;
     private int reservedRows;
     /** Null unless the client takes results instead of JSON. */
     private Consumer<CallResult> resultConsumer;
@@ -206,6 +208,12 @@ public final class HttpCall
     void limitFills(final FillRateLimiter limits)
     {
         fillLimits = limits;
+    }
+
+    /** Sets the epoch that an error response names. */
+    void siteEpoch(final long epoch)
+    {
+        siteEpoch = epoch;
     }
 
     void markDuplicate()
@@ -627,6 +635,10 @@ public final class HttpCall
         if (0 != error.approvalId())
         {
             json.field("approvalId", error.approvalId());
+        }
+        if (null != siteEpoch)
+        {
+            json.field(ErrorStyle.LEGACY == errorStyle ? "site_epoch" : "siteEpoch", siteEpoch.longValue());
         }
         sink.error(error);
         reply(error.httpStatus(), json.endObject());

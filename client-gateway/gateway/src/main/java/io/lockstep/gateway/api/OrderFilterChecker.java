@@ -132,21 +132,29 @@ public final class OrderFilterChecker
     /** The band is centred on the last trade. Before the first trade, only the exchange knows its centre. */
     private void checkBand(final ReadModel model)
     {
-        final long lastPrice = model.book(instrument.instrumentId()).fittedLastPrice();
+        final long lastPrice = model.book(instrument.instrumentId()).effectiveLastPrice();
         if (0 == instrument.priceBandBps() || 0 == lastPrice || OrderInfo.NONE == order.price())
         {
             return;
         }
         final long tickSize = instrument.tickSize();
-        final long distance = Math.max(1, BigDecimal.valueOf(lastPrice / tickSize)
-            .multiply(BigDecimal.valueOf(instrument.priceBandBps())).longValue() / BPS_PER_ONE) * tickSize;
-        if (order.price() < lastPrice - distance || order.price() - distance > lastPrice)
+        final long distance = Math.max(tickSize, lastPrice / BPS_PER_ONE * instrument.priceBandBps() +
+            lastPrice % BPS_PER_ONE * instrument.priceBandBps() / BPS_PER_ONE);
+        final long lowest = withinLimits(-Math.floorDiv(distance - lastPrice, tickSize) * tickSize);
+        final long highest =
+            withinLimits((lastPrice + Math.min(distance, Long.MAX_VALUE - lastPrice)) / tickSize * tickSize);
+        // A price that only breaks the tick or a limit has its own failure.
+        if (Math.abs(order.price() - lastPrice) > distance && (order.price() < lowest || order.price() > highest))
         {
             fail(RejectCode.PRICE_OUTSIDE_BAND, "price: " + price(order.price()) + " is more than " +
                 Decimals.toText(instrument.priceBandBps(), BPS_PER_PERCENT_SCALE) + " % from the last price " +
-                price(lastPrice) + "; allowed is " + price(Math.max(instrument.minPrice(), lastPrice - distance)) +
-                " to " + price(Math.min(instrument.maxPrice(), lastPrice + distance)));
+                price(lastPrice) + "; allowed is " + price(lowest) + " to " + price(highest));
         }
+    }
+
+    private long withinLimits(final long price)
+    {
+        return Math.max(instrument.minPrice(), Math.min(instrument.maxPrice(), price));
     }
 
     private void checkQuantity()

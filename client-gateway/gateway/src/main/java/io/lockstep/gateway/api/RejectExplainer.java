@@ -75,7 +75,7 @@ final class RejectExplainer
         {
             return ApprovalRejectExplainer.error(movement, model);
         }
-        if (DETAILS.containsKey(reject))
+        if (DETAILS.containsKey(reject) && !(RejectCode.SAME_PERSON == reject && command instanceof MoveMoney))
         {
             return RejectCodeMapper.errorOf(reject, request, DETAILS.get(reject));
         }
@@ -296,7 +296,7 @@ final class RejectExplainer
 
     private static String lastPrice(final Instrument instrument, final ReadModel model)
     {
-        final long price = null == model ? 0 : model.book(instrument.instrumentId()).fittedLastPrice();
+        final long price = null == model ? 0 : model.book(instrument.instrumentId()).effectiveLastPrice();
         return 0 == price ? "" : ' ' + price(price, instrument);
     }
 

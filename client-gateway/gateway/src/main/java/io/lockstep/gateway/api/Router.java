@@ -61,6 +61,11 @@ public final class Router
                 case "POST /api/v1/admin/trading-halt", "POST /api/v1/admin/instrument-status",
                     "POST /api/v1/admin/account-updates", "POST /api/v1/admin/closure",
                     "DELETE /api/v1/admin/api-keys" -> Lane.HALT;
+                case "POST /api/v1/transfer_out", "POST /api/v1/user/transfer_out",
+                    "POST /api/v1/withdraw_hold", "POST /api/v1/user/withdraw_hold",
+                    "POST /api/v1/withdraw_settle", "POST /api/v1/user/withdraw_settle",
+                    "POST /api/v1/withdraw_release", "POST /api/v1/user/withdraw_release",
+                    "POST /api/v1/admin/withdrawals" -> Lane.PAYOUT;
                 default -> Permission.ADMIN == permission ? Lane.ADMIN :
                     Permission.SUPPORT == permission ? Lane.QUERY :
                     name.startsWith("DELETE ") ? Lane.CANCEL : Lane.TRADE;

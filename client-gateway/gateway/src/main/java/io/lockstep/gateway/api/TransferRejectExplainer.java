@@ -7,6 +7,7 @@ import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.projection.PayoutTexts;
 import io.lockstep.projection.ReferenceData;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
@@ -44,7 +45,13 @@ final class TransferRejectExplainer
             case UNKNOWN_TRANSFER -> id + " names no withdrawal that account " + movement.accountId() + " holds";
             case WRONG_TRANSFER_STATE -> id + " names no withdrawal that can still be completed this way";
             case STALE_REQUEST -> "the request time may be seven days less a minute before the exchange's time " +
-                NANOSECONDS.toMillis(outcome.clusterTimeNs()) + " at most, or a minute after it";
+                NANOSECONDS.toMillis(outcome.clusterTimeNs()) + " at most, or a minute after it" +
+                PayoutTexts.staleSuffix(outcome.siteEpoch());
+            case APPROVAL_DECLINED -> id + " was declined by an administrator; a new request needs a new id";
+            case HOLD_UNCONFIRMED -> id + " names a hold from before a restore or a promotion; settle it if it was " +
+                "paid, or else run: lockstep admin confirm-hold " + movement.accountId() + ' ' + movement.requestId();
+            case SAME_PERSON -> "this key moves no money until a second person approves it; admin/approvals lists it";
+            case UNKNOWN_API_KEY -> "X-MBX-APIKEY: the key was revoked";
             default -> null;
         };
     }

@@ -16,6 +16,8 @@ final class AdmissionControl
     /** Clients are counted by hash, which bounds the memory. A collision matters only when a lane is nearly full. */
     private static final int CLIENT_SLOTS = 4_096;
     private static final int FEW_REQUESTS = 32;
+    /** A node holds twice as many results, which leaves room for one resend of each. */
+    private static final int MAX_PAYOUTS = 2_048;
     private static final Lane[] LANES = Lane.values();
 
     private final AtomicIntegerArray byLane = new AtomicIntegerArray(LANES.length);
@@ -43,6 +45,7 @@ final class AdmissionControl
             // The extra capacity is reserved for the model reads that complete an order's response.
             case TRADE -> maxInFlight + MIN_RESERVE;
             case CANCEL, ADMIN -> Math.max(maxInFlight, MIN_RESERVE);
+            case PAYOUT -> Math.min(maxInFlight, MAX_PAYOUTS);
             case HALT -> MIN_RESERVE;
         };
     }
@@ -58,7 +61,7 @@ final class AdmissionControl
         {
             case QUERY, CANCEL -> ofLane <= capacity - capacity / 4 || ofClient <= FEW_REQUESTS;
             case TRADE -> request.isRead() || trading() <= concurrencyLimit.limit();
-            case ADMIN, HALT -> true;
+            case PAYOUT, ADMIN, HALT -> true;
         };
         if (!isAdmitted)
         {

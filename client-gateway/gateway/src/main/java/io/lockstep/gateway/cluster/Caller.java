@@ -19,8 +19,10 @@ public record Caller(Lane lane, long clientId)
     {
         /** Requests that change nothing. */
         QUERY,
-        /** Orders, amendments and transfers. */
+        /** Orders, amendments, deposits and transfers. */
         TRADE,
+        /** Withdrawals, whose results may wait for the standby. */
+        PAYOUT,
         /** Cancels of every kind, including the dead man's switch. */
         CANCEL,
         /** Administration other than halts. */

@@ -531,7 +531,9 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     {
         admission.release(request);
         final long durationNs = clock.nanoTime() - request.submittedNs;
-        if (Outcome.Kind.APPLIED == outcome.kind() || Outcome.Kind.REJECTED == outcome.kind())
+        // The wait for a standby says nothing about the cluster's load.
+        if (Lane.PAYOUT != request.caller.lane() &&
+            (Outcome.Kind.APPLIED == outcome.kind() || Outcome.Kind.REJECTED == outcome.kind()))
         {
             commandDurations.record(durationNs);
             concurrencyLimit.onAnswer(durationNs, admission.trading(), clock.nanoTime());

@@ -178,7 +178,18 @@ final class ModelLoader implements AutoCloseable
     {
         try
         {
-            return rejected.contains(Source.SNAPSHOT) ? null : snapshots.newest(minEventSeq, () -> isClosed);
+            final SnapshotModelBuilder snapshot =
+                rejected.contains(Source.SNAPSHOT) ? null : snapshots.newest(minEventSeq, () -> isClosed);
+            final Set<String> names = null == snapshot ? Set.of() : snapshot.model().referenceData().contestedNames();
+            if (names.isEmpty())
+            {
+                return snapshot;
+            }
+
+            final boolean isLastResort = rejected.contains(Source.FIRST_EVENT);
+            LOGGER.warn("a snapshot does not tell which of two markets is called {}; {}", names, isLastResort ?
+                "this gateway rejects that name, and exchangeInfo has the names to use" : "reading the events instead");
+            return isLastResort ? snapshot : null;
         }
         catch (final RuntimeException ex)
         {

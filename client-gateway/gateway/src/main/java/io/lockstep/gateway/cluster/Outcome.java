@@ -1,6 +1,8 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.projection.PayoutTexts;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.List;
  * @param affectedOrders the number of orders that a bulk command cancelled; otherwise 0.
  * @param isReplay whether it is a duplicate only because an earlier copy of the same request had the effect.
  * @param withdrawalStatus the state of a two-phase withdrawal after a hold; otherwise null.
+ * @param siteEpoch the epoch of the site that has answered a money command; otherwise 0.
+ * @param payoutState as the SiteReport has it; {@code NONE} without one.
  */
 public record Outcome(
     Kind kind,
@@ -37,7 +41,9 @@ public record Outcome(
     long logPosition,
     int affectedOrders,
     boolean isReplay,
-    WithdrawalStatus withdrawalStatus)
+    WithdrawalStatus withdrawalStatus,
+    long siteEpoch,
+    PayoutState payoutState)
 {
     /** The current state of a two-phase withdrawal. */
     public enum WithdrawalStatus
@@ -92,7 +98,7 @@ public record Outcome(
     {
         return new Outcome(
             kind, RejectCode.NONE, detail, 0, 0, null, List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, 0,
-            false, null);
+            false, null, 0, PayoutState.NONE);
     }
 
     /** The outcome of an applied command on an order. */
@@ -105,6 +111,14 @@ public record Outcome(
     {
         return new Outcome(
             Kind.APPLIED, RejectCode.NONE, null, eventSeq, clusterTimeNs, order, fills, OrderInfo.NONE,
-            OrderInfo.NONE, isDuplicate, 0, 0, 0, false, null);
+            OrderInfo.NONE, isDuplicate, 0, 0, 0, false, null, 0, PayoutState.NONE);
+    }
+
+    /** The outcome of a money command whose result the cluster does not tell. */
+    static Outcome withheld(final long siteEpoch, final PayoutState state)
+    {
+        return new Outcome(
+            Kind.UNKNOWN, RejectCode.NONE, PayoutTexts.whyWithheld(state), 0, 0, null, List.of(), OrderInfo.NONE,
+            OrderInfo.NONE, false, 0, 0, 0, false, null, siteEpoch, state);
     }
 }

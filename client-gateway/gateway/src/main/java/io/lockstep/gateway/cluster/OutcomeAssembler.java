@@ -4,11 +4,14 @@ import io.lockstep.client.ExchangeListener;
 import io.lockstep.gateway.cluster.PendingRequest.FirstCopy;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.projection.PayoutTexts;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.HoldWithdrawalDecoder;
+import io.lockstep.sbe.client.PayoutState;
+import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
@@ -266,7 +269,7 @@ final class OutcomeAssembler implements ExchangeListener
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, null == first ? last.eventSeq() : first.eventSeq(), timeNs,
             request.order, request.fills, OrderInfo.NONE, OrderInfo.NONE, isDuplicate(first, isRepeat), 0, 0, 0,
-            isReplay(first), null);
+            isReplay(first), null, 0, PayoutState.NONE);
     }
 
     /** A resend by this gateway is not a duplicate for the client, which sent its request once. */
@@ -315,6 +318,22 @@ final class OutcomeAssembler implements ExchangeListener
     }
 
     @Override
+    public void onSiteReport(final SiteReportDecoder report)
+    {
+        final PendingRequest request = pending.get(report.correlationId());
+        if (null != request)
+        {
+            request.siteEpoch = report.siteEpoch();
+            request.payoutState = report.payoutState();
+            if (null != PayoutTexts.whyWithheld(request.payoutState))
+            {
+                pending.remove(report.correlationId());
+                finisher.accept(request, Outcome.withheld(request.siteEpoch, request.payoutState));
+            }
+        }
+    }
+
+    @Override
     public void onRequestKeyIgnored(final long correlationId)
     {
         final PendingRequest request = pending.get(correlationId);
@@ -350,7 +369,8 @@ final class OutcomeAssembler implements ExchangeListener
             null == first ? result.eventSeq() : first.eventSeq(),
             null == first ? result.clusterTimeNs() : first.clusterTimeNs(), null, List.of(), result.available(),
             result.held(), isApplied && isDuplicate(first, Bool.TRUE == result.duplicate()), 0, 0,
-            result.affectedOrders(), isApplied && isReplay(first), isApplied ? withdrawalStatus(result) : null);
+            result.affectedOrders(), isApplied && isReplay(first), isApplied ? withdrawalStatus(result) : null,
+            request.siteEpoch, request.payoutState);
         onOutcome(request, isApplied && request.command.awaitsModel());
     }
 
@@ -384,7 +404,7 @@ final class OutcomeAssembler implements ExchangeListener
         {
             finisher.accept(request, new Outcome(
                 Outcome.Kind.APPLIED, RejectCode.NONE, null, report.eventSeq(), 0, null, List.of(), OrderInfo.NONE,
-                OrderInfo.NONE, false, report.stateHash(), report.logPosition(), 0, false, null));
+                OrderInfo.NONE, false, report.stateHash(), report.logPosition(), 0, false, null, 0, PayoutState.NONE));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.RequestKey;
+import io.lockstep.sbe.client.PayoutState;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,9 @@ final class PendingRequest
     /** The order of the last of the fills, if it was the taker; otherwise 0. */
     long takerOrderId;
     Outcome outcome;
+    /** From the last SiteReport, which precedes the result. */
+    long siteEpoch;
+    PayoutState payoutState = PayoutState.NONE;
 
     /**
      * The first copy of a request that the cluster processed. Later copies get its result.

@@ -103,6 +103,8 @@ public final class RejectCodeMapper
         row(RejectCode.EXCHANGE_CLOSED, 400, -1013, "Market is closed.");
         row(RejectCode.APPROVAL_REQUIRED, 409, -2010, "A second person must approve this request.");
         row(RejectCode.UNKNOWN_APPROVAL, 400, -1130, "Data sent for parameter 'approvalId' is not valid.");
+        row(RejectCode.APPROVAL_DECLINED, 403, -2010, "The approval of this transfer was declined.");
+        row(RejectCode.HOLD_UNCONFIRMED, 409, -1130, "The inherited hold is not confirmed.");
         row(RejectCode.SAME_PERSON, 403, -2010, "Another person must approve this request.");
         row(RejectCode.ALREADY_EXISTS, 409, -1130, "Data sent for a parameter is not valid.");
         row(RejectCode.INVALID_REFERENCE_DATA, 400, -1130, "Data sent for a parameter is not valid.");

@@ -4,11 +4,12 @@ import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.common.ApprovalKind;
 import io.lockstep.sbe.common.ApprovalStatus;
+import io.lockstep.sbe.event.ApprovalChangedDecoder;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** A command that needs a second person, with the fields of the SBE composite {@code Approval}. */
+/** A command that needs a second person, with the fields of the SBE event {@code ApprovalChanged}. */
 public record ApprovalView(
     long approvalId,
     ApprovalKind kind,
@@ -22,17 +23,29 @@ public record ApprovalView(
     String transferId,
     String note,
     String requestedBy,
-    String reason)
+    String reason,
+    long toAccountId,
+    long depositsAbove,
+    long transfersAbove)
 {
-    static final ApprovalView NONE =
-        new ApprovalView(0, ApprovalKind.NULL_VAL, ApprovalStatus.NULL_VAL, 0, 0, 0, 0, 0, 0, "", "", "", "");
+    private static final long ABSENT = ApprovalChangedDecoder.toAccountIdNullValue();
+
+    static final ApprovalView NONE = new ApprovalView(
+        0, ApprovalKind.NULL_VAL, ApprovalStatus.NULL_VAL, 0, 0, 0, 0, 0, 0, "", "", "", "", 0, 0, 0);
 
     static ApprovalView of(final ApprovalDecoder approval)
     {
         return new ApprovalView(
             approval.approvalId(), approval.kind(), approval.status(), approval.accountId(), approval.assetId(),
             approval.amount(), approval.withdrawalsAbove(), approval.requestTimeNs(), approval.expireTimeNs(),
-            approval.transferId(), approval.note(), approval.requestedBy(), approval.reason());
+            approval.transferId(), approval.note(), approval.requestedBy(), approval.reason(), ABSENT, ABSENT, ABSENT);
+    }
+
+    ApprovalView with(final long payee, final long deposits, final long transfers)
+    {
+        return new ApprovalView(
+            approvalId, kind, status, accountId, assetId, amount, withdrawalsAbove, requestTimeNs, expireTimeNs,
+            transferId, note, requestedBy, reason, payee, deposits, transfers);
     }
 
     /** The cluster reports a timeout only with its next approval command. */
@@ -43,11 +56,14 @@ public record ApprovalView(
 
     ApprovalView image(final ModelSerializer image)
     {
-        return new ApprovalView(
+        final ApprovalView view = new ApprovalView(
             image.value(approvalId), ApprovalKind.get(image.code(kind.value())),
             ApprovalStatus.get(image.code(status.value())), image.value(accountId), image.value(assetId),
             image.value(amount), image.value(withdrawalsAbove), image.value(requestTimeNs), image.value(expireTimeNs),
-            image.text(transferId), image.text(note), image.text(requestedBy), imageOfUtf8(image, reason));
+            image.text(transferId), image.text(note), image.text(requestedBy), imageOfUtf8(image, reason), ABSENT,
+            ABSENT, ABSENT);
+        return !image.isSince(ModelSerializer.SINCE_SITES) ? view :
+            view.with(image.value(toAccountId), image.value(depositsAbove), image.value(transfersAbove));
     }
 
     private static String imageOfUtf8(final ModelSerializer image, final String text)

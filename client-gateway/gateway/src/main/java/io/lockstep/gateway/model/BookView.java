@@ -38,7 +38,8 @@ public final class BookView
     }
 
     private static final int SINCE_OPENING_PRICE = 7;
-    private static final int SINCE_FITTED_PRICE = 8;
+    private static final int SINCE_STATED_PRICE = 8;
+    private static final int SINCE_SET_PRICE = 12;
     private static final int MAX_AGGREGATES = 5_000;
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
     /** Enough slices to cover a day at a resolution of 33 s. */
@@ -59,8 +60,10 @@ public final class BookView
     private long restoredEventSeq;
     /** The instrument's reference price at its creation; 0 for none. */
     private long openingPrice;
-    /** The last price as a change of the market's rules has rounded it; 0 if there was a trade since. */
-    private long fittedPrice;
+    /** The last price as the last change of the market has stated it; 0 if there was a trade since. */
+    private long statedPrice;
+    /** Whether an operator has set the price since the last trade. */
+    private boolean isPriceSet;
     private long lastEvictedTradeId = -1;
     private long lastEvictedTradeNs = -1;
 
@@ -177,22 +180,34 @@ public final class BookView
         return trades.isEmpty() ? lastEvictedTradeId : trades.getLast().tradeId();
     }
 
-    /** The last price as the band and the stops see it, which is on the current tick. 0 if it is unknown. */
-    public long fittedLastPrice()
+    /** The last price as the band and the stops see it. It may be off the tick. 0 if it is unknown. */
+    public long effectiveLastPrice()
     {
-        return 0 != fittedPrice || trades.isEmpty() ? fittedPrice : lastPrice();
+        return 0 != statedPrice || trades.isEmpty() ? statedPrice : lastPrice();
     }
 
     /** {@code price} is negative before the first trade. */
-    void fittedLastPrice(final long price)
+    void effectiveLastPrice(final long price)
     {
-        fittedPrice = Math.max(0, price);
+        statedPrice = Math.max(0, price);
+    }
+
+    void setReferencePrice(final long price)
+    {
+        statedPrice = price;
+        isPriceSet = true;
+    }
+
+    /** Whether {@link #referencePrice} comes from a trade, and not from an operator. */
+    public boolean isPricedByTrade()
+    {
+        return !isPriceSet && 0 != lastPrice();
     }
 
     /** The centre of the price band: the last price, or before the first trade the configured one. 0 for none. */
     public long referencePrice()
     {
-        return 0 != fittedPrice ? fittedPrice : 0 == lastPrice() ? openingPrice : lastPrice();
+        return 0 != statedPrice ? statedPrice : 0 == lastPrice() ? openingPrice : lastPrice();
     }
 
     /** {@code price} is negative if the instrument has none. */
@@ -234,7 +249,8 @@ public final class BookView
             lastEvictedTradeNs = evicted.timeNs();
         }
         trades.addLast(trade);
-        fittedPrice = 0;
+        statedPrice = 0;
+        isPriceSet = false;
         day.add(trade);
         fiveMinutes.add(trade);
         candles.add(trade);
@@ -267,9 +283,13 @@ public final class BookView
         {
             openingPrice = image.value(openingPrice);
         }
-        if (image.isSince(SINCE_FITTED_PRICE))
+        if (image.isSince(SINCE_STATED_PRICE))
         {
-            fittedPrice = image.value(fittedPrice);
+            statedPrice = image.value(statedPrice);
+        }
+        if (image.isSince(SINCE_SET_PRICE))
+        {
+            isPriceSet = image.value(isPriceSet);
         }
     }
 
@@ -295,7 +315,8 @@ public final class BookView
         fiveMinutes = other.fiveMinutes;
         candles = other.candles;
         openingPrice = other.openingPrice;
-        fittedPrice = other.fittedPrice;
+        statedPrice = other.statedPrice;
+        isPriceSet = other.isPriceSet;
         lastUpdateId.setRelease(other.lastUpdateId());
         restoredEventSeq = other.restoredEventSeq;
         lastEvictedTradeId = other.lastEvictedTradeId;

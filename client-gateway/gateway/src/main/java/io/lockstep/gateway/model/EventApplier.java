@@ -9,6 +9,7 @@ import io.lockstep.projection.EventListener;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.BalanceLegDecoder;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
@@ -150,7 +151,12 @@ final class EventApplier implements EventListener
         book.openingPrice(event.referencePrice());
         if (isNewTo(book))
         {
-            book.fittedLastPrice(event.lastPrice());
+            book.effectiveLastPrice(InstrumentUpdatedDecoder.exactLastPriceNullValue() == event.exactLastPrice() ?
+                event.lastPrice() : event.exactLastPrice());
+            if (InstrumentUpdatedDecoder.newReferencePriceNullValue() != event.newReferencePrice())
+            {
+                book.setReferencePrice(event.newReferencePrice());
+            }
         }
     }
 
@@ -176,20 +182,47 @@ final class EventApplier implements EventListener
     @Override
     public void onClosureChanged(final ClosureChangedDecoder event)
     {
-        state.referenceData = state.referenceData.with(event.reason());
+        switch (event.siteChange())
+        {
+            case EPOCH_BEGUN ->
+            {
+                state.siteEpoch = event.siteEpoch();
+                state.apiKeys.areLocked(true);
+                state.withdrawals.markAll(this::isNewTo, true);
+            }
+            case KEYS_UNLOCKED -> state.apiKeys.areLocked(false);
+            case FENCE_SET -> state.isFenced = true;
+            case FENCE_LIFTED -> state.isFenced = false;
+            case HOLDS_CONFIRMED -> onHoldsConfirmed(event);
+            default -> state.referenceData = state.referenceData.with(event.reason());
+        }
+    }
+
+    private void onHoldsConfirmed(final ClosureChangedDecoder event)
+    {
+        if (ClosureChangedDecoder.accountIdNullValue() == event.accountId())
+        {
+            state.withdrawals.markAll(this::isNewTo, false);
+        }
+        else if (isNewTo(event.accountId()))
+        {
+            state.withdrawals.mark(event.accountId(), event.transferId(), false);
+        }
     }
 
     @Override
     public void onApprovalRuleChanged(final ApprovalRuleChangedDecoder event)
     {
-        state.approvals.put(
-            new ApprovalRegistry.Rule(event.assetId(), event.adjustmentsAbove(), event.withdrawalsAbove()));
+        state.approvals.put(new ApprovalRegistry.Rule(
+            event.assetId(), event.adjustmentsAbove(), event.withdrawalsAbove(), event.depositsAbove(),
+            event.transfersAbove()));
     }
 
     @Override
     public void onApprovalChanged(final ApprovalChangedDecoder event)
     {
-        state.approvals.put(event.approval());
+        state.approvals.put(
+            ApprovalView.of(event.approval()).with(event.toAccountId(), event.depositsAbove(), event.transfersAbove()));
     }
 
     @Override
@@ -237,7 +270,9 @@ final class EventApplier implements EventListener
             leg(event.accountId(), event.assetId(), event.balance());
             state.accountOf(event.accountId()).money()
                 .changed(state.moneyPools, event, state.eventSeq, state.clusterTimeNs);
-            state.withdrawals.changed(event, state.eventSeq, state.clusterTimeNs);
+            // During a restore only a correction can hold money, and it repeats a hold of the lost history.
+            state.withdrawals.changed(event, state.eventSeq, state.clusterTimeNs,
+                0 != state.siteEpoch && ClosureReason.RESTORE == state.referenceData.closure());
             if (0 != event.availableDelta())
             {
                 state.listener.onMoney(event.accountId(), event.assetId(), event.availableDelta());

@@ -50,6 +50,8 @@ final class ModelState
     OptionalLong pastSeed = OptionalLong.empty();
     long revenueAccountId;
     long chainId;
+    long siteEpoch;
+    boolean isFenced;
     long eventSeq;
     long clusterTimeNs;
     long versionGapCount;
@@ -182,6 +184,12 @@ final class ModelState
         known.forEach((fee) -> fees.put(fee.getKey(), fee.getValue()));
         orders.amendments.image(image);
         withdrawals.image(image);
+        if (image.isSince(ModelSerializer.SINCE_SITES))
+        {
+            siteEpoch = image.value(siteEpoch);
+            isFenced = image.value(isFenced);
+            apiKeys.areLocked(image.value(apiKeys.areLocked()));
+        }
     }
 
     AccountView imageOfAccount(final ModelSerializer image, final long accountId, final boolean hasOpenOrders)

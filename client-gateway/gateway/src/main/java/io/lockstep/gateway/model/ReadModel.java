@@ -148,6 +148,18 @@ public final class ReadModel
         return state.approvals;
     }
 
+    /** 0, or the time of the last restore or promotion in milliseconds. */
+    public long siteEpoch()
+    {
+        return state.siteEpoch;
+    }
+
+    /** Whether the results of withdrawals wait for the standby. */
+    public boolean isFenced()
+    {
+        return state.isFenced;
+    }
+
     /** Returns null for an unknown account. */
     public AccountView account(final long accountId)
     {

@@ -23,6 +23,7 @@ import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
+import io.lockstep.sbe.snapshot.ApprovalExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
@@ -31,6 +32,7 @@ import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.LastPriceRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
@@ -39,9 +41,12 @@ import io.lockstep.sbe.snapshot.OrderRateRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingOrderRecordDecoder;
 import io.lockstep.sbe.snapshot.PendingWithdrawalRecordDecoder;
+import io.lockstep.sbe.snapshot.SiteRecordDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
+import io.lockstep.sbe.snapshot.TransferRuleRecordDecoder;
+import io.lockstep.sbe.snapshot.UnconfirmedHoldRecordDecoder;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
@@ -109,6 +114,8 @@ public final class SnapshotModelBuilder
             case SnapshotBeginDecoder.TEMPLATE_ID -> onBegin(begin.wrap(buffer, body, length, version));
             case AssetRecordDecoder.TEMPLATE_ID -> onAsset(asset.wrap(buffer, body, length, version));
             case InstrumentRecordDecoder.TEMPLATE_ID -> onInstrument(instrument.wrap(buffer, body, length, version));
+            case LastPriceRecordDecoder.TEMPLATE_ID ->
+                onLastPrice(new LastPriceRecordDecoder().wrap(buffer, body, length, version));
             case AccountRecordDecoder.TEMPLATE_ID -> onAccount(account.wrap(buffer, body, length, version));
             case BalanceRecordDecoder.TEMPLATE_ID -> onBalance(balance.wrap(buffer, body, length, version));
             case PendingOrderRecordDecoder.TEMPLATE_ID -> isPending = true;
@@ -122,8 +129,15 @@ public final class SnapshotModelBuilder
                 state.referenceData.with(new ControlRecordDecoder().wrap(buffer, body, length, version).closure());
             case ApprovalRuleRecordDecoder.TEMPLATE_ID ->
                 onApprovalRule(new ApprovalRuleRecordDecoder().wrap(buffer, body, length, version));
-            case ApprovalRecordDecoder.TEMPLATE_ID ->
-                state.approvals.put(new ApprovalRecordDecoder().wrap(buffer, body, length, version).approval());
+            case ApprovalRecordDecoder.TEMPLATE_ID -> state.approvals.put(
+                ApprovalView.of(new ApprovalRecordDecoder().wrap(buffer, body, length, version).approval()));
+            case ApprovalExtrasRecordDecoder.TEMPLATE_ID ->
+                state.approvals.restore(new ApprovalExtrasRecordDecoder().wrap(buffer, body, length, version));
+            case TransferRuleRecordDecoder.TEMPLATE_ID ->
+                state.approvals.restore(new TransferRuleRecordDecoder().wrap(buffer, body, length, version));
+            case UnconfirmedHoldRecordDecoder.TEMPLATE_ID ->
+                onUnconfirmedHold(new UnconfirmedHoldRecordDecoder().wrap(buffer, body, length, version));
+            case SiteRecordDecoder.TEMPLATE_ID -> onSite(new SiteRecordDecoder().wrap(buffer, body, length, version));
             case OrderRateRecordDecoder.TEMPLATE_ID -> onOrderRates(orderRates.wrap(buffer, body, length, version));
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(limits.wrap(buffer, body, length, version));
             case FillLimitRecordDecoder.TEMPLATE_ID ->
@@ -141,6 +155,7 @@ public final class SnapshotModelBuilder
                     throw new IllegalArgumentException(
                         "snapshot declares " + end.recordCount() + " records, but has " + (recordCount - 2));
                 }
+                state.referenceData = state.referenceData.withoutContestedNames();
             }
             default ->
             {
@@ -218,12 +233,6 @@ public final class SnapshotModelBuilder
             record.minPrice(), record.maxPrice(), record.lotSize(), record.minQuantity(), record.maxQuantity(),
             record.minNotional(), record.maxNotional(), record.maxOpenOrders(), record.ownMakerFeePpm(),
             record.ownTakerFeePpm(), record.priceBandBps(), record.instrumentStatus(), null);
-        if (null != known.instrument(restored.symbol()) || restored.compactSymbol().isEmpty())
-        {
-            // On a name clash the older instrument keeps the compact symbol, but a snapshot has no creation order.
-            throw new IllegalArgumentException(
-                "the compact symbol of " + restored.symbol() + " depends on events before the snapshot");
-        }
         final long lastTicks = record.lastTradePriceTicks();
         state.referenceData = known.with(restored);
         final BookView book = state.bookOf(restored.instrumentId());
@@ -232,6 +241,19 @@ public final class SnapshotModelBuilder
         {
             book.markMissing(
                 new TradeView(missing.tradeId(), lastTicks * record.tickSize(), 0, 0, missing.timeNs(), false));
+        }
+    }
+
+    private void onLastPrice(final LastPriceRecordDecoder record)
+    {
+        final BookView book = state.bookOf(record.instrumentId());
+        if (LastPriceRecordDecoder.lastTradePriceNullValue() != record.lastTradePrice())
+        {
+            book.markMissing(new TradeView(missing.tradeId(), record.lastTradePrice(), 0, 0, missing.timeNs(), false));
+        }
+        if (LastPriceRecordDecoder.operatorPriceNullValue() != record.operatorPrice())
+        {
+            book.setReferencePrice(record.operatorPrice());
         }
     }
 
@@ -257,8 +279,21 @@ public final class SnapshotModelBuilder
 
     private void onApprovalRule(final ApprovalRuleRecordDecoder record)
     {
-        state.approvals.put(
-            new ApprovalRegistry.Rule(record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove()));
+        state.approvals.put(new ApprovalRegistry.Rule(
+            record.assetId(), record.adjustmentsAbove(), record.withdrawalsAbove(), ApprovalRegistry.NO_THRESHOLD,
+            ApprovalRegistry.NO_THRESHOLD));
+    }
+
+    private void onUnconfirmedHold(final UnconfirmedHoldRecordDecoder record)
+    {
+        state.withdrawals.mark(record.accountId(), record.transferId(), true);
+    }
+
+    private void onSite(final SiteRecordDecoder record)
+    {
+        state.siteEpoch = record.siteEpoch();
+        state.isFenced = Bool.TRUE == record.fenced();
+        state.apiKeys.areLocked(Bool.TRUE == record.keysLocked());
     }
 
     private void onOrderLimits(final OrderLimitsRecordDecoder record)

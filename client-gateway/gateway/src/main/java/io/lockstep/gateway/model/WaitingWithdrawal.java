@@ -8,19 +8,26 @@ import io.lockstep.gateway.model.file.ModelSerializer;
  * @param position sorts withdrawals by age: the event of the hold, or a lower number if a snapshot is the source.
  * @param amount in minor units of the asset.
  * @param timeNs epoch time of the hold; 0 if a snapshot is the source, which has none.
+ * @param isUnconfirmed whether it is from an earlier epoch, and may have been paid then.
  */
-public record WaitingWithdrawal(long position, long accountId, String transferId, int assetId, long amount, long timeNs)
+public record WaitingWithdrawal(
+    long position, long accountId, String transferId, int assetId, long amount, long timeNs, boolean isUnconfirmed)
 {
     /** A bound for searches. */
     static WaitingWithdrawal at(final long accountId, final long position)
     {
-        return new WaitingWithdrawal(position, accountId, "", 0, 0, 0);
+        return new WaitingWithdrawal(position, accountId, "", 0, 0, 0, false);
+    }
+
+    WaitingWithdrawal marked(final boolean unconfirmed)
+    {
+        return new WaitingWithdrawal(position, accountId, transferId, assetId, amount, timeNs, unconfirmed);
     }
 
     WaitingWithdrawal image(final ModelSerializer image)
     {
         return new WaitingWithdrawal(
             image.value(position), accountId, image.text(transferId), image.value(assetId), image.value(amount),
-            image.value(timeNs));
+            image.value(timeNs), image.isSince(ModelSerializer.SINCE_SITES) && image.value(isUnconfirmed));
     }
 }

@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 
 /**
  * All withdrawals that wait to be settled or released. Unlike history, they are never evicted. Confined to the read
@@ -34,6 +35,7 @@ public final class WaitingWithdrawals
     private final NavigableSet<WaitingWithdrawal> byTransferId = new TreeSet<>(
         Comparator.comparingLong(WaitingWithdrawal::accountId).thenComparing(WaitingWithdrawal::transferId));
     private final Long2LongCounterMap counts = new Long2LongCounterMap(0);
+    private int unconfirmedCount;
     private boolean isComplete = true;
 
     WaitingWithdrawals()
@@ -70,33 +72,62 @@ public final class WaitingWithdrawals
         return byAge.size();
     }
 
-    void changed(final BalanceChangedDecoder event, final long eventSeq, final long timeNs)
+    public int unconfirmedCount()
+    {
+        return unconfirmedCount;
+    }
+
+    void changed(final BalanceChangedDecoder event, final long eventSeq, final long timeNs, final boolean isInherited)
     {
         final BalanceReason reason = event.reason();
         if (BalanceReason.WITHDRAWAL_HOLD == reason)
         {
             add(new WaitingWithdrawal(
-                eventSeq, event.accountId(), event.transferId(), event.assetId(), event.heldDelta(), timeNs));
+                eventSeq, event.accountId(), event.transferId(), event.assetId(), event.heldDelta(), timeNs,
+                isInherited));
         }
         else if (BalanceReason.WITHDRAWAL_SETTLE == reason || BalanceReason.WITHDRAWAL_RELEASE == reason)
         {
-            final WaitingWithdrawal key = new WaitingWithdrawal(0, event.accountId(), event.transferId(), 0, 0, 0);
-            if (byTransferId.contains(key))
-            {
-                final WaitingWithdrawal ended = byTransferId.floor(key);
-                byTransferId.remove(ended);
-                byAccount.remove(ended);
-                byAge.remove(ended);
-                counts.decrementAndGet(ended.accountId());
-            }
+            remove(event.accountId(), event.transferId());
         }
+    }
+
+    /** Returns null if there is no such withdrawal. */
+    private WaitingWithdrawal remove(final long accountId, final String transferId)
+    {
+        final WaitingWithdrawal key = new WaitingWithdrawal(0, accountId, transferId, 0, 0, 0, false);
+        final WaitingWithdrawal found = byTransferId.floor(key);
+        if (!byTransferId.remove(key))
+        {
+            return null;
+        }
+        byAccount.remove(found);
+        byAge.remove(found);
+        counts.decrementAndGet(accountId);
+        unconfirmedCount -= found.isUnconfirmed() ? 1 : 0;
+        return found;
+    }
+
+    void mark(final long accountId, final String transferId, final boolean isUnconfirmed)
+    {
+        final WaitingWithdrawal old = remove(accountId, transferId);
+        if (null != old)
+        {
+            add(old.marked(isUnconfirmed));
+        }
+    }
+
+    void markAll(final LongPredicate accounts, final boolean isUnconfirmed)
+    {
+        byAge.stream().filter((hold) -> isUnconfirmed != hold.isUnconfirmed() && accounts.test(hold.accountId()))
+            .toList().forEach((hold) -> mark(hold.accountId(), hold.transferId(), isUnconfirmed));
     }
 
     /** A snapshot lists them oldest first. Each hold was an event, so their ordinals stay below all later events. */
     void restore(final PendingWithdrawalRecordDecoder record)
     {
         add(new WaitingWithdrawal(
-            size() + 1, record.accountId(), record.transferId(), record.assetId(), record.amount(), 0));
+            size() + 1, record.accountId(), record.transferId(), record.assetId(), record.amount(), 0, false));
     }
 
     private void add(final WaitingWithdrawal withdrawal)
@@ -106,6 +137,7 @@ public final class WaitingWithdrawals
             byAccount.add(withdrawal);
             byAge.add(withdrawal);
             counts.incrementAndGet(withdrawal.accountId());
+            unconfirmedCount += withdrawal.isUnconfirmed() ? 1 : 0;
         }
     }
 
@@ -138,7 +170,7 @@ public final class WaitingWithdrawals
                 false, HistoryQuery.newest(HistoryQuery.EVERYWHERE, Integer.MAX_VALUE),
                 (movement) -> MoneyMovement.State.HELD == movement.state());
             held.entries().forEach((hold) -> add(new WaitingWithdrawal(
-                hold.eventSeq(), accountId, hold.transferId(), hold.assetId(), hold.amount(), hold.timeNs())));
+                hold.eventSeq(), accountId, hold.transferId(), hold.assetId(), hold.amount(), hold.timeNs(), false)));
             isComplete &= held.isWhole();
         }
     }

@@ -36,6 +36,7 @@ public final class ApiKey
     private final Set<Permission> issued;
     private final Set<Permission> permissions;
     private final KeyOptions options;
+    private final String label;
 
     /** Creates an HMAC-SHA256 key with default options. The account may be {@link #NO_ACCOUNT}. */
     public ApiKey(final String key, final String secret, final long accountId, final Set<Permission> permissions)
@@ -50,7 +51,7 @@ public final class ApiKey
         final Set<Permission> permissions,
         final KeyOptions options)
     {
-        this(key, credential, accountId, copyOf(permissions), copyOf(permissions), options);
+        this(key, credential, accountId, copyOf(permissions), copyOf(permissions), options, null);
     }
 
     private ApiKey(
@@ -59,8 +60,10 @@ public final class ApiKey
         final long accountId,
         final Set<Permission> issued,
         final Set<Permission> permissions,
-        final KeyOptions options)
+        final KeyOptions options,
+        final String label)
     {
+        this.label = label;
         this.key = key;
         this.digest = KeyDigest.of(key);
         this.credential = credential;
@@ -103,12 +106,24 @@ public final class ApiKey
 
     public ApiKey with(final Credential newCredential)
     {
-        return new ApiKey(key, newCredential, accountId, issued, permissions, options);
+        return new ApiKey(key, newCredential, accountId, issued, permissions, options, label);
     }
 
     public ApiKey with(final KeyOptions newOptions)
     {
-        return new ApiKey(key, credential, accountId, issued, permissions, newOptions);
+        return new ApiKey(key, credential, accountId, issued, permissions, newOptions, label);
+    }
+
+    /** Only for a key that is being created or unsealed. Otherwise its holder could take another person's name. */
+    public ApiKey labelled(final String text)
+    {
+        return new ApiKey(key, credential, accountId, issued, permissions, options, text);
+    }
+
+    /** Who holds the key, in its issuer's words; null if it has no label. */
+    public String label()
+    {
+        return label;
     }
 
     /** Withdraws all other permissions. The key keeps its {@link #name()}, and so stays the same person. */
@@ -116,7 +131,7 @@ public final class ApiKey
     {
         final Set<Permission> kept = permissions();
         kept.retainAll(allowed);
-        return new ApiKey(key, credential, accountId, issued, kept, options);
+        return new ApiKey(key, credential, accountId, issued, kept, options, label);
     }
 
     /** The key's public identifier, as sent in the X-MBX-APIKEY header. */

@@ -21,6 +21,8 @@ import java.util.zip.InflaterInputStream;
 final class ApiKeyCodec
 {
     private static final List<KeyType> TYPES = List.of(KeyType.HMAC, KeyType.ED25519, KeyType.RSA);
+    /** A bit of the type's byte. */
+    private static final int HAS_LABEL = 0x40;
     private static final int BINANCE_DIALECT = 1;
     private static final int ROUTE_SIGNATURE = 2;
     /** The other six bits of the flags are the withdrawn permissions. */
@@ -36,13 +38,17 @@ final class ApiKeyCodec
         try (DataOutputStream out = new DataOutputStream(bytes))
         {
             final String credential = key.credential().text();
-            out.writeByte(TYPES.indexOf(key.type()));
+            out.writeByte(TYPES.indexOf(key.type()) | (null == key.label() ? 0 : HAS_LABEL));
             out.writeByte(key.withdrawnBits() << WITHDRAWN_SHIFT |
                 (Dialect.BINANCE == key.dialect() ? BINANCE_DIALECT : 0) |
                 (key.requiresRouteSignature() ? ROUTE_SIGNATURE : 0));
             write(out, key.key().getBytes(StandardCharsets.UTF_8));
             write(out, KeyType.HMAC == key.type() ?
                 credential.getBytes(StandardCharsets.UTF_8) : Base64.getDecoder().decode(credential));
+            if (null != key.label())
+            {
+                write(out, key.label().getBytes(StandardCharsets.UTF_8));
+            }
             if (!key.addresses().texts().isEmpty())
             {
                 // Compressed, because a sealed key must fit in one event.
@@ -63,16 +69,19 @@ final class ApiKeyCodec
     {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes)))
         {
-            final KeyType type = TYPES.get(in.readByte());
+            final int first = in.readByte();
+            final KeyType type = TYPES.get(first & ~HAS_LABEL);
             final int flags = in.readUnsignedByte();
             final String key = new String(read(in), StandardCharsets.UTF_8);
             final Credential credential = KeyType.HMAC == type ?
                 HmacSecret.of(new String(read(in), StandardCharsets.UTF_8)) :
                 PublicKeyCredential.of(type, Base64.getEncoder().encodeToString(read(in)));
+            final String label = 0 == (first & HAS_LABEL) ? null : new String(read(in), StandardCharsets.UTF_8);
             return new ApiKey(key, credential, accountId, permissions, new KeyOptions(
                 0 == in.available() ? AddressAllowList.ANYWHERE : addresses(in),
                 0 != (flags & BINANCE_DIALECT) ? Dialect.BINANCE : Dialect.IDEMPOTENT,
-                0 != (flags & ROUTE_SIGNATURE))).limitedTo(ApiKey.permissionsOf(~(flags >> WITHDRAWN_SHIFT)));
+                0 != (flags & ROUTE_SIGNATURE)))
+                .labelled(label).limitedTo(ApiKey.permissionsOf(~(flags >> WITHDRAWN_SHIFT)));
         }
         catch (final IOException ex)
         {

@@ -31,6 +31,7 @@ public final class ApiKeyStore
 {
     /** The last reason why a starting gateway accepts no key. */
     public static final String NOT_RECONCILED = "the key file has not been compared with the cluster yet";
+    public static final String LOCKED = "API keys are locked after a restore, until lockstep loss apply has run";
 
     private final ApiKeyFile file;
     private final KeyFileReconciler reconciler;
@@ -173,6 +174,13 @@ public final class ApiKeyStore
             .sorted(Comparator.comparing(ApiKey::key)).toList();
     }
 
+    /** The cluster's ADMIN and CASHIER keys that are in force. */
+    public List<ApiKey> staff()
+    {
+        return null == replica ? List.of() :
+            replica.sealedKeys().staff().stream().map(this::find).filter(Objects::nonNull).toList();
+    }
+
     /** As {@link #all}, but the first {@code count} keys from a {@link KeyDigest#rank} on. It decrypts only those. */
     public List<ApiKey> page(final long accountId, final long fromRank, final int count)
     {
@@ -241,9 +249,24 @@ public final class ApiKeyStore
         return isReconciled ? null : NOT_RECONCILED;
     }
 
+    /** Whether a restore may have lost a revocation. Unlike stale keys, that leaves the gateway ready. */
+    public boolean isLocked()
+    {
+        return null != replica && replica.sealedKeys().areLocked();
+    }
+
+    public void requireUnlocked()
+    {
+        if (isLocked())
+        {
+            throw ApiErrors.busy(LOCKED);
+        }
+    }
+
     /** Throws a busy error if the gateway may have missed a revocation. */
     public void requireFresh()
     {
+        requireUnlocked();
         final String reason = whyStale();
         if (null != reason)
         {

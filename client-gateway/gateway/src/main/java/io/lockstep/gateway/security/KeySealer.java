@@ -34,8 +34,8 @@ public final class KeySealer
 
     private static final String HMAC = "HmacSHA256";
     private static final byte FORMAT = 1;
-    /** For a key with withdrawn permissions. Release 0.6.0 would overlook them, so it must not open such a key. */
-    private static final byte LIMITED_FORMAT = 2;
+    /** For a key with withdrawn permissions or a label. Release 0.6.0 would misread it, so it must not open it. */
+    private static final byte EXTENDED_FORMAT = 2;
     private static final int ID_OFFSET = 1;
     private static final int NONCE_OFFSET = ID_OFFSET + Integer.BYTES;
     private static final int NONCE_LENGTH = 12;
@@ -73,7 +73,8 @@ public final class KeySealer
         final byte[] nonce = new byte[NONCE_LENGTH];
         random.nextBytes(nonce);
         final byte[] sealed = ByteBuffer.allocate(HEADER_LENGTH + plain.length + TAG_LENGTH)
-            .put(0 == key.withdrawnBits() ? FORMAT : LIMITED_FORMAT).putInt(keys.get(0).id()).put(nonce).array();
+            .put(0 == key.withdrawnBits() && null == key.label() ? FORMAT : EXTENDED_FORMAT)
+            .putInt(keys.get(0).id()).put(nonce).array();
         try
         {
             final Cipher cipher = cipher(Cipher.ENCRYPT_MODE, keys.get(0), sealed);
@@ -170,7 +171,7 @@ public final class KeySealer
     private SealingKey sealingKeyOf(final SealedKey key)
     {
         final byte[] sealed = key.sealed();
-        if (sealed.length >= HEADER_LENGTH + TAG_LENGTH && (FORMAT == sealed[0] || LIMITED_FORMAT == sealed[0]))
+        if (sealed.length >= HEADER_LENGTH + TAG_LENGTH && (FORMAT == sealed[0] || EXTENDED_FORMAT == sealed[0]))
         {
             final int id = ByteBuffer.wrap(sealed).getInt(ID_OFFSET);
             for (final SealingKey candidate : keys)

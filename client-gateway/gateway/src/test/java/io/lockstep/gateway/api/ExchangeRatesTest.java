@@ -3,6 +3,7 @@ package io.lockstep.gateway.api;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
@@ -90,7 +91,7 @@ class ExchangeRatesTest
     {
         http.cluster.answer = (command) -> new Outcome(
             Outcome.Kind.REJECTED, RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS, null, 10, 1_700_000_003_000_000_000L, null,
-            List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, 5, false, null);
+            List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, 5, false, null, 0, PayoutState.NONE);
         final HttpResponse<String> refused = signed("POST", "/api/v3/order", ORDER);
         assertError(429, -1015, refused);
         assertTrue(refused.body().contains("current limit is 5 orders per 10 SECOND."), refused.body());

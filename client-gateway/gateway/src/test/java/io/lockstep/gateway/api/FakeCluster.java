@@ -11,6 +11,7 @@ import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
@@ -70,7 +71,8 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
             // The gateway's own reject stands, unless the test has set the verdict of an earlier copy.
             final RejectCode code = null == earlierReject ? reject.code() : earlierReject;
             return onThread(handOff, () -> new Outcome(
-                Outcome.Kind.REJECTED, code, null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null));
+                Outcome.Kind.REJECTED, code, null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null,
+                0, PayoutState.NONE));
         }
         commands.add(command);
         return onThread(handOff, () -> answer.apply(command));

@@ -8,6 +8,7 @@ import io.lockstep.client.TransferRequest;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.RejectCode;
@@ -27,6 +28,7 @@ import java.util.List;
 import static io.lockstep.gateway.api.AuthenticationTest.assertError;
 import static io.lockstep.gateway.api.order.OrderRoutesTest.rejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Transfers, two-phase withdrawals and admin changes. */
@@ -59,7 +61,7 @@ class MoneyAndChangesTest
     {
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 0, null, List.of(), available, held, false, 0, 0,
-            affectedOrders, false, null);
+            affectedOrders, false, null, 0, PayoutState.NONE);
     }
 
     /** The next request is parsed with what these commands change. */
@@ -81,7 +83,8 @@ class MoneyAndChangesTest
     {
         assertEquals(
             "{\"success\":true,\"message\":\"ok\",\"request_id\":\"t-1\",\"user_id\":1001,\"asset\":\"USDT\"," +
-            "\"amount\":\"5.00000000\",\"duplicate\":false,\"event_seq\":10,\"avail\":\"9.00000000\"," +
+            "\"amount\":\"5.00000000\",\"duplicate\":false,\"event_seq\":10," +
+            "\"site_epoch\":0,\"avail\":\"9.00000000\"," +
             "\"frozen\":\"5.00000000\",\"to_user_id\":1002}",
             http.json(prefix + "transfer", TRANSFER, http.cashier).body());
         http.cluster.assertSent((client) -> client.transfer(transfer()));
@@ -115,11 +118,13 @@ class MoneyAndChangesTest
     void shouldWithdrawInTwoPhases(final String prefix)
     {
         assertTrue(http.json(prefix + "withdraw_hold", HOLD, http.cashier).body().endsWith(
-            "\"duplicate\":false,\"event_seq\":10,\"avail\":\"9.00000000\",\"frozen\":\"5.00000000\"}"));
+            "\"duplicate\":false,\"event_seq\":10," +
+            "\"site_epoch\":0,\"avail\":\"9.00000000\",\"frozen\":\"5.00000000\"}"));
         final String completion = "{\"request_id\":\"w-1\",\"user_id\":1001}";
         assertEquals(
             "{\"success\":true,\"message\":\"ok\",\"request_id\":\"w-1\",\"user_id\":1001,\"settled\":true," +
-            "\"duplicate\":false,\"event_seq\":10}",
+            "\"duplicate\":false,\"event_seq\":10," +
+            "\"site_epoch\":0}",
             http.json(prefix + "withdraw_settle", completion, http.cashier).body());
         assertTrue(http.json(prefix + "withdraw_release", completion, http.cashier).body()
             .contains("\"settled\":false"));
@@ -168,7 +173,8 @@ class MoneyAndChangesTest
     {
         final String body = http.json("/api/v1/admin/balance-adjustments", ADJUST, http.admin).body();
         assertEquals(
-            "{\"success\":true,\"duplicate\":false,\"eventSeq\":10,\"transferId\":\"a-1\",\"accountId\":1001," +
+            "{\"success\":true,\"duplicate\":false,\"eventSeq\":10,\"siteEpoch\":0," +
+            "\"transferId\":\"a-1\",\"accountId\":1001," +
             "\"asset\":\"BTC\",\"amount\":\"-0.50000000\",\"note\":\"ticket-9\",\"available\":\"9.00000000\"," +
             "\"held\":\"5.00000000\"}",
             body);
@@ -241,6 +247,21 @@ class MoneyAndChangesTest
     }
 
     @Test
+    void shouldSetTheReferencePriceAloneOrBeforeTheRules()
+    {
+        for (final String query : List.of("referencePrice=10", "referencePrice=1.5&tickSize=0.5"))
+        {
+            assertEquals(200, http.signed(
+                "POST", "/api/v1/admin/instrument-updates", "symbol=BTCUSDT&" + query, http.admin).statusCode());
+        }
+        assertChanges(
+            (client) -> client.setReferencePrice(1, 1_000),
+            (client) -> client.setReferencePrice(1, 150),
+            (client) -> client.updateInstrument(new InstrumentUpdateRequest().instrumentId(1).tickSize(50)));
+        assertNotEquals(http.cluster.commands.get(1).step(), http.cluster.commands.get(2).step());
+    }
+
+    @Test
     void shouldSendOnlyTheRulesThatAreGiven()
     {
         final String path = "/api/v1/admin/instrument-updates";
@@ -259,6 +280,8 @@ class MoneyAndChangesTest
         "&tickSize=0.001 | tickSize",
         "&tickSize=0.5&minPrice=0.7 | minPrice: must be a multiple of tickSize, which is 0.50, not 0.70",
         "&minNotional=9&maxNotional=8 | maxNotional: must be 9.0",
+        "&referencePrice=0 | referencePrice: must be 0.01 to ",
+        "&tickSize=0.5&referencePrice=0.7 | referencePrice: must be a multiple of tickSize, which is 0.50, not 0.70",
         "&maxOpenOrders=0 | maxOpenOrders",
         "&priceScale=3 | priceScale"})
     void shouldNameTheRuleThatIsWrong(final String rules, final String detail)

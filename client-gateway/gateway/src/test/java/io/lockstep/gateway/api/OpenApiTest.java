@@ -20,6 +20,7 @@ import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
@@ -177,7 +178,7 @@ class OpenApiTest
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, script.eventSeq(), 1_700_000_000_002_000_000L, order,
             List.of(new FillReport(1, PRICE, 10_000, 5, EventScript.USDT)), 100, 5, false, 7, 640,
-            isMassCancel ? 1 : 0, false, null);
+            isMassCancel ? 1 : 0, false, null, 0, PayoutState.NONE);
     }
 
     private HttpResponse<String> ask(final Operation operation, final String query)

@@ -66,6 +66,21 @@ class OverloadRoutesTest
     }
 
     @Test
+    void shouldKeepEveryWithdrawalOutOfTheLaneOfOrders()
+    {
+        for (final String prefix : List.of("/api/v1/", "/api/v1/user/"))
+        {
+            List.of("transfer_out", "withdraw_hold").forEach((route) ->
+                http.signed("POST", prefix + route, "request_id=w&user_id=1001&asset=BTC&amount=1", http.cashier));
+            List.of("withdraw_settle", "withdraw_release").forEach((route) ->
+                http.signed("POST", prefix + route, "request_id=w&user_id=1001", http.cashier));
+        }
+        http.signed("POST", "/api/v1/admin/withdrawals", "accountId=1001&transferId=w&decision=SETTLE", http.admin);
+
+        assertEquals(9, http.cluster.commands.size());
+    }
+
+    @Test
     void shouldRejectOrdersAndQueries()
     {
         assertEquals(503, http.signed(

@@ -8,6 +8,7 @@ import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.TestKeys;
 import io.lockstep.gateway.websocket.WebSocketLimits;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
@@ -210,7 +211,7 @@ class RateLimitsTest
 
         http.cluster.answer = (command) -> new Outcome(Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 1,
             OrderRoutesTest.applied(command, OrderStatus.CANCELED, 0, List.of()).order(), List.of(), 0, 0, true, 0, 0,
-            0, true, null);
+            0, true, null, 0, PayoutState.NONE);
         final HttpResponse<String> copy = signed("DELETE", "/api/v3/order", "symbol=BTCUSDT&orderId=42");
         assertEquals(200, copy.statusCode(), copy.body());
         assertEquals("4", header(copy, weight));

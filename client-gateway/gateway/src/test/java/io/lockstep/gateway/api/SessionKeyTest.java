@@ -77,6 +77,16 @@ class SessionKeyTest
     }
 
     @Test
+    void shouldRejectALogonAndALoggedOnSessionWhileTheKeysAreLocked()
+    {
+        final ApiKey session = logOn(TRADER);
+        replica.sealedKeys().areLocked(true);
+
+        assertEquals(-1001, assertThrows(ApiException.class, () -> logOn(TRADER)).code());
+        assertEquals(503, statusOfFixOrder(session));
+    }
+
+    @Test
     void shouldCheckTheKeyAndItsPermissionForEachFixRequest()
     {
         final ApiKey session = logOn(TRADER);

@@ -11,6 +11,7 @@ import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.gateway.security.TestReplica;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,7 +74,8 @@ class SignerVerifierTest
             "127.0.0.1", 0, 1, new ConnectionLimits(4, 0, 1_024), filter, null, ConnectionUpgrade.NONE))
         {
             cluster.answer = (command) -> new Outcome(
-                Outcome.Kind.REJECTED, answer, null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null);
+                Outcome.Kind.REJECTED, answer, null, 0, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null,
+                0, PayoutState.NONE);
             final String query = HttpFixture.withTime("recvWindow=60000");
             final HttpResponse<String> response = CLIENT.send(HttpRequest.newBuilder()
                 .uri(URI.create("http://127.0.0.1:" + server.port() + path + '?' + query + "&signature=" +

@@ -6,7 +6,10 @@ import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.client.CopyReportDecoder;
+import io.lockstep.sbe.client.CopyReportEncoder;
 import io.lockstep.sbe.common.RejectCode;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +21,7 @@ import java.util.function.Function;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A slow cluster gets fewer orders, but still all cancels and halts. */
@@ -31,6 +35,39 @@ class BusyClusterTest extends AgentFixture
     BusyClusterTest()
     {
         super(MOST, TimeUnit.MILLISECONDS.toNanos(1));
+    }
+
+    @Test
+    void shouldAdmitAllOrdersWhileWithdrawalsWaitForTheStandby()
+    {
+        ready();
+        final ClusterCommand withdrawal = new ClusterCommand.MoveMoney("Transfer", 1001, 0, 1, 5, "w", (client) -> 0);
+        for (int i = 0; i < MOST; i++)
+        {
+            assertTrue(submit(Lane.PAYOUT, 1001, withdrawal));
+            agent.doWork();
+        }
+        for (long id = link.lastId - 2; id <= link.lastId; id++)
+        {
+            // The client's resend is reported as a copy at once, long before the result.
+            final UnsafeBuffer copy = new UnsafeBuffer(new byte[CopyReportEncoder.BLOCK_LENGTH]);
+            new CopyReportEncoder().wrap(copy, 0).correlationId(id).firstCorrelationId(id).firstEventSeq(3);
+            agent.listener().onCopyReport(new CopyReportDecoder().wrap(copy, 0, copy.capacity(), 0));
+            nowNs += TimeUnit.SECONDS.toNanos(1);
+            agent.doWork();
+            assertEquals(List.of(), outcomes);
+            result(id, 4, RejectCode.NONE);
+            assertEquals(3, only().eventSeq());
+            assertFalse(outcomes.remove(0).isDuplicate());
+        }
+
+        for (int i = 0; i < MOST; i++)
+        {
+            assertTrue(submit(Lane.TRADE, 1001, ORDER));
+            agent.doWork();
+        }
+        assertEquals(2 * MOST, link.sent.size());
+        assertNull(agent.status().notReady());
     }
 
     @Test

@@ -204,7 +204,7 @@ public final class EventScript
     {
         final BalanceChangedEncoder event = new BalanceChangedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
             .accountId(accountId).availableDelta(availableDelta).heldDelta(heldDelta).assetId(assetId)
-            .reason(reason).transferId(transferId);
+            .reason(reason).transferId(transferId).siteEpoch(BalanceChangedEncoder.siteEpochNullValue());
         leg(event.balance(), accountId, assetId, availableDelta, heldDelta);
         header(event.eventHeader());
         return emit();

@@ -95,7 +95,7 @@ public class ModelWriterTest
         expectedParts.forEach((name, part) -> assertEquals(part, actualParts.get(name), where + ' ' + name));
     }
 
-    private static ReadModel read(final List<byte[]> parts)
+    static ReadModel read(final List<byte[]> parts)
     {
         final ModelReader reader = new ModelReader();
         parts.forEach((part) -> reader.read(ModelSerializer.of(part)));

@@ -5,6 +5,7 @@ import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,7 +100,7 @@ class ApiConnectionTest
     {
         http.cluster.answer = (command) -> new Outcome(
             Outcome.Kind.REJECTED, RejectCode.INSUFFICIENT_BALANCE, null, 7, 0, null, List.of(), OrderInfo.NONE,
-            OrderInfo.NONE, false, 0, 0, 0, false, null);
+            OrderInfo.NONE, false, 0, 0, 0, false, null, 0, PayoutState.NONE);
         final String answer = client.askSigned("order.place", ORDER, http.alice);
         assertTrue(answer.startsWith("{\"id\":1,\"status\":400,\"error\":{\"code\":-2010,\"msg\":" +
             "\"Account has insufficient balance for requested action.\",\"detail\":\"the order needs "), answer);

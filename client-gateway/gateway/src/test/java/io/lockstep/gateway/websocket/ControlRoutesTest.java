@@ -2,10 +2,15 @@ package io.lockstep.gateway.websocket;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestRestores;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -13,6 +18,7 @@ import java.math.BigDecimal;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,20 +27,24 @@ import static io.lockstep.gateway.websocket.RealExchange.ADMIN;
 import static io.lockstep.gateway.websocket.RealExchange.ALICE;
 import static io.lockstep.gateway.websocket.RealExchange.CASHIER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Closures and approvals through the routes, on three real nodes. */
 @Tag("system")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ControlRoutesTest
 {
     @TempDir
     private static Path directory;
     private static RealExchange exchange;
+    private static NewKey second;
     private static long lastTimeMs;
 
     @BeforeAll
     static void start() throws IOException
     {
         exchange = new RealExchange(directory);
+        second = createKey("ADMIN", "Ben");
     }
 
     @AfterAll
@@ -51,6 +61,20 @@ class ControlRoutesTest
             exchange.signed(exchange.tradingPort(), words[0], "/api/" + words[1], query, key, lastTimeMs);
         assertEquals(status, response.statusCode(), response.body());
         return json(response.body());
+    }
+
+    private static NewKey createKey(final String permissions, final String label)
+    {
+        final JsonNode created =
+            send(ADMIN, "POST v1/admin/api-keys", "accountId=0&permissions=" + permissions + "&label=" + label, 200);
+        return new NewKey(created.get("apiKey").asText(), created.get("secret").asText());
+    }
+
+    /** The parts have single quotes for double ones. */
+    private static void assertHas(final Object answer, final String... parts)
+    {
+        Stream.of(parts).forEach((part) ->
+            assertTrue(answer.toString().contains(part.replace('\'', '"')), part + " in " + answer));
     }
 
     private static String marketStatus()
@@ -85,8 +109,6 @@ class ControlRoutesTest
     @Test
     void shouldMoveMoneyOnlyAfterASecondPersonApproves() throws IOException
     {
-        final JsonNode created = send(ADMIN, "POST v1/admin/api-keys", "accountId=0&permissions=ADMIN", 200);
-        final NewKey second = new NewKey(created.get("apiKey").asText(), created.get("secret").asText());
         send(ADMIN, "POST v1/admin/approval-rules", "asset=BTC&adjustmentsAbove=0&withdrawalsAbove=2", 200);
         final BigDecimal before = freeBitcoin();
         final String withdrawal = "request_id=large&user_id=1001&asset=BTC&amount=3";
@@ -158,6 +180,103 @@ class ControlRoutesTest
             final String key = "apiKey=" + send(ADMIN, "POST v1/admin/api-keys", owner, 200).get("apiKey").asText();
             final JsonNode rotated = send(ADMIN, "POST v1/admin/api-keys/rotation", key, 200);
             assertEquals(owner.contains("SUPPORT"), rotated.has("warning"), rotated.toString());
+        }
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 1)
+    void shouldWithholdAWithdrawalUntilTwoPersonsLiftTheFence()
+    {
+        final String hold = "request_id=fenced&user_id=1001&asset=USDT&amount=1";
+        send(ADMIN, "POST v1/admin/approval-rules", "asset=USDT&adjustmentsAbove=5", 200);
+        send(ADMIN, "POST v1/admin/payout-fence", "fenced=true", 200);
+        assertHas(send(ADMIN, "GET v1/admin/site", "", 200), "'fenced':true");
+
+        assertHas(send(CASHIER, "POST v1/withdraw_hold", hold, 503), "-1007", "lift-fence", "'site_epoch':0");
+
+        assertHas(send(second, "POST v1/admin/payout-fence", "fenced=false", 400), "reason");
+        final JsonNode lift = send(second, "POST v1/admin/payout-fence", "fenced=false&reason=fire", 409);
+        assertHas(send(ADMIN, "GET v1/admin/approvals", "", 200), "FENCE", "'requestedByLabel':'Ben','reason':'fire'");
+        send(ADMIN, "POST v1/admin/approvals", "decision=APPROVE&approvalId=" + lift.get("approvalId"), 200);
+        assertHas(send(CASHIER, "POST v1/withdraw_hold", hold, 200), "HELD");
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2)
+    void shouldShowTheApproverThePayeeAndWhoAsks()
+    {
+        final String transfer = "request_id=t&user_id=1001&to_user_id=1002&asset=USDT&amount=3";
+        send(ADMIN, "POST v1/admin/transfer-rules", "asset=USDT&transfersAbove=2", 200);
+        send(ADMIN, "POST v1/admin/approval-rules", "asset=USDT&adjustmentsAbove=4", 200);
+        assertHas(
+            send(ADMIN, "GET v1/admin/approval-rules", "", 200), "'depositsAbove':null,'transfersAbove':'2.00000000'");
+        final JsonNode asked = send(CASHIER, "POST v1/transfer", transfer, 409);
+        final NewKey twin = createKey("ADMIN,CASHIER", "b%C3%A9n.");
+        assertHas(send(twin, "POST v1/transfer", transfer, 403), "moves no money until a second person");
+        assertHas(send(twin, "POST v1/admin/transfer-rules", "asset=USDT&transfersAbove=9", 409), "approvalId");
+
+        assertHas(send(second, "GET v1/admin/approvals", "", 200), "'toAccountId':1002", "'transfersAbove':'9.0",
+            "'keyLabel':'b\u00e9n.','warning':'2 keys have a label like", "is not approved, and counts as its issuer");
+        send(second, "POST v1/admin/approvals", "decision=DECLINE&approvalId=" + asked.get("approvalId"), 200);
+        assertHas(send(CASHIER, "POST v1/transfer", transfer, 403), "APPROVAL_DECLINED", "needs a new id");
+
+        final String key = "apiKey=" + twin.key();
+        assertHas(send(ADMIN, "PUT v1/admin/api-keys", key + "&label=Anna", 400), "label: never changes");
+        send(ADMIN, "PUT v1/admin/api-keys", key + "&addresses=127.0.0.1", 200);
+        assertHas(send(ADMIN, "POST v1/admin/api-keys/rotation", key, 200), "'label':'b\u00e9n.'", "127.0.0.1");
+        Map.of("B%E2%80%AEen", "U+202E", "%C3%A9".repeat(33), "has 66", "...", "a letter").forEach((label, why) ->
+            assertHas(send(ADMIN, "POST v1/admin/api-keys", "accountId=0&permissions=ADMIN&label=" + label, 400), why));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 3)
+    void shouldLockKeysAndHoldsAfterARestore() throws IOException
+    {
+        final String money = "user_id=1002&asset=USDT&amount=1&request_id=";
+        final long beforeMs = System.currentTimeMillis();
+        assertHas(send(CASHIER, "POST v1/transfer_out", money + "out", 200), "'site_epoch':0", "'inherited':false");
+        send(CASHIER, "POST v1/withdraw_hold", money + "one", 200);
+        send(CASHIER, "POST v1/withdraw_hold", money + "two", 200);
+        final String listenKey = exchange.listenKey();
+
+        TestRestores.beginEpoch(exchange.cluster);
+        assertLocked(listenKey);
+        TestRestores.open(exchange.cluster);
+        Await.until("keys act again", () -> 200 == exchange.trade(ALICE, "GET", "account", "").statusCode());
+
+        final long epoch = send(ADMIN, "GET v1/admin/site", "", 200).get("siteEpoch").asLong();
+        final String ofEpoch = "'site_epoch':" + epoch;
+        assertTrue(epoch > 0);
+        assertHas(send(CASHIER, "POST v1/transfer_out", money + "out", 200), ofEpoch, "'inherited':true");
+        assertHas(send(CASHIER, "POST v1/transfer_out", money + "lost&request_time=" + beforeMs, 400),
+            ofEpoch, "STALE_REQUEST", "the restore at");
+        assertHas(send(CASHIER, "POST v1/withdraw_hold", money + "one", 503), ofEpoch, "-1007", "confirm-hold");
+        assertHas(send(ADMIN, "POST v1/admin/withdrawals", "accountId=1002&transferId=one&decision=RELEASE", 409),
+            "'siteEpoch':" + epoch, "confirm-hold 1002 one");
+
+        final String confirm = "POST v1/admin/hold-confirmations";
+        send(ADMIN, confirm, "", 400);
+        assertHas(send(ADMIN, confirm, "accountId=1002&transferId=one", 200), "'confirmedHolds':1");
+        assertEquals(List.of("false", "true"),
+            send(ADMIN, "GET v1/admin/withdrawals", "accountId=1002", 200).findValuesAsText("unconfirmed"));
+        assertHas(send(CASHIER, "POST v1/withdraw_hold", money + "one", 200), ofEpoch, "HELD");
+        send(ADMIN, confirm, "all=true", 200);
+        assertHas(send(CASHIER, "POST v1/withdraw_release", "user_id=1002&request_id=two", 200), ofEpoch);
+    }
+
+    private static void assertLocked(final String listenKey) throws IOException
+    {
+        Await.until("keys are locked", () -> 503 == exchange.trade(ALICE, "GET", "account", "").statusCode());
+        for (final String route : List.of("GET v1/admin/identity", "POST v1/admin/trading-halt"))
+        {
+            assertHas(send(ADMIN, route, "", 503), "-1001", "loss apply");
+        }
+        assertEquals("CANCEL_ONLY", marketStatus());
+        assertHas(listAtRestartedGateway(), "loss apply");
+        try (SocketClient socket = new SocketClient(exchange.tradingPort(), "/ws"))
+        {
+            assertHas(socket.ask("{\"method\":\"SUBSCRIBE\",\"params\":[\"" + listenKey + "\"],\"id\":1}"),
+                "loss apply");
         }
     }
 

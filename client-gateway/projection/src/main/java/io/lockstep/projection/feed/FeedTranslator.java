@@ -1,6 +1,5 @@
 package io.lockstep.projection.feed;
 
-import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.EventDispatcher;
 import io.lockstep.projection.Instrument;
@@ -9,6 +8,7 @@ import io.lockstep.projection.OrderProjection;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.common.SiteChange;
 import io.lockstep.sbe.event.EventHeaderDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 import io.lockstep.sbe.feed.PacketKind;
@@ -136,7 +136,7 @@ public final class FeedTranslator
         lastEventSeq++;
         isBetweenCommands = 0 != header.lastOfCommand();
         packets.commandTimeNs(timeNs);
-        if (isOfMarkets(event.type()))
+        if (isOfMarkets(event))
         {
             onMarketEvent(event, timeNs);
         }
@@ -218,12 +218,14 @@ public final class FeedTranslator
     }
 
     /** Whether an event changes the session or the public reference data. The others can change only orders. */
-    private static boolean isOfMarkets(final EventType type)
+    private static boolean isOfMarkets(final EventView event)
     {
-        return switch (type)
+        return switch (event.type())
         {
             case GENESIS_RECORDED, ASSET_CREATED, FEES_CHANGED, INSTRUMENT_CREATED, INSTRUMENT_UPDATED,
-                INSTRUMENT_STATUS_CHANGED, CLOSURE_CHANGED -> true;
+                INSTRUMENT_STATUS_CHANGED -> true;
+            // A change of the site repeats RESTORE, which must not begin another session.
+            case CLOSURE_CHANGED -> SiteChange.NULL_VAL == event.closure().siteChange();
             case ACCOUNT_CREATED, BALANCE_CHANGED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, TRADE,
                 COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, ACCOUNT_CHANGED, ORDER_MOVED, ORDER_LIST_CREATED,
                 ORDER_HOLD_RAISED, ORDER_PENDING, ORDER_RATES_CHANGED, ORDER_RENAMED, ORDER_FOLLOWING,

@@ -47,6 +47,12 @@ public final class ClusterPoller
         }
     }
 
+    /** Whether nothing listens at the process's port. A slow process has accepted the connection. */
+    static boolean isDown(final SystemStatus.Entry entry)
+    {
+        return entry.reason().startsWith(NO_ANSWER) && !entry.reason().contains("Read timed out");
+    }
+
     private static SystemStatus.Entry poll(final ClusterProcess process)
     {
         final StatusPageClient.Answer ready = StatusPageClient.get(process.uri(), "/readyz", UnverifiedTls::apply);

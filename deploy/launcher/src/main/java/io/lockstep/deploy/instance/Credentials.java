@@ -36,9 +36,10 @@ public final class Credentials
         new Principal("gateway", "GATEWAY,CASHIER,ADMIN", ""),
         new Principal("bridge", "BRIDGE", ""),
         FEED,
-        new Principal("admin", "ADMIN,CASHIER", ""));
-    /** A local instance uses the administrator's key for both. */
-    private static final List<Principal> PRODUCTION = List.of(CASHIER, STANDBY);
+        new Principal("admin", "ADMIN,CASHIER", ""),
+        CASHIER);
+    /** A local instance uses the administrator's key instead. */
+    private static final List<Principal> PRODUCTION = List.of(STANDBY);
     private static final List<Principal> EXAMPLES = List.of(
         new Principal("trader-1001", "TRADER", "1001"),
         new Principal("trader-1002", "TRADER", "1002"));
@@ -49,13 +50,26 @@ public final class Credentials
     public void createForProduction(final Instance instance)
     {
         createPrincipals(instance, PRODUCTION);
-        // Adopted keys have no cashier. A cashier.key of another principal is the operator's own, and stays.
+        addCashierIfMissing(instance);
+        createApiKeys(instance, true);
+    }
+
+    /** The keys of an earlier release have no cashier. The nodes learn of it at their next start. */
+    public void addCashierIfMissing(final Instance instance)
+    {
+        // A cashier.key of another principal is the operator's own, and stays.
         final Path key = instance.clusterKeyFile(CASHIER.id());
         if (lacks(instance, CASHIER) && (!Files.exists(key) || read(key).startsWith(CASHIER.id() + ":")))
         {
             add(instance, CASHIER);
         }
-        createApiKeys(instance);
+    }
+
+    /** The bridge's key for balance.operations. It is the administrator's only as long as there is no cashier. */
+    public static Path operationsKeyFile(final Instance instance)
+    {
+        final Path key = instance.clusterKeyFile(CASHIER.id());
+        return Files.exists(key) && !lacks(instance, CASHIER) ? key : instance.clusterKeyFile("admin");
     }
 
     /** The example traders that the principals file has. */
@@ -70,7 +84,7 @@ public final class Credentials
     public void createMissing(final Instance instance)
     {
         createPrincipals(instance, EXAMPLES);
-        createApiKeys(instance);
+        createApiKeys(instance, false);
         if (instance.exists() && instance.settings().stores().isSecured())
         {
             createStoreKeys(instance);
@@ -166,7 +180,7 @@ public final class Credentials
         return UncheckedIo.get(() -> Files.readString(file));
     }
 
-    private void createApiKeys(final Instance instance)
+    private void createApiKeys(final Instance instance, final boolean requiresRouteSignature)
     {
         if (Files.exists(instance.apiKeysFile()))
         {
@@ -181,6 +195,7 @@ public final class Credentials
             lines.append("key.").append(key).append(".secret=").append(secret).append('\n');
             lines.append("key.").append(key).append(".account=0\n");
             lines.append("key.").append(key).append(".permissions=").append(permission).append('\n');
+            lines.append(requiresRouteSignature ? "key." + key + ".requireRouteSignature=true\n" : "");
             replace(instance.apiKeyFile(permission), key + ":" + secret + "\n");
         }
         SecretFile.create(instance.apiKeysFile(), lines.toString());

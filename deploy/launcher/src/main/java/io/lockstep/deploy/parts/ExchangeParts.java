@@ -1,5 +1,6 @@
 package io.lockstep.deploy.parts;
 
+import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.EventArchiveLink;
 import io.lockstep.deploy.instance.FixCertificates;
 import io.lockstep.deploy.instance.Instance;
@@ -446,7 +447,7 @@ public final class ExchangeParts
             batch.max.events=3000
             cql.sync.ms=1000
             """.formatted(settings.ports().bridge(), cluster(instance, settings.ports(), "bridge"),
-            instance.aeronDir(Instance.BRIDGE), instance.data("journal"), instance.clusterKeyFile("admin"),
+            instance.aeronDir(Instance.BRIDGE), instance.data("journal"), Credentials.operationsKeyFile(instance),
             settings.storeHost(1), settings.ports().kafka(), settings.storeHost(1), settings.ports().cql());
     }
 

@@ -126,6 +126,10 @@ public final class LocalExchange
             }
         }
         new Credentials().createMissing(instance);
+        if (runningNames().isEmpty())
+        {
+            new Credentials().addCashierIfMissing(instance);
+        }
     }
 
     /** Turns FIX on or off. Running gateways restart if that is a change. */

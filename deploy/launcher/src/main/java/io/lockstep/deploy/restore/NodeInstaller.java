@@ -8,6 +8,7 @@ import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.util.UncheckedIo;
+
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Replaces the content of a node's data directory with a prepared backup. The copy is complete and checked before the
@@ -93,7 +95,8 @@ public final class NodeInstaller
         {
             final SetAsideFolder old = new SetAsideFolder(dataDir, manifest.id());
             old.fill((name) -> !STAYING.contains(name));
-            NodeDataCopier.FOLDERS.stream().filter((folder) -> Files.exists(incoming.resolve(folder)))
+            Stream.concat(NodeDataCopier.FOLDERS.stream(), Stream.of(PreparedBackup.DROPPED))
+                .filter((folder) -> Files.exists(incoming.resolve(folder)))
                 .forEach((folder) -> DurableFiles.move(incoming.resolve(folder), dataDir.resolve(folder)));
             DurableFiles.move(incoming.resolve(RestoreManifest.FILE), dataDir.resolve(RestoreManifest.FILE));
             progress.say("installed; the earlier data is in " + old.path());

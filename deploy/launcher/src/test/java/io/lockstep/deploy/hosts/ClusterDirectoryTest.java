@@ -92,7 +92,9 @@ class ClusterDirectoryTest
         final Instance instance = new Instance(dir);
         instance.save(InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE));
         new Credentials().createMissing(instance);
-        final String principals = Files.readString(instance.principalsFile());
+        final String principals = Files.readString(instance.principalsFile()).replaceAll("principal.cashier.*\n", "");
+        Files.writeString(instance.principalsFile(), principals);
+        Files.delete(instance.clusterKeyFile("cashier"));
         final List<String> lines = new ArrayList<>();
 
         final ClusterDescription cluster = new ClusterDirectory(dir, lines::add)

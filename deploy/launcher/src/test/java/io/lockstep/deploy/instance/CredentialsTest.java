@@ -34,7 +34,7 @@ class CredentialsTest
         try (Stream<Path> files = Files.list(keys))
         {
             final List<Path> all = files.toList();
-            assertEquals(11, all.size(), all.toString());
+            assertEquals(12, all.size(), all.toString());
             for (final Path file : all)
             {
                 final String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
@@ -56,6 +56,7 @@ class CredentialsTest
         roles.put("bridge", "BRIDGE");
         roles.put("feed", "EVENT_READER");
         roles.put("admin", "ADMIN,CASHIER");
+        roles.put("cashier", "CASHIER");
         roles.put("trader-1001", "TRADER");
         roles.put("trader-1002", "TRADER");
         for (final Map.Entry<String, String> expected : roles.entrySet())
@@ -84,6 +85,28 @@ class CredentialsTest
         assertEquals("feed:" + principals.getProperty("principal.feed.secret") + "\n",
             Files.readString(instance.clusterKeyFile("feed")));
         assertFalse(Credentials.lacksFeed(instance));
+    }
+
+    @Test
+    void shouldGiveTheBridgeOfAnEarlierReleaseACashierOnceTheNodesCanKnowIt()
+    {
+        final Instance instance = new Instance(dir);
+        SecretFile.create(instance.principalsFile(), "principal.node.roles=NODE");
+        assertEquals(instance.clusterKeyFile("admin"), Credentials.operationsKeyFile(instance));
+
+        new Credentials().addCashierIfMissing(instance);
+
+        assertEquals(instance.clusterKeyFile("cashier"), Credentials.operationsKeyFile(instance));
+    }
+
+    @Test
+    void shouldRequireRouteSignaturesOfBothProductionKeys() throws IOException
+    {
+        final Instance instance = new Instance(dir);
+        new Credentials().createForProduction(instance);
+
+        assertEquals(2, Files.readAllLines(instance.apiKeysFile()).stream()
+            .filter((line) -> line.endsWith(".requireRouteSignature=true")).count());
     }
 
     @Test

@@ -262,7 +262,8 @@ class ComposeFileTest
         new Credentials().createMissing(instance);
         for (final Object secret : Json.asObject(load().get("secrets")).values())
         {
-            final String file = String.valueOf(Json.asObject(secret).get("file"));
+            final String file = String.valueOf(Json.asObject(secret).get("file"))
+                .replace("${LOCKSTEP_OPERATIONS_KEY:-admin.key}", "cashier.key");
             assertTrue(Files.exists(dir.resolve(file)), file + " is made by nothing");
         }
     }

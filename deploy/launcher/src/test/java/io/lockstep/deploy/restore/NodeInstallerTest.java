@@ -31,6 +31,7 @@ class NodeInstallerTest
         List.of("before-a.part", "before-a"),
         List.of("incoming/archive", "archive"),
         List.of("incoming/cluster", "cluster"),
+        List.of("incoming/dropped-commands.txt", "dropped-commands.txt"),
         List.of("incoming/restore.properties", "restore.properties"));
 
     @TempDir
@@ -44,7 +45,7 @@ class NodeInstallerTest
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8})
     void shouldResumeAfterACrash(final int renamesDone) throws IOException
     {
         final PreparedBackup prepared = prepared("a");
@@ -57,6 +58,7 @@ class NodeInstallerTest
 
         install(prepared);
         assertData(node, "a");
+        assertEquals("a", Files.readString(node.resolve(PreparedBackup.DROPPED)));
         assertData(node.resolve("before-a"), "old");
         assertEquals(Optional.of(prepared.manifest()), RestoreManifest.read(node));
         assertFalse(Files.exists(node.resolve(RestoreManifest.INCOMING_FOLDER)));
@@ -98,6 +100,7 @@ class NodeInstallerTest
     private PreparedBackup prepared(final String id) throws IOException
     {
         final Path folder = data(dir.resolve(id), id);
+        Files.writeString(folder.resolve(PreparedBackup.DROPPED), id);
         PreparedBackup.seal(folder, new RestoreManifest(id, "/backups/a b\\ä", 7, -8, 9, 10));
         return PreparedBackup.open(folder);
     }

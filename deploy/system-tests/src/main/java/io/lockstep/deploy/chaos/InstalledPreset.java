@@ -5,6 +5,7 @@ import io.lockstep.deploy.chaos.fault.FaultPlan;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.DebianRoot;
 import io.lockstep.deploy.chaos.topology.InstalledTopology;
+import io.lockstep.deploy.chaos.topology.RunbookRunner;
 import io.lockstep.deploy.chaos.topology.TestNetwork;
 import io.lockstep.deploy.checker.ClientWorkload;
 import io.lockstep.deploy.command.measure.ChaosOptions;
@@ -105,7 +106,18 @@ final class InstalledPreset extends Preset
             final boolean isSlow = !installed.isLight() && 1 == round % ROUNDS_TO_A_SLOW_ONE;
             topology.network().setSlow(isSlow);
             progress.say("round " + (round + 1) + (isSlow ? ", with 2 ms of delay and 1 % loss between nodes" : ""));
-        }, () -> checkHosts(topology), new StoreChecker(topology, progress)::check);
+        }, () -> checkHosts(topology), new StoreChecker(topology, progress)::check, () -> checkRunbook(topology));
+    }
+
+    private boolean checkRunbook(final InstalledTopology topology)
+    {
+        if (null == options.only() ? options.isShort() : !plan.has(ChaosFault.FATAL_COMMAND))
+        {
+            return true;
+        }
+        topology.network().setSlow(false);
+        new RunbookRunner(topology, progress).run();
+        return new StoreChecker(topology, progress).check();
     }
 
     private boolean checkHosts(final InstalledTopology topology)

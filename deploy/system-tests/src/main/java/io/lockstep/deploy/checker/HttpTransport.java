@@ -45,7 +45,11 @@ final class HttpTransport implements Transport, AutoCloseable
         final ApiKey key = keys.apply(request);
         final GatewayCall call = GatewayCall.of(request);
         final String query = call.query((value) -> URLEncoder.encode(value, StandardCharsets.UTF_8));
-        final String text = call.httpMethod() + ' ' + call.path() + '?' + new RequestSigner(key).sign(query) +
+        final RequestSigner signer = new RequestSigner(key);
+        // The cashier's key of an installed exchange takes no plain signature.
+        final String signed = !call.path().startsWith("/api/v1/") ? signer.sign(query) :
+            query + "&routeSignature=" + signer.routeSignature(call.httpMethod(), call.path(), query, "");
+        final String text = call.httpMethod() + ' ' + call.path() + '?' + signed +
             " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 0\r\nX-MBX-APIKEY: " + key.name() + "\r\n\r\n";
         final HttpConnection connection = Objects.requireNonNullElseGet(idle.poll(), this::newConnection);
         ActionResult.Outcome outcomeOfFailure = ActionResult.Outcome.NOT_SENT;

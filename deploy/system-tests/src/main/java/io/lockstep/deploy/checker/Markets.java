@@ -30,7 +30,7 @@ public record Markets(int round)
     private static final int MARKETS = CLIENTS + 2;
     private static final long HIGHEST = 1_000_000;
 
-    static String assetCode(final int assetId)
+    public static String assetCode(final int assetId)
     {
         return ASSET_CODES.get(assetId - 1);
     }

@@ -169,6 +169,7 @@ class ChartTest
             assertEquals("lockstep-keys", secret.get("name"));
             Chart.maps(secret.get("items")).forEach((item) -> taken.add((String)item.get("key")));
         }
+        assertTrue(taken.remove("admin.key"), "the Secret of an earlier release has it");
         assertEquals(taken.stream().sorted().toList(), given);
     }
 

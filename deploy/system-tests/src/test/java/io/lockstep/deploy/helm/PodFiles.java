@@ -76,8 +76,11 @@ final class PodFiles
             assertEquals(0440, Chart.at(volume, "projected", "defaultMode"));
             for (final Map<?, ?> item : Chart.maps(Chart.at(volume, "projected", "sources", "0", "secret", "items")))
             {
-                write(folder.resolve((String)item.get("path")),
-                    Files.readString(keys.resolve((String)item.get("key"))), "r--r-----");
+                final Path key = keys.resolve((String)item.get("key"));
+                if (Files.exists(key) || null == Chart.at(volume, "projected", "sources", "0", "secret", "optional"))
+                {
+                    write(folder.resolve((String)item.get("path")), Files.readString(key), "r--r-----");
+                }
             }
         }
     }

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -79,6 +81,19 @@ class PodStartTest
             assertEquals(files.path("/var/lib/lockstep/node"), node.dataDir());
             assertOwnerOnly(node.principalsFile());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"admin, cashier", "cashier, admin"})
+    void shouldGiveTheBridgeTheKeyThatTheSecretHas(final String absent, final String principal) throws Exception
+    {
+        Files.delete(keys.resolve(absent + ".key"));
+        final String pod = "venue-bridge-0";
+
+        final Path settings = settings(files("bridge", pod, ""), pod, "io.lockstep.settlement.SettlementBridge");
+
+        final Path key = Path.of(properties(settings).getProperty("operations.key.file"));
+        assertEquals(principal, Files.readString(key).split(":")[0]);
     }
 
     @Test

@@ -168,7 +168,7 @@ class OperationsPageTest
     {
         open("Keys");
         find("accountId=1002");
-        review("New key", "permissions=CASHIER");
+        review("New key", "permissions=CASHIER", "label=" + MARKUP);
         loseNextResponse();
         browser.click("dialog .confirm");
         browser.awaitText("dialog .confirm", "Send again");
@@ -184,8 +184,10 @@ class OperationsPageTest
         cashier = new ApiKey(name, browser.awaitText("dialog .outcome div:last-child dd", (text) -> !text.isEmpty()));
         browser.assertFits("secret");
         browser.click("dialog .close");
-        change(name + "/Change", "requireRouteSignature=true");
         assertTrue(admin("api-keys", "accountId=1002").contains("\"requireRouteSignature\":true"));
+        change(name + "/Change", "requireRouteSignature=false");
+        assertFalse(admin("api-keys", "accountId=1002").contains("\"requireRouteSignature\":true"));
+        awaitPanel("API keys", MARKUP);
         final ApiKey bob = ApiKey.read(market.keyFile("bob"));
         change(bob.name() + "/Revoke");
         assertEquals(401, market.send(bob, "GET", "v3/account", "").status());
@@ -204,6 +206,9 @@ class OperationsPageTest
         awaitPanel("Waiting withdrawals", "1001 ETH 40.00000000 wire-2");
         browser.assertFits("withdrawals");
 
+        change("Set the fence");
+        awaitPanel("Site", "Payout fence set Epoch 0");
+        change("Lift the fence");
         change("wire-1/Settle");
         change("wire-2/Release");
 
@@ -272,6 +277,12 @@ class OperationsPageTest
         browser.assertFits("approvals");
         change("bonus-11/Approve");
         change("bonus-12/Decline");
+        change("New transfer rule", "asset=ETH", "transfersAbove=0");
+        market.send(cashier, "POST", "v1/transfer", "request_id=t&user_id=1001&to_user_id=1002&asset=ETH&amount=1");
+        open("Approvals");
+        awaitPanel("Waiting for a second person", "To account 1002 " + MARKUP);
+        browser.assertFits("transfer");
+        change("TRANSFER/Decline");
 
         awaitPanel("Waiting for a second person", "Nothing waits.");
         assertEquals("208.00000000", free("ETH"));

@@ -112,16 +112,17 @@ class RestoreTest
 
         final String output = local(0, "restore", backup.toString());
         assertRecordNamesEveryChange(output);
+        assertContains(output, "the node data in " + instance.data("node2"));
         assertOldDataIsKept();
-        assertEquals("9300", usdt());
-        assertContains(withdraw("second", "5000").toString(), "EXCHANGE_CLOSED");
-        assertContains(order(seller, "SELL").toString(), "EXCHANGE_CLOSED");
-        assertContains(move("transfer_in", "early", BUYER, "USDT", "1").toString(), "EXCHANGE_CLOSED");
+        assertContains(http.signed(leaked, "GET", "/api/v3/account").toString(), "-1001", "loss apply");
+        assertContains(withdraw("second", "5000").toString(), "-1001");
         local(0, "close");
         assertContains(local(2, "close", "--reason", "restore: running"), "must not begin with");
         assertContains(local(1, "open", "--no-trading"), "corrections are outstanding");
         assertContains(local(1, "open"), "corrections are outstanding");
         local(0, "open", "--no-trading", "--force");
+        assertEquals("9300", usdt());
+        assertContains(withdraw("second", "5000").toString(), "EXCHANGE_CLOSED");
         assertContains(local(1, "open"), "corrections are outstanding");
         local(0, "loss", "apply");
         local(0, "open", "--no-trading");
@@ -135,8 +136,10 @@ class RestoreTest
         assertCorrected();
         trade();
         local(0, "verify");
+        refuseAPreparedBackupThatIsInstalledTwice();
 
         refuseABackupCopiedByHand();
+        lockstep(0, "drill", backup.toString());
     }
 
     private void openForBusiness()
@@ -155,6 +158,8 @@ class RestoreTest
         ok(move("transfer_in", "in-1", BUYER, "USDT", "9300"));
         ok(move("transfer_in", "in-2", SELLER, "BTC", "10"));
         ok(move("transfer_in", "in-3", SUSPECT, "BTC", "10"));
+        // The corrections of the lost trades are adjustments, which then need the restore's token.
+        admin("POST", "approval-rules", "asset", "USDT", "adjustmentsAbove", "0");
     }
 
     private void changeAfterTheBackup() throws Exception
@@ -166,8 +171,10 @@ class RestoreTest
             Map.of("bootstrap.servers", "127.0.0.1:" + instance.settings().ports().kafka()),
             new StringSerializer(), new StringSerializer()))
         {
-            producer.send(new ProducerRecord<>("balance.operations", Json.write(Map.of("type", "TransferIn", "data",
-                Map.of("request_id", "by-kafka", "user_id", BUYER, "asset_id", 2, "amount", 700_000_000))))).get();
+            producer.send(new ProducerRecord<>("balance.operations", 0, "", Json.write(Map.of("type", "TransferOut",
+                "data", Map.of("request_id", "too-much", "user_id", BUYER, "asset_id", 2, "amount", 1L << 50))))).get();
+            producer.send(new ProducerRecord<>("balance.operations", 0, "", Json.write(Map.of("type", "TransferIn",
+                "data", Map.of("request_id", "by-kafka", "user_id", BUYER, "asset_id", 2, "amount", 700_000_000)))));
         }
         assertTrue(Await.until(TIMEOUT_MS, () -> "4207".equals(usdt())), "the deposit arrives");
         newcomer = account(NEWCOMER);
@@ -179,6 +186,7 @@ class RestoreTest
         final Path record = Path.of(output.lines().filter((line) -> line.startsWith("record: ")).findFirst()
             .orElseThrow().substring("record: ".length()));
         assertContains(Files.readString(record.resolve("money.csv")), "paid-out", "by-kafka");
+        assertContains(Files.readString(record.resolve("corrections.csv")), "REPEAT_REJECT", "too-much");
         assertContains(Files.readString(record.resolve("trades.csv")), "" + BUYER, "" + SELLER);
         assertContains(Files.readString(record.resolve("changes.csv")),
             "" + SUSPECT, "SUSPENDED", "" + NEWCOMER, auditNames.get(newcomer), auditNames.get(leaked));
@@ -246,6 +254,18 @@ class RestoreTest
         exchange.up(Set.of(Instance.BRIDGE, Instance.GATEWAY));
         lockstep(0, "loss", "apply", "--config", bridge, "--key-file", key);
         lockstep(0, "open", "--config", bridge, "--key-file", key);
+    }
+
+    private void refuseAPreparedBackupThatIsInstalledTwice() throws IOException
+    {
+        instance.processNames().forEach(exchange.supervisor()::kill);
+        for (final String node : NODES)
+        {
+            DirectoryTree.delete(instance.data(node));
+            lockstep(0, "restore", dir.resolve("prepared").toString(), "--node", config(node));
+        }
+        exchange.up(Set.copyOf(NODES));
+        assertContains(local(1, "open"), "a second time");
     }
 
     private void refuseABackupCopiedByHand() throws IOException

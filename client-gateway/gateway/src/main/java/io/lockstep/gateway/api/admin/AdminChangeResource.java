@@ -3,15 +3,16 @@ package io.lockstep.gateway.api.admin;
 import io.lockstep.client.AccountRequest;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.FeesRequest;
-import io.lockstep.client.InstrumentUpdateRequest;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.order.OrderRateTracker;
@@ -128,15 +129,37 @@ public final class AdminChangeResource
     private CompletableFuture<Void> updateInstrument(final HttpCall call)
     {
         final Instrument instrument = symbols.mandatoryInstrument(call);
-        final InstrumentUpdateRequest update = InstrumentParams.readUpdate(call.params(), instrument);
-        final PlainCommand command =
-            new PlainCommand("UpdateInstrument", OrderInfo.NONE, true, (client) -> client.updateInstrument(update));
-        return cluster.execute(call, call.attributed(command))
+        final InstrumentParams.Update update = InstrumentParams.readUpdate(call.params(), instrument);
+        return applyUpdate(call, instrument.instrumentId(), update)
             .thenApply((outcome) -> AdminParams.applied(outcome)
                 .field("symbol", instrument.symbol())
                 .field("cancelledOrders", outcome.affectedOrders())
                 .endObject())
             .thenAccept(call::reply);
+    }
+
+    /** The price goes first, so that a cluster below feature level 8 rejects the request before anything changes. */
+    private CompletableFuture<Outcome> applyUpdate(
+        final HttpCall call, final int instrumentId, final InstrumentParams.Update update)
+    {
+        final ClusterCommand rules = call.attributed(new PlainCommand(
+            "UpdateInstrument", OrderInfo.NONE, true, (client) -> client.updateInstrument(update.rules())));
+        if (OrderInfo.NONE == update.referencePrice())
+        {
+            return cluster.execute(call, rules);
+        }
+
+        final CompletableFuture<Outcome> priced = cluster.execute(call, call.attributed(new PlainCommand(
+            "SetReferencePrice", OrderInfo.NONE, true,
+            (client) -> client.setReferencePrice(instrumentId, update.referencePrice()))));
+        return null == update.rules() ? priced : priced.thenCompose((first) -> cluster.submit(call, rules)
+            .thenCompose((second) -> switch (second.kind())
+            {
+                case APPLIED -> CompletableFuture.completedFuture(second.isDuplicate() ? first : second);
+                case REJECTED -> cluster.requireApplied(call, rules, second);
+                // Their own errors would claim that nothing was sent.
+                case UNKNOWN, EXPIRED, INVALID, NOT_SENT -> throw ApiErrors.outcomeUnknown();
+            }));
     }
 
     /** Without a symbol, sets the group's default for all instruments. Fee group 0 means the instrument's own rates. */
@@ -287,6 +310,7 @@ public final class AdminChangeResource
             .thenApply((outcome) ->
             {
                 final JsonWriter json = AdminParams.applied(outcome)
+                    .field("siteEpoch", outcome.siteEpoch())
                     .field("transferId", transferId)
                     .field("accountId", accountId)
                     .field("asset", asset.code())

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api.admin;
 
+import io.lockstep.client.event.LedgerLegs;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
@@ -17,6 +18,7 @@ import io.lockstep.gateway.security.Credential;
 import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.sbe.common.RejectCode;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -112,6 +114,7 @@ public final class ApiKeyResource
         }
         final KeyOptions options = sentOptions(params).apply(KeyOptions.DEFAULT);
         final String publicKey = params.optional("publicKey");
+        final String label = KeyLabels.read(params);
         params.requireAllRead();
         if (0 == accountId && (permissions.contains(Permission.READ) || permissions.contains(Permission.TRADE)))
         {
@@ -121,11 +124,11 @@ public final class ApiKeyResource
         final Credential credential = credentialOf(secret, publicKey);
         checked(new ApiKey(call.key().key(), credential, accountId, permissions, options));
         return requireAccount(call, accountId)
-            .thenCompose((ignore) ->
-                permissions.contains(Permission.SBE) ? requireLevel8(call, accountId) : completedFuture(null))
+            .thenCompose((ignore) -> permissions.contains(Permission.SBE) ? requireLevel8(call, "permissions", "SBE") :
+                null != label ? requireLevel8(call, "label", "a label") : completedFuture(null))
             .thenCompose((ignore) -> changer(call))
-            .thenCompose((changer) ->
-                changer.create(call, (apiKey) -> new ApiKey(apiKey, credential, accountId, permissions, options)))
+            .thenCompose((changer) -> changer.create(
+                call, (apiKey) -> new ApiKey(apiKey, credential, accountId, permissions, options).labelled(label)))
             .thenAccept((changed) -> answer(call, changed, secret));
     }
 
@@ -145,13 +148,13 @@ public final class ApiKeyResource
         return key;
     }
 
-    private CompletableFuture<Void> requireLevel8(final HttpCall call, final long accountId)
+    private CompletableFuture<Void> requireLevel8(final HttpCall call, final String parameter, final String feature)
     {
-        return cluster.submit(call, LevelProbe.command(accountId)).thenAccept((outcome) ->
+        return cluster.submit(call, LevelProbe.command(LedgerLegs.REVENUE_ACCOUNT_ID)).thenAccept((outcome) ->
         {
-            if (ClusterFacade.isRejected(outcome))
+            if (ClusterFacade.isRejected(outcome) && RejectCode.UNKNOWN_MESSAGE == outcome.reject())
             {
-                throw ApiErrors.invalid("permissions", "SBE needs the cluster at feature level 8");
+                throw ApiErrors.invalid(parameter, feature + " needs the cluster at feature level 8");
             }
         });
     }
@@ -196,6 +199,10 @@ public final class ApiKeyResource
     private CompletableFuture<Void> configure(final HttpCall call)
     {
         final String apiKey = call.params().mandatory("apiKey");
+        if (call.params().has("label"))
+        {
+            throw ApiErrors.invalid("label", "never changes; create a key with the new label, and revoke this one");
+        }
         if (OPTIONS.stream().noneMatch(call.params()::has))
         {
             throw ApiErrors.mandatory("addresses");
@@ -337,6 +344,10 @@ public final class ApiKeyResource
             .field(ID_RULE, key.dialect().name())
             .field(ROUTE_SIGNATURE, key.requiresRouteSignature())
             .field("name", call.shownKey(key.name()));
+        if (null != key.label())
+        {
+            json.field("label", key.label());
+        }
         final SealedKey sealed = keys.sealed(key.digest());
         if (null != sealed && !sealed.isRevoked())
         {

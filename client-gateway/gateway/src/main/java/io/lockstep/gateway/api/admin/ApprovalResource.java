@@ -8,21 +8,22 @@ import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
-import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.ApprovalRegistry;
 import io.lockstep.gateway.model.ApprovalView;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ApprovalKind;
-import io.lockstep.sbe.common.RejectCode;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** The admin routes that set approval rules, and list and decide the commands that need a second person. */
 public final class ApprovalResource
@@ -31,14 +32,19 @@ public final class ApprovalResource
     private static final String APPROVALS = "/api/v1/admin/approvals";
     private static final String ADJUSTMENTS = "adjustmentsAbove";
     private static final String WITHDRAWALS = "withdrawalsAbove";
+    private static final String DEPOSITS = "depositsAbove";
+    private static final String TRANSFERS = "transfersAbove";
+    private static final String LOOSENS = "it loosens the asset's approval rule";
     private static final long MAX_ID = (1L << 53) - 1;
 
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
+    private final ApiKeyStore keys;
     private final LongSupplier epochMicros;
 
-    public ApprovalResource(final AsyncClusterClient port, final LongSupplier epochMicros)
+    public ApprovalResource(final AsyncClusterClient port, final ApiKeyStore keys, final LongSupplier epochMicros)
     {
+        this.keys = keys;
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
         this.epochMicros = epochMicros;
@@ -48,6 +54,7 @@ public final class ApprovalResource
     {
         router.signed("GET", RULES, Permission.SUPPORT, this::listRules);
         router.signed("POST", RULES, Permission.ADMIN, this::setRule);
+        router.signed("POST", "/api/v1/admin/transfer-rules", Permission.ADMIN, this::setTransferRule);
         router.signed("GET", APPROVALS, Permission.SUPPORT, this::listApprovals);
         router.signed("POST", APPROVALS, Permission.ADMIN, this::decide);
     }
@@ -58,9 +65,12 @@ public final class ApprovalResource
         return cluster.read(call, (model) ->
         {
             final JsonWriter json = new JsonWriter().beginArray();
-            model.approvals().rules().forEach((rule) -> rule(
-                json.beginObject(), model.referenceData().asset(rule.assetId()), rule.adjustmentsAbove(),
-                rule.withdrawalsAbove()).endObject());
+            for (final ApprovalRegistry.Rule rule : model.approvals().rules())
+            {
+                final Asset asset = model.referenceData().asset(rule.assetId());
+                rule(json.beginObject(), asset, rule.adjustmentsAbove(), rule.withdrawalsAbove());
+                transferRule(json, asset, rule.depositsAbove(), rule.transfersAbove()).endObject();
+            }
             return json.endArray();
         }).thenAccept(call::reply);
     }
@@ -73,21 +83,34 @@ public final class ApprovalResource
         call.params().requireAllRead();
         final PlainCommand command = new PlainCommand("SetApprovalRule", OrderInfo.NONE, true, (client) ->
             client.setApprovalRule(asset.assetId(), adjustmentsAbove, withdrawalsAbove));
-        final ApprovalRegistry.Rule wanted =
-            new ApprovalRegistry.Rule(asset.assetId(), adjustmentsAbove, withdrawalsAbove);
-        return cluster.submit(call, call.attributed(command))
-            .thenCompose((outcome) -> RejectCode.APPROVAL_REQUIRED == outcome.reject() ?
-                failAsWaiting(call, wanted) : cluster.requireApplied(call, command, outcome))
-            .thenAccept((outcome) ->
-                call.reply(rule(AdminParams.applied(outcome), asset, adjustmentsAbove, withdrawalsAbove).endObject()));
+        final Predicate<ApprovalView> isOfIt = (it) -> ApprovalKind.RULE == it.kind() &&
+            asset.assetId() == it.assetId() && adjustmentsAbove == it.amount() &&
+            withdrawalsAbove == it.withdrawalsAbove();
+        return ApprovalRejectExplainer.execute(cluster, call, command, LOOSENS, isOfIt).thenAccept((outcome) ->
+            call.reply(rule(AdminParams.applied(outcome), asset, adjustmentsAbove, withdrawalsAbove).endObject()));
     }
 
-    private CompletableFuture<Outcome> failAsWaiting(final HttpCall call, final ApprovalRegistry.Rule rule)
+    /** A route of its own, because the cluster applies or stops each pair of thresholds as a whole. */
+    private CompletableFuture<Void> setTransferRule(final HttpCall call)
     {
-        return cluster.readOrElse(
-            call,
-            (model) -> ApprovalRejectExplainer.error(rule, model),
-            () -> ApprovalRejectExplainer.error(rule, null)).thenCompose(CompletableFuture::failedFuture);
+        final Asset asset = symbols.assetOf(call, "assetId", "asset");
+        final long depositsAbove = threshold(call.params(), DEPOSITS, asset);
+        final long transfersAbove = threshold(call.params(), TRANSFERS, asset);
+        call.params().requireAllRead();
+        final PlainCommand command = new PlainCommand("SetTransferRule", OrderInfo.NONE, true, (client) ->
+            client.setTransferRule(asset.assetId(), depositsAbove, transfersAbove));
+        final Predicate<ApprovalView> isOfIt = (it) -> ApprovalKind.TRANSFER_RULE == it.kind() &&
+            asset.assetId() == it.assetId() && depositsAbove == it.depositsAbove() &&
+            transfersAbove == it.transfersAbove();
+        return ApprovalRejectExplainer.execute(cluster, call, command, LOOSENS, isOfIt)
+            .thenApply((outcome) -> AdminParams.applied(outcome).field("asset", asset.code()))
+            .thenAccept((json) -> call.reply(transferRule(json, asset, depositsAbove, transfersAbove).endObject()));
+    }
+
+    private static JsonWriter transferRule(
+        final JsonWriter json, final Asset asset, final long depositsAbove, final long transfersAbove)
+    {
+        return amount(amount(json, DEPOSITS, depositsAbove, asset), TRANSFERS, transfersAbove, asset);
     }
 
     private static long threshold(final Params params, final String name, final Asset asset)
@@ -116,14 +139,17 @@ public final class ApprovalResource
         return cluster.read(call, (model) ->
         {
             final JsonWriter json = new JsonWriter().beginArray();
-            model.approvals().approvals().stream().filter((approval) -> !approval.hasExpired(nowNs))
-                .forEach((approval) -> approval(call, json, approval, model.referenceData()));
+            final List<ApprovalView> open = model.approvals().approvals();
+            final KeyLabels labels = new KeyLabels(open.isEmpty() ? List.of() : keys.staff(), open);
+            open.stream().filter((approval) -> !approval.hasExpired(nowNs))
+                .forEach((approval) -> approval(call, json, approval, labels, model.referenceData()));
             return json.endArray();
         }).thenAccept(call::reply);
     }
 
     private static void approval(
-        final HttpCall call, final JsonWriter json, final ApprovalView approval, final ReferenceData data)
+        final HttpCall call, final JsonWriter json, final ApprovalView approval, final KeyLabels labels,
+        final ReferenceData data)
     {
         final Asset asset = data.asset(approval.assetId());
         json.beginObject()
@@ -132,6 +158,7 @@ public final class ApprovalResource
             .field("status", approval.status().name())
             .field("requestedBy", call.shownKey(approval.requestedBy()))
             .field("time", TimeUnit.NANOSECONDS.toMillis(approval.requestTimeNs()));
+        labels.write(json, approval);
         if (ApprovalKind.KEY == approval.kind())
         {
             json.field("key", call.shownKey(approval.reason())).endObject();
@@ -141,13 +168,21 @@ public final class ApprovalResource
         {
             rule(json, asset, approval.amount(), approval.withdrawalsAbove());
         }
-        else
+        else if (ApprovalKind.TRANSFER_RULE == approval.kind())
+        {
+            transferRule(json.field("asset", asset.code()), asset, approval.depositsAbove(), approval.transfersAbove());
+        }
+        else if (ApprovalKind.FENCE != approval.kind())
         {
             json.field("accountId", approval.accountId())
                 .field("asset", asset.code())
                 .field("amount", approval.amount(), asset.scale())
                 .field("transferId", approval.transferId())
                 .field("note", approval.note());
+        }
+        if (ApprovalKind.TRANSFER == approval.kind())
+        {
+            json.field("toAccountId", approval.toAccountId());
         }
         json.field("reason", approval.reason())
             .field("expireTime", TimeUnit.NANOSECONDS.toMillis(approval.expireTimeNs()))

@@ -179,6 +179,7 @@ final class ClusterKeyChanger implements KeyChanger
         {
             case UNKNOWN_API_KEY -> "apiKey: the exchange has no such key";
             case API_KEY_CHANGED -> "apiKey: other requests keep changing the key";
+            case SAME_PERSON -> "this key issues no staff key until a second person approves it";
             case BUSY -> "the exchange has reached its limit of API keys";
             default -> null;
         });

@@ -27,6 +27,14 @@ final class InstrumentParams
         "tickSize", "minPrice", "maxPrice", "lotSize", "minQuantity", "maxQuantity", "minNotional", "maxNotional",
         "maxOpenOrders", "priceBandBps");
 
+    /**
+     * @param rules null if no rule is given.
+     * @param referencePrice {@link OrderInfo#NONE} if it is not given.
+     */
+    record Update(InstrumentUpdateRequest rules, long referencePrice)
+    {
+    }
+
     private InstrumentParams()
     {
     }
@@ -85,7 +93,7 @@ final class InstrumentParams
      * Reads all remaining parameters. They are validated together with the instrument's present rules, but only the
      * given ones are sent, so that a concurrent change of another rule is not undone.
      */
-    static InstrumentUpdateRequest readUpdate(final Params params, final Instrument old)
+    static Update readUpdate(final Params params, final Instrument old)
     {
         final InstrumentUpdateRequest update = new InstrumentUpdateRequest().instrumentId(old.instrumentId());
         final int priceScale = old.priceScale();
@@ -93,11 +101,17 @@ final class InstrumentParams
         final int quoteScale = old.quote().scale();
         final long tickSize = step(params, "tickSize", priceScale, old.tickSize(), update::tickSize);
         final long lotSize = step(params, "lotSize", quantityScale, old.lotSize(), update::lotSize);
-        requireRange(
-            "Price",
-            limit(params, "minPrice", priceScale, roundUp(old.minPrice(), tickSize), update::minPrice),
-            limit(params, "maxPrice", priceScale, old.maxPrice() / tickSize * tickSize, update::maxPrice),
-            "tickSize", tickSize, priceScale);
+        final long minPrice =
+            limit(params, "minPrice", priceScale, roundUp(old.minPrice(), tickSize), update::minPrice);
+        final long maxPrice =
+            limit(params, "maxPrice", priceScale, old.maxPrice() / tickSize * tickSize, update::maxPrice);
+        requireRange("Price", minPrice, maxPrice, "tickSize", tickSize, priceScale);
+        final long referencePrice =
+            params.has("referencePrice") ? params.mandatoryDecimal("referencePrice", priceScale) : OrderInfo.NONE;
+        if (OrderInfo.NONE != referencePrice)
+        {
+            requireSteps("referencePrice", referencePrice, minPrice, maxPrice, "tickSize", tickSize, priceScale);
+        }
         requireRange(
             "Quantity",
             limit(params, "minQuantity", quantityScale, roundUp(old.minQuantity(), lotSize), update::minQuantity),
@@ -119,11 +133,13 @@ final class InstrumentParams
         }
 
         params.requireAllRead();
-        if (RULES.stream().noneMatch(params::has))
+        final boolean hasRules = RULES.stream().anyMatch(params::has);
+        if (!hasRules && OrderInfo.NONE == referencePrice)
         {
-            throw ApiErrors.invalid("tickSize", "send at least one of " + String.join(", ", RULES));
+            throw ApiErrors.invalid(
+                "tickSize", "send at least one of " + String.join(", ", RULES) + ", referencePrice");
         }
-        return update;
+        return new Update(hasRules ? update : null, referencePrice);
     }
 
     private static long step(

@@ -99,6 +99,7 @@ public final class InterventionResource
                 .field("accountId", accountId)
                 .field("transferId", transferId)
                 .field("decision", decision)
+                .field("siteEpoch", outcome.siteEpoch())
                 .endObject())
             .thenAccept(call::reply);
     }

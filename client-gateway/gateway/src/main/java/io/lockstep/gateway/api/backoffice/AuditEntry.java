@@ -38,7 +38,8 @@ record AuditEntry(
     /** By the kind of an approval, or the reason of a balance change. */
     private static final Map<Object, String> COMMANDS = Map.of(
         "ADJUSTMENT", "AdjustBalance", "WITHDRAWAL", "Withdraw", "WITHDRAWAL_HOLD", "HoldWithdrawal",
-        "DEPOSIT", "Deposit", "RULE", "SetApprovalRule");
+        "DEPOSIT", "Deposit", "RULE", "SetApprovalRule", "TRANSFER", "Transfer", "TRANSFER_RULE", "SetTransferRule",
+        "FENCE", "SetPayoutFence");
 
     /**
      * Builds the entry from a command's audited events, oldest first. Returns null for a customer's own cancel or

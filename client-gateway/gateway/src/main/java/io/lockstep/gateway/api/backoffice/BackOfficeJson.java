@@ -105,7 +105,8 @@ record BackOfficeJson(HttpCall call, ReferenceData names)
         json.field("accountId", withdrawal.accountId())
             .field("transferId", withdrawal.transferId())
             .field("asset", asset.code())
-            .field("amount", withdrawal.amount(), asset.scale());
+            .field("amount", withdrawal.amount(), asset.scale())
+            .field("unconfirmed", withdrawal.isUnconfirmed());
         optional(json, "time", call.time(withdrawal.timeNs()));
     }
 

@@ -16,6 +16,7 @@ import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.client.PayoutState;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -41,12 +42,12 @@ public final class TransferResource
         for (final String prefix : new String[]{"/api/v1/", "/api/v1/user/"})
         {
             router.legacy("POST", prefix + "transfer_in", Permission.CASHIER, (call) ->
-                move(call, "Transfer", ExchangeCommands::deposit));
+                move(call, "Transfer", ExchangeCommands::deposit, false));
             router.legacy("POST", prefix + "transfer_out", Permission.CASHIER, (call) ->
-                move(call, "Transfer", ExchangeCommands::withdraw));
+                move(call, "Transfer", ExchangeCommands::withdraw, true));
             router.legacy("POST", prefix + "transfer", Permission.CASHIER, this::transferBetween);
             router.legacy("POST", prefix + "withdraw_hold", Permission.CASHIER, (call) ->
-                move(call, "HoldWithdrawal", ExchangeCommands::holdWithdrawal));
+                move(call, "HoldWithdrawal", ExchangeCommands::holdWithdrawal, false));
             router.legacy("POST", prefix + "withdraw_settle", Permission.CASHIER, (call) -> complete(call, true));
             router.legacy("POST", prefix + "withdraw_release", Permission.CASHIER, (call) -> complete(call, false));
         }
@@ -87,7 +88,8 @@ public final class TransferResource
         return new Movement(requestId, accountId, asset, amount, params.requestTimeNs("request_time"));
     }
 
-    private CompletableFuture<Void> move(final HttpCall call, final String name, final Mover mover)
+    private CompletableFuture<Void> move(
+        final HttpCall call, final String name, final Mover mover, final boolean mayBeInherited)
     {
         final Movement movement = movement(call);
         call.params().requireAllRead();
@@ -95,8 +97,9 @@ public final class TransferResource
             client, movement.accountId(), movement.asset().assetId(), movement.amount(), movement.requestId(),
             movement.requestTimeNs()));
         return cluster.execute(call, call.attributed(command))
-            .thenApply((outcome) -> moved(movement, outcome).endObject())
-            .thenAccept(call::reply);
+            .thenApply((outcome) -> !mayBeInherited ? moved(movement, outcome) :
+                moved(movement, outcome).field("inherited", PayoutState.INHERITED == outcome.payoutState()))
+            .thenAccept((json) -> call.reply(json.endObject()));
     }
 
     private CompletableFuture<Void> transferBetween(final HttpCall call)
@@ -137,6 +140,7 @@ public final class TransferResource
                 .field("settled", isSettled)
                 .field("duplicate", outcome.isDuplicate())
                 .field("event_seq", outcome.eventSeq())
+                .field("site_epoch", outcome.siteEpoch())
                 .endObject())
             .thenAccept(call::reply);
     }
@@ -157,7 +161,8 @@ public final class TransferResource
             .field("asset", asset.code())
             .field("amount", movement.amount(), asset.scale())
             .field("duplicate", outcome.isDuplicate())
-            .field("event_seq", outcome.eventSeq());
+            .field("event_seq", outcome.eventSeq())
+            .field("site_epoch", outcome.siteEpoch());
         if (null != outcome.withdrawalStatus())
         {
             json.field("withdrawal_status", outcome.withdrawalStatus().name());

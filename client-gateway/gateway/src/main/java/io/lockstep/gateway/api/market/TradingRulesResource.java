@@ -103,7 +103,7 @@ public final class TradingRulesResource
         {
             final Instrument instrument = selection.in(model.referenceData()).get(0);
             final JsonWriter json = new JsonWriter().beginObject().field("symbol", instrument.compactSymbol());
-            return 0 == pricedBook(model, instrument).lastPrice() ?
+            return !pricedBook(model, instrument).isPricedByTrade() ?
                 json.field("calculationType", "EXTERNAL").field("externalCalculationId", SET_BY_OPERATOR) :
                 json.field("calculationType", "ARITHMETIC_MEAN").field("bucketCount", 1).field("bucketWidthMs", 0);
         }).thenAccept((json) -> call.reply(json.endObject()));

@@ -18,7 +18,9 @@ public final class ModelSerializer
     /**
      * The format version; increment it with every layout change. Older versions are readable, newer ones are rejected.
      */
-    public static final int FORMAT = 11;
+    public static final int FORMAT = 12;
+    /** The first format with epochs, the payout fence and rules for transfers. */
+    public static final int SINCE_SITES = 12;
 
     private final boolean isReading;
     private final ExpandableArrayBuffer written;

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
@@ -23,11 +24,26 @@ import java.util.function.BiConsumer;
 public final class SealedKeys
 {
     private static final SealedKey BLANK = SealedKey.revoked(new KeyDigest(0, 0));
+    /** The bits of CASHIER and ADMIN. */
+    private static final int STAFF_PERMISSIONS = 0b1100;
 
     private final Map<KeyDigest, SealedKey> byDigest = new ConcurrentHashMap<>();
+    private final Set<KeyDigest> staff = ConcurrentHashMap.newKeySet();
     /** Oldest first. A save walks this list while keys are added. */
     private final List<KeyDigest> digests = new ArrayList<>();
     private BiConsumer<SealedKey, SealedKey> listener;
+    private volatile boolean areLocked;
+
+    /** After a restore, no key may act until the lost revocations are applied. */
+    public boolean areLocked()
+    {
+        return areLocked;
+    }
+
+    public void areLocked(final boolean value)
+    {
+        areLocked = value;
+    }
 
     /** The listener gets a key's old state, which may be null, and its new one. */
     public void listen(final BiConsumer<SealedKey, SealedKey> newListener)
@@ -55,6 +71,12 @@ public final class SealedKeys
     public Collection<SealedKey> all()
     {
         return Collections.unmodifiableCollection(byDigest.values());
+    }
+
+    /** A live view of the keys that can request or approve, or could until they were revoked. */
+    public Set<KeyDigest> staff()
+    {
+        return Collections.unmodifiableSet(staff);
     }
 
     /** A copy, in the order in which the cluster first had the keys. */
@@ -130,6 +152,10 @@ public final class SealedKeys
             {
                 digests.add(key.digest());
             }
+        }
+        if (0 != (key.permissions() & STAFF_PERMISSIONS))
+        {
+            staff.add(key.digest());
         }
         if (null != listener)
         {

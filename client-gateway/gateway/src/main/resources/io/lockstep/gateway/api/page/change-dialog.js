@@ -12,8 +12,8 @@ const keyOf = ({ method, route, params }) => JSON.stringify([method, route, para
  * The dialog that every change goes through: its fields and a reason, then a confirmation, then the outcome.
  *
  * A change has a title and a route, and optionally: method; params, which are fixed; about, the pairs of a name and a
- * value that identify its subject; fields; effect, a sentence; hasOwnId, if a parameter makes it idempotent; and
- * outcome(answer), which returns pairs to show.
+ * value that identify its subject; fields; effect, a sentence; hasOwnId, if a parameter makes it idempotent;
+ * defaults(values), for empty fields that depend on others; and outcome(answer), which returns pairs to show.
  */
 export class ChangeDialog {
   #dialog;
@@ -108,7 +108,8 @@ export class ChangeDialog {
 
   #review() {
     try {
-      this.#values = readFields(this.#form, this.#fields);
+      const given = readFields(this.#form, this.#fields);
+      this.#values = { ...this.#change.defaults?.(given), ...given };
       const edits = this.#fields.filter(({ current }) => current !== undefined);
       if (edits.length > 0 && !edits.some(({ name }) => name in this.#values)) {
         throw new Error('Nothing is changed yet.');

@@ -4,6 +4,7 @@ import { ACCOUNT, link, panel, utc } from './office.js';
 
 const ROUTE = 'api-keys';
 const PERMISSIONS = ['READ', 'TRADE', 'SUPPORT', 'CASHIER', 'ADMIN', 'SBE'];
+const STAFF = ['SUPPORT', 'CASHIER', 'ADMIN'];
 const PUBLIC_KEY = { name: 'publicKey', label: 'Public key in PEM', ifEmpty: 'none: a secret is made' };
 
 const addressesOf = (key) => key.addresses.join() || 'ANY';
@@ -27,6 +28,7 @@ function optionFields(key, as) {
     {
       name: 'requireRouteSignature', label: 'Route signature required', options: ['false', 'true'],
       [as]: key.requireRouteSignature,
+      ...as === 'value' && { options: [['', 'For a staff key'], 'false', 'true'], ifEmpty: 'false' },
     },
   ];
 }
@@ -34,9 +36,12 @@ function optionFields(key, as) {
 export function newKey(accountId) {
   return {
     title: 'Make an API key', route: ROUTE, outcome: secretOf,
+    defaults: ({ permissions }) => (
+      permissions.split(',').every((name) => STAFF.includes(name)) ? { requireRouteSignature: 'true' } : {}),
     fields: [
       { name: 'accountId', label: 'Account id, or 0 for staff', type: 'number', value: accountId },
       { name: 'permissions', label: 'Permissions', isList: true, options: PERMISSIONS },
+      { name: 'label', label: 'Label: who holds it. It never changes', ifEmpty: 'none', maxBytes: 64 },
       ...optionFields({ addresses: [] }, 'value'), PUBLIC_KEY,
     ],
   };
@@ -45,7 +50,10 @@ export function newKey(accountId) {
 function keyChanges(key) {
   const subject = {
     route: ROUTE, params: { apiKey: key.apiKey },
-    about: [['API key', key.apiKey], ['Account', key.accountId || ''], ['Permissions', key.permissions.join(', ')]],
+    about: [
+      ['API key', key.apiKey], ['Label', key.label], ['Account', key.accountId || ''],
+      ['Permissions', key.permissions.join(', ')],
+    ],
   };
   return [
     ['Change', { ...subject, title: 'Change the key', method: 'PUT', fields: optionFields(key, 'current') }],
@@ -60,7 +68,8 @@ function keyChanges(key) {
 
 export function keyList(office, query) {
   return office.list('keys', query, [
-    ['API key', (key) => key.apiKey, 'words'], ACCOUNT, ['Permissions', (key) => key.permissions.join(', ')],
+    ['API key', (key) => key.apiKey, 'words'], ['Label', (key) => key.label, 'words'], ACCOUNT,
+    ['Permissions', (key) => key.permissions.join(', ')],
     ['Addresses', addressesOf, 'words'], ['Signature', (key) => key.signature],
     ['Issued, UTC', (key) => utc(key.issuedTime), 'quiet'], ['Issued by', (key) => key.issuedBy, 'words'],
     ...office.actions(keyChanges),

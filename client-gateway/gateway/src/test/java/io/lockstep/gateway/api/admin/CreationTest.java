@@ -4,6 +4,7 @@ import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.api.order.OrderRoutesTest;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,7 +81,8 @@ class CreationTest
         assertTrue(taken.body().contains("Id: 1 is taken"), taken.body());
 
         final Outcome copy = new Outcome(
-            Outcome.Kind.APPLIED, RejectCode.NONE, null, 1, 0, null, List.of(), 0, 0, true, 0, 0, 0, true, null);
+            Outcome.Kind.APPLIED, RejectCode.NONE, null, 1, 0, null, List.of(), 0, 0, true, 0, 0, 0, true, null,
+            0, PayoutState.NONE);
         assertTrue(post(exclusive.formatted(1), copy).body().contains("true,\"duplicate\":true"));
         assertEquals(200, post(exclusive.formatted(FREE_ID), applied(false)).statusCode());
         assertError(503, -1007, post(exclusive.formatted(FREE_ID), applied(true)));

@@ -13,6 +13,7 @@ import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.DepositDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.client.UpdateAccountDecoder;
 import io.lockstep.sbe.client.WithdrawDecoder;
 import io.lockstep.sbe.common.AccountStatus;
@@ -336,7 +337,8 @@ class BackOfficeTest
     {
         sell(1);
         http.cluster.answer = (command) -> new Outcome(
-            Outcome.Kind.APPLIED, RejectCode.NONE, null, 9, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null);
+            Outcome.Kind.APPLIED, RejectCode.NONE, null, 9, 0, null, List.of(), 0, 0, false, 0, 0, 0, false, null,
+            0, PayoutState.NONE);
         ask("POST", "order-cancellations", "orderId=2", 404);
         ask("POST", "withdrawals", "accountId=1001&transferId=w1&decision=PAY", 400);
         assertEquals(ALICE, ask("POST", "order-cancellations", "orderId=1&reason=a+b", 200).get("accountId").asLong());

@@ -11,6 +11,7 @@ import io.lockstep.gateway.model.EventScript;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
@@ -161,11 +162,12 @@ class LegacyAndAdminTest
     {
         http.cluster.answer = (command) -> new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 0, null, List.of(), 10_000_000_000_000L, 5, true, 0, 0,
-            0, false, null);
+            0, false, null, 0, PayoutState.NONE);
         assertEquals(
             "{\"success\":true,\"message\":\"ok\",\"request_id\":\"r-1\",\"user_id\":1002,\"asset\":\"USDT\"," +
-            "\"amount\":\"100000.00000000\",\"duplicate\":true,\"event_seq\":10,\"avail\":\"100000.00000000\"," +
-            "\"frozen\":\"0.00000005\"}",
+            "\"amount\":\"100000.00000000\",\"duplicate\":true,\"event_seq\":10," +
+            "\"site_epoch\":0,\"avail\":\"100000.00000000\",\"frozen\":\"0.00000005\"" +
+            (isDeposit ? "}" : ",\"inherited\":false}"),
             http.json(path, TRANSFER, http.cashier).body());
         http.cluster.assertSent((client) -> isDeposit ?
             client.deposit(1002, EventScript.USDT, 10_000_000_000_000L, "r-1") :
@@ -188,7 +190,7 @@ class LegacyAndAdminTest
     {
         http.cluster.answer = (command) -> new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, 10, 0, null, List.of(), OrderInfo.NONE, OrderInfo.NONE,
-            false, -2, 640, 0, false, null);
+            false, -2, 640, 0, false, null, 0, PayoutState.NONE);
         final String admin = "/api/v1/admin/";
         assertOk(http.json(admin + "assets", "{\"assetId\":3,\"code\":\"ETH\",\"scale\":8}", http.admin));
         assertOk(http.json(admin + "accounts", "{\"accountId\":5}", http.admin));

@@ -9,6 +9,7 @@ import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -255,7 +256,7 @@ class OrderChangeRoutesTest
     {
         return new Outcome(
             Outcome.Kind.APPLIED, RejectCode.NONE, null, eventSeq, 1_700_000_000_002_000_000L, null, List.of(),
-            OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, affectedOrders, false, null);
+            OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, affectedOrders, false, null, 0, PayoutState.NONE);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.RestartedModel;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderStatus;
@@ -346,7 +347,7 @@ class OrderListRoutesTest
                 .closed(12, ALICE, Side.SELL, OrderStatus.CANCELED, CloseReason.MASS_CANCEL, 0, 0, 1_000_000);
             return new Outcome(
                 Outcome.Kind.APPLIED, RejectCode.NONE, null, script.eventSeq(), 1_700_000_000_002_000_000L, null,
-                List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, 3, false, null);
+                List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0, 3, false, null, 0, PayoutState.NONE);
         };
         final JsonNode cancelled = ok(http.signed("DELETE", "/api/v3/openOrders", "symbol=BTCUSDT", http.alice));
         assertEquals(2, cancelled.size(), cancelled::toString);

@@ -15,6 +15,7 @@ import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -370,6 +371,6 @@ public class OrderRoutesTest
     {
         return new Outcome(
             Outcome.Kind.REJECTED, reject, null, 10, 0, null, List.of(), OrderInfo.NONE, OrderInfo.NONE, false, 0, 0,
-            0, false, null);
+            0, false, null, 0, PayoutState.NONE);
     }
 }

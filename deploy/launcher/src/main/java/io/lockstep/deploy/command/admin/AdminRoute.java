@@ -19,6 +19,7 @@ final class AdminRoute
     List<String> columns = List.of();
     boolean isPaged;
     boolean returnsSecret;
+    boolean needsReason;
 
     AdminRoute(final String name, final String method, final String path, final String description)
     {

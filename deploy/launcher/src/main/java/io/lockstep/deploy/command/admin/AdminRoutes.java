@@ -41,6 +41,7 @@ final class AdminRoutes
         result.columns = command.get("columns") instanceof String fields ? List.of(fields.split(" ")) : List.of();
         result.isPaged = Json.asObject(route).containsKey("page");
         result.returnsSecret = command.containsKey("showsSecret");
+        result.needsReason = command.containsKey("needsReason");
         return result;
     }
 

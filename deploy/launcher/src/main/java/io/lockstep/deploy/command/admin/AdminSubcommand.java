@@ -12,7 +12,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** Runs one {@link AdminRoute}: it turns the arguments into a request, and prints the response. */
@@ -22,8 +24,7 @@ final class AdminSubcommand implements Callable<Integer>
     private static final String OUT = "--out";
     private static final String DRY_RUN = "--dry-run";
     private static final String FEATURE_LEVEL = "feature-level";
-    private static final AdminArgument REASON =
-        AdminArgument.of("reason", "[--reason TEXT]", "For the audit trail; at most 128 bytes.");
+    private static final Set<String> STAFF = Set.of("ADMIN", "CASHIER", "SUPPORT");
     private static final AdminArgument CURSOR =
         AdminArgument.of("cursor", "[--cursor CURSOR]", "Go on where an earlier list ended.");
 
@@ -47,7 +48,8 @@ final class AdminSubcommand implements Callable<Integer>
         route.arguments.forEach(command::add);
         if (route.isChange())
         {
-            command.add(REASON);
+            command.add(AdminArgument.of("reason", route.needsReason ? "--reason TEXT" : "[--reason TEXT]",
+                "For the audit trail; at most 128 bytes."));
         }
         if (route.isPaged)
         {
@@ -95,6 +97,12 @@ final class AdminSubcommand implements Callable<Integer>
             {
                 return ExitCode.OK;
             }
+        }
+        if ("create-key".equals(route.name) &&
+            STAFF.containsAll(List.of(parameters.get("permissions").strip().split("\\s*,\\s*"))))
+        {
+            // The route keeps its released default. A key that also trades must serve Binance's clients.
+            parameters.putIfAbsent("requireRouteSignature", "true");
         }
         final long limit = route.isPaged ? limit() : 0;
         final Path keyFile = route.returnsSecret ? newKeyFile() : null;

@@ -130,14 +130,22 @@ public final class ChaosCommand extends BaseCommand
         final int blindMs,
         @Option(names = "--no-stores", description = "Run the bridge without Kafka and Cassandra.")
         final boolean withoutStores,
+        @Option(names = "--payouts", description = "Instead of orders, run payment systems through partitions, " +
+            "restores and promotions. Exit code 0 if nothing is paid twice, after a reject or beyond the balance.")
+        final boolean hasPayouts,
+        @Option(names = "--launcher", paramLabel = "FILE",
+            description = "With --payouts: the lockstep script of another built release, which then runs the sites.")
+        final Path launcher,
         @Option(names = "--dir", paramLabel = "DIR", description = DIR + "chaos-site") final Path dir,
         @Mixin final PortOptions ports)
     {
         requireAtLeast(1, "--rounds", rounds);
         requireAtLeast(1, "--rate", rate);
         requireAtLeast(0, "--blind-ms", blindMs);
-        final ChaosOptions.Site site = isShort ? new ChaosOptions.Site(1, rate, SHORT_BLIND_MS, false) :
-            new ChaosOptions.Site(rounds, rate, blindMs, !withoutStores);
+        require(hasPayouts || null == launcher, "--launcher: requires --payouts");
+        final ChaosOptions.Site site = isShort ?
+            new ChaosOptions.Site(1, rate, SHORT_BLIND_MS, false, hasPayouts, launcher) :
+            new ChaosOptions.Site(rounds, rate, blindMs, !withoutStores, hasPayouts, launcher);
         return run(new ChaosOptions(site, isShort, null, NO_DEADLINE_MINUTES, 1, dir, false, ports));
     }
 

@@ -40,7 +40,9 @@ public record ChaosOptions(
     {
     }
 
-    public record Site(int rounds, int rate, long blindMs, boolean hasStores) implements Preset
+    /** @param launcher null for this one. */
+    public record Site(int rounds, int rate, long blindMs, boolean hasStores, boolean hasPayouts, Path launcher)
+        implements Preset
     {
     }
 

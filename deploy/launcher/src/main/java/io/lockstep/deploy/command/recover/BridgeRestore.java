@@ -4,8 +4,16 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.deploy.restore.SetAsideFolder;
+import io.lockstep.restore.DurableFiles;
+import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.settings.Rule;
+import io.lockstep.util.UncheckedIo;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +37,16 @@ final class BridgeRestore
         return new SetAsideFolder(bridge.get(JOURNAL_DIR, Rule.path()), restoreId).isFilled();
     }
 
-    /** @param hasStores false if Kafka and the CQL store have never run. */
+    /**
+     * @param hasStores false if Kafka and the CQL store have never run.
+     * @param oldData the data directories of old nodes and standbys.
+     */
     static void run(
-        final ProcessProperties bridge, final RestoreManifest manifest, final boolean hasStores,
+        final ProcessProperties bridge, final PreparedBackup prepared, final boolean hasStores,
+        final List<Path> oldData,
         final Progress progress)
     {
+        final RestoreManifest manifest = prepared.manifest();
         final Path journal = bridge.requireOwn(JOURNAL_DIR, bridge.get(JOURNAL_DIR, Rule.path()));
         final SetAsideFolder old = new SetAsideFolder(journal, manifest.id());
         if (old.isFilled() && hasJournal(journal))
@@ -51,11 +64,27 @@ final class BridgeRestore
             {
                 options.addAll(List.of("--sources", "journal,archive"));
             }
-            require(LossCommand.run(bridge.file(), "record", options.toArray(String[]::new)), "recorded");
+            require(LossCommand.runRecord(bridge.file(), options, oldData), "recorded");
             require(LossCommand.run(bridge.file(), "realign"), "recorded from every store");
         }
+        UncheckedIo.run(() -> keepToken(prepared.folder(), lossDir(bridge)));
         old.fill((name) -> name.startsWith(GENERATION));
         progress.say("the earlier journal is in " + old.path());
+    }
+
+    static Path lossDir(final ProcessProperties bridge)
+    {
+        return bridge.find("loss.dir", Rule.path())
+            .orElseGet(() -> bridge.get(JOURNAL_DIR, Rule.path()).toAbsolutePath().resolveSibling("losses"));
+    }
+
+    /** The prepared folder may be gone by the time of {@code loss apply} and {@code open}. */
+    private static void keepToken(final Path prepared, final Path lossDir) throws IOException
+    {
+        final Path kept = lossDir.resolve(RestoreToken.FILE);
+        Files.deleteIfExists(kept);
+        RestoreToken.read(prepared)
+            .ifPresent((token) -> DurableFiles.writeSecret(kept, token.text().getBytes(StandardCharsets.US_ASCII)));
     }
 
     private static boolean hasJournal(final Path journalDir)

@@ -15,7 +15,10 @@ import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.tools.BlockingClient;
+import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -24,6 +27,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /** The {@code drill} command: proves that a backup is restorable by starting a temporary exchange from it. */
 @Command(
@@ -34,6 +39,8 @@ import java.util.concurrent.Callable;
     footer = {"", "Exit codes: 0 the restored exchange trades, 1 it does not, 2 usage error."})
 public final class DrillCommand extends BaseCommand implements Callable<Integer>
 {
+    private static final int MAX_ASSET_ID = 4_096;
+
     @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command.")
     private Path folder;
 
@@ -57,18 +64,39 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
     private boolean check(final Instance instance, final LocalExchange exchange, final Progress progress)
     {
         final List<String> nodes = List.of(Instance.node(0), Instance.node(1), Instance.node(2));
-        final PreparedBackup prepared = RestoreCommand.prepare(SourceTree.find(), folder, instance.prepared());
+        final PreparedBackup prepared = RestoreCommand.prepare(SourceTree.find(), folder, instance.prepared(), null);
         nodes.forEach((node) -> prepared.copyTo(instance.data(node), progress::say));
         exchange.up(Set.copyOf(nodes));
         progress.say("the nodes are restored up to eventSeq " + prepared.manifest().lastCommonEventSeq());
         try (BlockingClient client = ClusterClients.connect(instance, "admin"))
         {
             // If the exchange stays closed, the orders below fail.
-            client.send(ExchangeCommands::openExchange);
+            if (RejectCode.UNAUTHORISED == client.send(ExchangeCommands::openExchange).rejectCode())
+            {
+                progress.say("removing the approval rules from this copy");
+                removeRules(client, UncheckedIo.get(() -> RestoreToken.read(prepared.folder())).orElseThrow());
+                client.send(ExchangeCommands::openExchange);
+            }
+            client.send((commands) -> commands.setPayoutFence(false));
         }
         exchange.up(Set.of(Instance.GATEWAY));
         final CheckReporter checks = new CheckReporter(System.out);
         new SmokeScenario(checks, new LocalSmokeTarget(instance, exchange)).run();
         return checks.summary();
+    }
+
+    /** Under a rule the drill's own keys would wait for a second person. No command lists the assets. */
+    private static void removeRules(final BlockingClient client, final RestoreToken token)
+    {
+        final long none = ExchangeCommands.NO_THRESHOLD;
+        client.send((commands) -> commands.claimRestore(token));
+        IntStream.rangeClosed(1, MAX_ASSET_ID)
+            .filter((assetId) -> correct(client, (commands) -> commands.setApprovalRule(assetId, none, none)))
+            .forEach((assetId) -> correct(client, (commands) -> commands.setTransferRule(assetId, none, none)));
+    }
+
+    private static boolean correct(final BlockingClient client, final ToLongFunction<ExchangeCommands> command)
+    {
+        return client.send((commands) -> commands.attributed("drill", "restore: drill", command)).applied();
     }
 }

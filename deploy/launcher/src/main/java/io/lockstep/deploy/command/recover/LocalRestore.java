@@ -19,6 +19,8 @@ import io.lockstep.deploy.restore.NodeInstaller;
 import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.deploy.restore.SetAsideFolder;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.restore.LogPoint;
+import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.util.UncheckedIo;
@@ -26,9 +28,11 @@ import io.lockstep.util.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Restores a backup into a local instance, and leaves the exchange running and closed. Every step can be repeated. */
 public final class LocalRestore
@@ -53,23 +57,34 @@ public final class LocalRestore
     {
         if (Files.exists(instance.restoreMark()))
         {
+            final String[] mark = (unfinishedBackup(instance) + "\n").split("\n", -1);
             throw new CommandFailure("a restore did not finish; resume it with: " +
-                instance.command("restore " + ShellQuoter.of(unfinishedBackup(instance))));
+                instance.command("restore " + ShellQuoter.of(mark[0]) + mark[1]));
         }
     }
 
-    /** The backup of the unfinished restore; empty if there is none. */
+    /** The backup of the unfinished restore, and on a second line any option; empty if there is none. */
     private static String unfinishedBackup(final Instance instance)
     {
         return UncheckedIo.get(() ->
             Files.exists(instance.restoreMark()) ? Files.readString(instance.restoreMark()) : "");
     }
 
-    /** @param backup a backup, or a prepared one. */
-    RestoreManifest run(final Path backup)
+    private static String mark(final Path backup, final LogPoint before)
     {
+        return backup + (null == before ? "" : "\n" + RestoreOptions.typed(before));
+    }
+
+    /**
+     * @param backup a backup, or a prepared one.
+     * @param before null to keep the whole log.
+     * @param oldData sources of the record of lost changes, besides the instance's own old data.
+     */
+    RestoreManifest run(final Path backup, final LogPoint before, final List<Path> oldData)
+    {
+        final Path source = backup.toAbsolutePath().normalize();
         final RestoreManifest manifest = InstanceLock.whileHeld(instance, () ->
-            AbortShutdownHook.during(exchange::abort, () -> restore(backup.toAbsolutePath().normalize())));
+            AbortShutdownHook.during(exchange::abort, () -> restore(source, before, oldData)));
         progress.say("restore " + manifest.id() + " is done, and the exchange is closed. Next:");
         progress.say("  " + instance.command("loss status") + "    lists the corrections");
         progress.say("  " + instance.command("loss apply") + "    applies them");
@@ -77,9 +92,9 @@ public final class LocalRestore
         return manifest;
     }
 
-    private RestoreManifest restore(final Path backup)
+    private RestoreManifest restore(final Path backup, final LogPoint before, final List<Path> oldData)
     {
-        final PreparedBackup prepared = prepare(backup);
+        final PreparedBackup prepared = prepare(backup, before);
         final RestoreManifest manifest = prepared.manifest();
         exchange.setUp(null);
         final Set<String> nodes = processes((name) -> name.startsWith(Instance.NODE));
@@ -93,7 +108,7 @@ public final class LocalRestore
         {
             completeJournal();
         }
-        DurableFiles.write(instance.restoreMark(), backup.toString());
+        DurableFiles.write(instance.restoreMark(), mark(backup, before));
         exchange.stop(processes(Instance.BRIDGE::equals));
         exchange.stopStandby();
         exchange.stop(nodes);
@@ -113,9 +128,11 @@ public final class LocalRestore
             clients.add(Instance.BRIDGE);
         }
         exchange.up(nodes);
+        final Stream<Path> kept = processes((name) -> name.startsWith(Instance.NODE) || Instance.STANDBY.equals(name))
+            .stream().map((name) -> new SetAsideFolder(instance.data(name), manifest.id()).path());
         BridgeRestore.run(
-            new ProcessProperties(new ExchangeParts(sources, instance).writeBridgeConfig()), manifest, hasStores,
-            progress);
+            new ProcessProperties(new ExchangeParts(sources, instance).writeBridgeConfig()), prepared, hasStores,
+            Stream.concat(oldData.stream(), kept.filter(NodeDataCopier::hasRecordings)).toList(), progress);
         DirectoryTree.delete(instance.restoreMark());
         discardPrepared();
         exchange.up(clients);
@@ -130,7 +147,7 @@ public final class LocalRestore
     }
 
     /** A resumed restore keeps its preparation, which some nodes may have already. */
-    private PreparedBackup prepare(final Path backup)
+    private PreparedBackup prepare(final Path backup, final LogPoint before)
     {
         if (PreparedBackup.isPrepared(backup))
         {
@@ -142,13 +159,13 @@ public final class LocalRestore
             }
             return prepared;
         }
-        if (backup.toString().equals(unfinishedBackup(instance)) && PreparedBackup.isPrepared(instance.prepared()))
+        if (mark(backup, before).equals(unfinishedBackup(instance)) && PreparedBackup.isPrepared(instance.prepared()))
         {
             progress.say("resuming the restore of " + backup);
             return PreparedBackup.open(instance.prepared());
         }
         discardPrepared();
-        return RestoreCommand.prepare(sources, backup, instance.prepared());
+        return RestoreCommand.prepare(sources, backup, instance.prepared(), before);
     }
 
     /** The manifest goes first, so that a half-deleted folder does not count as prepared. */

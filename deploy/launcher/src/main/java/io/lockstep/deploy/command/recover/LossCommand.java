@@ -3,11 +3,19 @@ package io.lockstep.deploy.command.recover;
 import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.BridgeTools;
 import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.ToolCommandFactory;
+import io.lockstep.deploy.process.Foreground;
+import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.restore.NodeDataCopier;
+import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +32,8 @@ public final class LossCommand extends BaseCommand
 {
     /** The exit code while corrections are open. */
     public static final int OPEN = 3;
+    /** The exit code of the check that the cluster has lost nothing since the record. */
+    static final int LOST_AGAIN = 5;
 
     /** Picocli mixin that selects a local exchange, or an installed bridge. */
     static final class BridgeOption
@@ -58,7 +68,9 @@ public final class LossCommand extends BaseCommand
         @Option(names = "--sources", paramLabel = "LIST", defaultValue = "journal,kafka,cql,archive",
             description = "Default: ${DEFAULT-VALUE}") final String sources,
         @Option(names = "--journal", paramLabel = "DIR", split = ",",
-            description = "Copies of other bridges' journal.dir.") final List<Path> journals)
+            description = "Copies of other bridges' journal.dir.") final List<Path> journals,
+        @Option(names = "--old-data", paramLabel = "DIR",
+            description = "A copy of an old node's or standby's data.dir.") final List<Path> oldData)
     {
         final List<String> arguments = new ArrayList<>(List.of("--sources", sources));
         if (null != sharedSeq)
@@ -70,7 +82,44 @@ public final class LossCommand extends BaseCommand
             arguments.add("--journal");
             arguments.add(journals.stream().map(Path::toString).collect(Collectors.joining(",")));
         }
-        return run(bridge.file(), "record", arguments.toArray(String[]::new));
+        return runRecord(bridge.file(), arguments, null == oldData ? List.of() : oldData);
+    }
+
+    static void requireOldData(final List<Path> oldData)
+    {
+        oldData.stream().filter((dir) -> !NodeDataCopier.hasRecordings(dir)).findFirst().ifPresent((dir) ->
+        {
+            throw new UsageFailure("--old-data: must be a node's or a standby's data.dir, not " + dir);
+        });
+    }
+
+    /** A standby copies the events later than the log, so its log is replayed into a temporary folder. */
+    static int runRecord(final Path bridge, final List<String> options, final List<Path> oldData)
+    {
+        requireOldData(oldData);
+        final List<String> arguments = new ArrayList<>(options);
+        final Path scratch = UncheckedIo.get(() -> Files.createTempDirectory("replayed-"));
+        try
+        {
+            for (final Path dir : oldData)
+            {
+                arguments.add("--old-data=" + dir);
+                final Path replica = dir.endsWith(NodeDataCopier.REPLICA) ? dir : dir.resolve(NodeDataCopier.REPLICA);
+                if (Files.isDirectory(replica))
+                {
+                    // A failed replay leaves no folder, so the record names it as a source that was not read.
+                    final Path replayed = scratch.resolve("standby-" + oldData.indexOf(dir));
+                    Foreground.attached("replay", ToolCommandFactory.node(SourceTree.find(),
+                        "io.lockstep.node.ReplicaReplayer", List.of(replica.toString(), replayed.toString())));
+                    arguments.add("--old-data=" + replayed);
+                }
+            }
+            return run(bridge, "record", arguments.toArray(String[]::new));
+        }
+        finally
+        {
+            DirectoryTree.delete(scratch);
+        }
     }
 
     @Command(name = "status", mixinStandardHelpOptions = true, description = "List the open corrections.")

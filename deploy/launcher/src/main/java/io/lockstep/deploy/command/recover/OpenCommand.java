@@ -2,11 +2,15 @@ package io.lockstep.deploy.command.recover;
 
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.json.Json;
 import io.lockstep.sbe.IdFloor;
 import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.tools.BlockingClient;
+import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,6 +42,10 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
             "withdrawals, as after the command close.")
     private boolean isWithoutTrading;
 
+    @Option(names = "--without-standby",
+        description = "Lift the payout fence, so that withdrawals do not wait for a standby. No other site may run.")
+    private boolean isWithoutStandby;
+
     @Override
     public Integer call()
     {
@@ -65,6 +73,13 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
         }
         try (BlockingClient client = cluster.connect())
         {
+            // A token is spent by the opening. Without one, the cluster decides whether the next steps need it.
+            UncheckedIo.get(() -> RestoreToken.read(BridgeRestore.lossDir(bridge)))
+                .ifPresent((token) -> client.send((commands) -> commands.claimRestore(token)));
+            if (isWithoutStandby && Boolean.TRUE.equals(status.get("payoutFence")))
+            {
+                cluster.send(client, (commands) -> commands.setPayoutFence(false));
+            }
             if (isRestored)
             {
                 // A prepared backup can be installed again after it has traded, and its own floor is then used up.
@@ -79,7 +94,29 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
             }
             final boolean wasOpen = cluster.send(client, ExchangeCommands::openExchange).duplicate();
             out().println("the exchange " + (wasOpen ? "was open already" : "is open"));
+            DirectoryTree.delete(BridgeRestore.lossDir(bridge).resolve(RestoreToken.FILE));
+            advise(status);
             return 0;
+        }
+    }
+
+    private void advise(final Map<String, Object> status)
+    {
+        final boolean hasFence = Boolean.TRUE.equals(status.get("payoutFence"));
+        if (!ClusterAccess.restoreId(status).isEmpty())
+        {
+            out().println("if an old site still runs, cut it off from the payment systems" + (hasFence ?
+                ": it can pay if it has a standby, or has lifted its fence" : ": there was no payout fence"));
+        }
+        if (hasFence && !isWithoutStandby)
+        {
+            out().println("withdrawals are answered only while a standby follows; to go on without one: " +
+                "lockstep admin lift-fence --reason TEXT");
+        }
+        if (Json.number(status.get("unconfirmedHolds")) > 0)
+        {
+            out().println(status.get("unconfirmedHolds") + " inherited holds wait. Settle those that were paid, " +
+                "and then run: lockstep admin confirm-holds");
         }
     }
 
@@ -90,7 +127,12 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
             throw new CommandFailure("the changes that restore " + restoreId + " lost are not recorded yet; run " +
                 "the command restore with --bridge" + OR_FORCE);
         }
-        final int exitCode = LossCommand.run(bridge.file(), "status");
+        final int exitCode = LossCommand.run(bridge.file(), "check");
+        if (LossCommand.LOST_AGAIN == exitCode)
+        {
+            throw new CommandFailure("the nodes were given restore " + restoreId + " a second time; prepare the " +
+                "backup again, and repeat the restore with that" + OR_FORCE);
+        }
         if (0 != exitCode)
         {
             throw new CommandFailure(

@@ -2,6 +2,7 @@ package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
 import io.lockstep.deploy.command.InstanceCommand;
+import io.lockstep.deploy.hosts.HostRestorer;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.ExchangeParts;
@@ -14,12 +15,13 @@ import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.ShellQuoter;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.restore.LogPoint;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The {@code promote} command: turns a standby's copy into an exchange, by way of a restore. */
 @Command(
@@ -29,7 +31,8 @@ import java.util.stream.Stream;
         "stops following for good. The new exchange starts closed, as after a restore.",
     footer = {
         "",
-        "At another site, run this on the standby's machine, as its user:",
+        "On the standby's installed host, run it as root. It prints the command for",
+        "each new host. Without bundles, run this there, as the standby's user:",
         "  promote --standby FILE --into PREPARED",
         "and then the steps of the command restore with PREPARED.",
         "",
@@ -43,6 +46,9 @@ public final class PromoteCommand extends InstanceCommand
         description = "With --standby: write the new nodes' data into this new directory.")
     private Path into;
 
+    @Mixin
+    private RestoreOptions options;
+
     @Override
     public Integer call()
     {
@@ -53,14 +59,19 @@ public final class PromoteCommand extends InstanceCommand
             throw usageError("--dir: cannot be used with --standby");
         }
         final Progress progress = new Progress(System.out);
-        if (null == standby)
+        if (null == standby && HostRestorer.isMeant(instance()))
         {
-            promoteLocal(instance(), progress);
+            HostRestorer.ofThisHost(progress).promote(options.before());
+        }
+        else if (null == standby)
+        {
+            promoteLocal(instance(), options.before(), progress);
         }
         else
         {
-            runPromoter(standby, into);
-            progress.say("promoted. Leave the standby running. Next: copy " + into + " to each new machine, and run " +
+            runPromoter(options.before(), standby, into);
+            options.advise(progress,
+                "promoted. Leave the standby running. Next: copy " + into + " to each new machine, and run " +
                 "for each node: " + LauncherScript.command() + " restore " + ShellQuoter.of(into.toString()) +
                 " --node FILE");
         }
@@ -68,7 +79,7 @@ public final class PromoteCommand extends InstanceCommand
     }
 
     /** The new nodes take the old ones' ports, so there is no old site to watch, and the standby starts anew. */
-    private static void promoteLocal(final Instance instance, final Progress progress)
+    private static void promoteLocal(final Instance instance, final LogPoint before, final Progress progress)
     {
         instance.settings();
         if (!instance.hasStandby())
@@ -80,21 +91,21 @@ public final class PromoteCommand extends InstanceCommand
         final SourceTree sources = SourceTree.find();
         final Path replica = InstanceLock.whileHeld(instance, () ->
         {
-            runPromoter(new ExchangeParts(sources, instance).writeStandbyConfig());
+            runPromoter(null, new ExchangeParts(sources, instance).writeStandbyConfig());
             new LocalExchange(sources, instance, progress, new SbeGenesis()).stopStandby();
             final Path promoted = instance.data("promoted-" + System.currentTimeMillis());
             DurableFiles.move(instance.data(Instance.STANDBY), promoted);
             return promoted.resolve("replica");
         });
         progress.say("the standby is promoted; if this command fails from here on, resume with: " +
-            instance.command("restore " + ShellQuoter.of(replica.toString())));
-        new LocalRestore(sources, instance, progress).run(replica);
+            instance.command("restore " + ShellQuoter.of(replica.toString()) + RestoreOptions.typed(before)));
+        new LocalRestore(sources, instance, progress).run(replica, before, List.of());
     }
 
-    private static void runPromoter(final Path... arguments)
+    private static void runPromoter(final LogPoint before, final Path... arguments)
     {
         final List<String> command = ToolCommandFactory.node(SourceTree.find(),
-            "io.lockstep.node.standby.StandbyPromoter", Stream.of(arguments).map(Path::toString).toList());
+            "io.lockstep.node.standby.StandbyPromoter", RestoreOptions.toolArguments(before, arguments));
         if (0 != Foreground.attached("promote", command))
         {
             throw new CommandFailure("the promotion did not finish; remove the cause, and run this command again");

@@ -59,7 +59,7 @@ public final class KeysCommand extends InstanceCommand
         {
             line(out, principal, instance.clusterKeyFile(principal));
         }
-        // Only a production set has the first, and only the set of "up" has the others.
+        // An earlier release made no cashier, and only the set of "up" has the others.
         Stream.of("cashier", "trader-1001", "trader-1002").filter((id) -> Files.exists(instance.clusterKeyFile(id)))
             .forEach((id) -> line(out, id, instance.clusterKeyFile(id)));
         out.flush();

@@ -182,6 +182,11 @@ public final class UpCommand extends InstanceCommand
         if (!hasStandby)
         {
             exchange.stopStandby();
+            if (instance.hasStandby())
+            {
+                out().println("with the payout fence, withdrawals now wait for: " +
+                    instance.command("admin lift-fence --reason TEXT"));
+            }
         }
         instance.setStandby(hasStandby);
     }

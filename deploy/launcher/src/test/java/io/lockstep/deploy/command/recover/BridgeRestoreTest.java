@@ -3,6 +3,7 @@ package io.lockstep.deploy.command.recover;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,8 +25,9 @@ class BridgeRestoreTest
         final Path journal = dir.resolve("journal");
         final ProcessProperties bridge =
             new ProcessProperties(Files.writeString(dir.resolve("bridge.properties"), "journal.dir=" + journal));
-        final Runnable step = () ->
-            BridgeRestore.run(bridge, new RestoreManifest("id", "backup", 1, 1, 1, 1), true, new Progress(System.out));
+        final Runnable step = () -> BridgeRestore.run(
+            bridge, new PreparedBackup(journal, new RestoreManifest("id", "backup", 1, 1, 1, 1)),
+            true, List.of(), new Progress(System.out));
         Files.createDirectories(journal.resolve("before-id.part"));
         Files.createDirectories(journal.resolve("generation-1"));
 

@@ -100,8 +100,14 @@ public enum ChaosFault
     NODE_REPLACED(Facility.PACKAGE),
     /** An operator upgrades all hosts from a release, one at a time. */
     UPGRADED(Facility.PACKAGE),
+    /** A command stops all nodes, and an operator follows the runbook. */
+    FATAL_COMMAND(Facility.PACKAGE),
     /** All nodes and their data are destroyed, and an operator promotes the standby. */
     SITE_LOST,
+    /** The standby is cut off and promoted, while the old site runs on. */
+    SITES_PARTITIONED,
+    /** All nodes are killed, and an operator restores a backup. */
+    SITE_RESTORED,
     /** The topics are deleted and rebuilt. */
     TOPICS_WIPED,
     /** The keyspace is dropped and rebuilt. */

@@ -55,6 +55,7 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         both-feeds-killed       0 0   1 1    1 0
         leader-moved            0 0   0 0    5 1
         node-replaced           0 0   0 0    2 0
+        fatal-command           0 0   0 0    0 0
         upgraded                0 0   0 0    0 0
         """;
 

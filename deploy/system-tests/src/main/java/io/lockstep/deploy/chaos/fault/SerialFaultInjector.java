@@ -94,6 +94,8 @@ public final class SerialFaultInjector implements FaultInjector
             case CPU_STARVED -> withoutExit(SerialFaultInjector::starve);
             case LEADER_MOVED -> withoutExit(() -> moveLeader((InstalledTopology)topology));
             case NODE_REPLACED -> replaceFollower((InstalledTopology)topology);
+            // Its restore ends the history that this round checks, so the preset injects it after the checks.
+            case FATAL_COMMAND -> List.of();
             case UPGRADED ->
             {
                 ((InstalledTopology)topology).upgrade(recovery::awaitRecovery);

@@ -109,7 +109,7 @@ public final class InstalledTopology extends Topology
         awaitReady(statusPages().keySet());
         if (null == release)
         {
-            commands.lockstep("smoke", "--dir", exchangeDir.dir().toString());
+            smoke();
         }
         else
         {
@@ -213,13 +213,19 @@ public final class InstalledTopology extends Topology
             .map((process) -> mainProcess(process.name())).toList();
     }
 
+    /** Trades through the first gateway, and waits until the trade is settled. */
+    void smoke()
+    {
+        commands.lockstep("smoke", "--dir", exchangeDir.dir().toString());
+    }
+
     /** Runs a command of the installed {@code lockstep} on a process's host. It must succeed. */
     public void lockstep(final String process, final String arguments)
     {
         host(process).run("lockstep " + arguments);
     }
 
-    private void awaitReady(final Collection<String> processes)
+    void awaitReady(final Collection<String> processes)
     {
         final WaitReporter waiting = new WaitReporter(progress::say);
         for (final String process : processes)
@@ -233,7 +239,7 @@ public final class InstalledTopology extends Topology
         }
     }
 
-    private void onEachHost(final Consumer<SystemdHost> action)
+    void onEachHost(final Consumer<SystemdHost> action)
     {
         try
         {
@@ -247,7 +253,7 @@ public final class InstalledTopology extends Topology
         }
     }
 
-    private SystemdHost host(final String process)
+    SystemdHost host(final String process)
     {
         return hosts.get(InstalledProcess.named(process).host());
     }

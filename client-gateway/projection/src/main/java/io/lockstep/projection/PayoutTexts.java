@@ -1,0 +1,33 @@
+package io.lockstep.projection;
+
+import io.lockstep.sbe.client.PayoutState;
+
+import java.time.Instant;
+
+/** The explanations that a payment system gets alike over HTTP and Kafka. Stateless. */
+public final class PayoutTexts
+{
+    private PayoutTexts()
+    {
+    }
+
+    /** The cause and the cure of a state that replaces a result; null if a result follows. */
+    public static String whyWithheld(final PayoutState state)
+    {
+        return switch (state)
+        {
+            case NO_STANDBY -> "the payout fence is set, and the standby has not acknowledged the withdrawal; " +
+                "start the standby, or, if nobody has promoted it, run: lockstep admin lift-fence";
+            case UNCONFIRMED -> "the request is from before a restore or a promotion, and may have been paid then; " +
+                "it waits for lockstep loss apply, and a hold also for lockstep admin confirm-hold";
+            default -> null;
+        };
+    }
+
+    /** The further cause of STALE_REQUEST at a restored site, to append to the usual one. */
+    public static String staleSuffix(final long siteEpoch)
+    {
+        return 0 == siteEpoch ? "" : "; except for a deposit, it must also be later than the corrections of the " +
+            "restore at " + Instant.ofEpochMilli(siteEpoch) + ", which may have lost its verdict";
+    }
+}

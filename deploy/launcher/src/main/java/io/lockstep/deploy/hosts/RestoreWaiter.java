@@ -1,0 +1,134 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.process.WaitReporter;
+import io.lockstep.json.Json;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the hosts of a restore wait for. They see each other's progress only on the status pages. Not thread-safe. */
+final class RestoreWaiter
+{
+    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(12);
+    private static final long JOURNAL_STALL_MS = 30_000;
+    private static final long POLL_INTERVAL_MS = 500;
+
+    private final List<ClusterProcess> processes;
+    private final Function<List<ClusterProcess>, SystemStatus> poller;
+    private final Progress progress;
+
+    RestoreWaiter(
+        final List<ClusterProcess> processes,
+        final Function<List<ClusterProcess>, SystemStatus> poller,
+        final Progress progress)
+    {
+        this.processes = processes;
+        this.poller = poller;
+        this.progress = progress;
+    }
+
+    /** The status page of the leader; empty if there is none. */
+    Map<String, Object> leader()
+    {
+        return poll(Role.NODE).filter(SystemStatus.Entry::ready).map(SystemStatus.Entry::page)
+            .filter((page) -> "LEADER".equals(page.get("role"))).findFirst().orElse(Map.of());
+    }
+
+    boolean isRunning(final String id)
+    {
+        return id.equals(leader().get("restoreId"));
+    }
+
+    /** Once the restored nodes run, a process that answers has been started again, and a late host must not wait. */
+    void awaitStopped(final String id, final Role... roles)
+    {
+        await(() -> isRunning(id) ? "" : hostsOf(poll(roles).filter((entry) -> !ClusterPoller.isDown(entry))));
+    }
+
+    void awaitNoOtherHistory(final String id)
+    {
+        await(() -> isRunning(id) ? "" : hostsOf(poll(Role.NODE)
+            .filter((node) -> node.page().get("restoreId") instanceof String other && !id.equals(other))));
+    }
+
+    private static String hostsOf(final Stream<SystemStatus.Entry> entries)
+    {
+        final String hosts = entries.map(SystemStatus.Entry::host).distinct().collect(Collectors.joining(", "));
+        return hosts.isEmpty() ? "" : "this restore's command on " + hosts;
+    }
+
+    /** If the old nodes still run, the journal takes all their events, so that the record lacks none. */
+    void awaitJournal(final ClusterProcess bridge)
+    {
+        final long last = Json.number(leader().get("eventSeq"));
+        final LongSupplier journaled =
+            () -> Json.number(Json.asObject(poll(bridge).page().get("journal")).get("eventSeq"));
+        for (long reached = journaled.getAsLong(); reached < last; reached = journaled.getAsLong())
+        {
+            final long before = reached;
+            if (reached < 0 || !Await.until(JOURNAL_STALL_MS, () -> journaled.getAsLong() > before))
+            {
+                progress.say("WARNING: the journal may lack events up to " + last + ". Before you open, run loss " +
+                    "record --old-data with a copy of an old node's data");
+                return;
+            }
+        }
+    }
+
+    void awaitNodes(final String id)
+    {
+        await(() -> isRunning(id) ? "" : "the nodes to elect a leader with restore " + id);
+    }
+
+    /** The first bridge starts only after the corrections. */
+    void awaitCorrections()
+    {
+        await(() -> hostsOf(poll(Role.BRIDGE).limit(1).filter(ClusterPoller::isDown)));
+    }
+
+    void awaitOpen()
+    {
+        await(() -> "NONE".equals(leader().get("closure")) ? "" : "the command open, after which this bridge starts");
+    }
+
+    void awaitReady(final ClusterProcess process)
+    {
+        await(() -> poller.apply(List.of(process)).notReady());
+    }
+
+    private SystemStatus.Entry poll(final ClusterProcess process)
+    {
+        return poller.apply(List.of(process)).entries().get(0);
+    }
+
+    private Stream<SystemStatus.Entry> poll(final Role... roles)
+    {
+        return poller.apply(processes.stream().filter((it) -> List.of(roles).contains(it.role())).toList())
+            .entries().stream();
+    }
+
+    private void await(final Supplier<String> missing)
+    {
+        final WaitReporter waiting = new WaitReporter(progress::say);
+        final long deadlineMs = progress.elapsedMs() + TIMEOUT_MS;
+        for (String left = missing.get(); !left.isEmpty(); left = missing.get())
+        {
+            if (progress.elapsedMs() > deadlineMs)
+            {
+                throw new CommandFailure("gave up waiting for " + left + "; run this command again");
+            }
+            waiting.on(left::toString);
+            Await.until(POLL_INTERVAL_MS, () -> false);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.restore.DurableFiles;
+import io.lockstep.restore.LogPoint;
+import io.lockstep.restore.NodeDataCopier;
+import io.lockstep.restore.PreparedBackup;
+import io.lockstep.restore.RestoreManifest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** One host has a node, the bridge and a gateway. Its programs and the other hosts are simulated. */
+@Timeout(30)
+class HostRestorerTest
+{
+    private static final String ID = "id";
+    private static final RestoreManifest MANIFEST = new RestoreManifest(ID, "backup", 1, 1, 1, 1);
+
+    @TempDir
+    private Path dir;
+    private FakeHost host;
+    private Path dataDir;
+    private String failingStep = "";
+    private int applyExitCode;
+    private int pollsUntilOtherGatewayStops;
+    private Map<String, Object> leader = Map.of();
+
+    @BeforeEach
+    void join()
+    {
+        host = new FakeHost(dir.resolve("root"), "192.0.2.10");
+        host.join(TestClusters.bundle(dir.resolve("exchange"), TestClusters.full()
+            .hosts(Role.GATEWAY, List.of("n0", "g2=192.0.2.21")).hosts(Role.BRIDGE, List.of("n0")), "n0"));
+        host.actions.clear();
+        dataDir = host.at("/var/lib/lockstep/node");
+    }
+
+    @Test
+    void shouldWaitForAllGatewaysAndCorrectBeforeAnyStarts()
+    {
+        pollsUntilOtherGatewayStops = 1;
+        host.write("/var/lib/lockstep/node/before-id/archive/file", "");
+
+        assertEquals(0, restore(false));
+
+        assertEquals("disable gateway, g2 runs, g2 is down, disable bridge, disable node, --node, start node, " +
+            "--bridge, --old-data, apply, start bridge, start gateway", actions());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--node", "--bridge", "apply"})
+    void shouldResumeAfterAFailedStepAndStopNothingOnceItIsDone(final String step)
+    {
+        failingStep = step;
+        assertThrows(CommandFailure.class, () -> restore(false));
+        assertTrue(actions().endsWith(step));
+
+        failingStep = "";
+        restore(false);
+        assertTrue(actions().endsWith("start node, --bridge, apply, start bridge, start gateway"));
+
+        restore(false);
+        assertEquals("start node, apply, start bridge, start gateway", actions());
+    }
+
+    @Test
+    void shouldStopForAReviewAndReportOpenCorrections()
+    {
+        assertEquals(HostRestorer.OPEN, restore(true));
+        assertTrue(actions().endsWith("--bridge"));
+
+        applyExitCode = HostRestorer.OPEN;
+        assertEquals(HostRestorer.OPEN, restore(false));
+        assertTrue(actions().endsWith("start gateway"));
+    }
+
+    @Test
+    void shouldPrepareOnceUntilTheNodesAreLostAgain()
+    {
+        restorer().prepare(dataDir, LogPoint.parse("64:0:0"));
+        restorer().prepare(dataDir, LogPoint.parse("64:0:0"));
+        assertEquals("stop node, --into", actions());
+        restore(false);
+        actions();
+        restorer().prepare(dataDir, LogPoint.parse("64:0:0"));
+
+        leader = Map.of();
+        DirectoryTree.delete(dataDir);
+
+        assertTrue(assertThrows(CommandFailure.class, () -> restore(false)).getMessage().contains("backup again"));
+        assertEquals("", actions());
+    }
+
+    @Test
+    void shouldStopNothingForARequestThatCannotBeRight()
+    {
+        leader = Map.of("role", "LEADER", "logPosition", 64L);
+
+        assertThrows(CommandFailure.class, () -> restorer().prepare(dataDir, LogPoint.parse("64")));
+        assertThrows(UsageFailure.class, () -> restorer().restore(ID, null, List.of(), false));
+        assertThrows(CommandFailure.class, () -> restorer().promote(null));
+        assertEquals("", actions());
+    }
+
+    private int restore(final boolean isReview)
+    {
+        return restorer().restore(ID, dir, List.of(), isReview);
+    }
+
+    private HostRestorer restorer()
+    {
+        return new HostRestorer(host, (processes) -> new SystemStatus(processes.stream().map(this::poll).toList()),
+            this::run, new Progress(System.out));
+    }
+
+    private SystemStatus.Entry poll(final ClusterProcess process)
+    {
+        boolean isUp = Role.NODE == process.role() ? !leader.isEmpty() :
+            "n0".equals(process.host()) && host.run("systemctl", "is-active", process.role().unit()).isSuccess();
+        if ("g2".equals(process.host()) && pollsUntilOtherGatewayStops >= 0)
+        {
+            isUp = pollsUntilOtherGatewayStops-- > 0;
+            host.actions.add(isUp ? "g2 runs" : "g2 is down");
+        }
+        return new SystemStatus.Entry(process.name(), process.host(), 0, 0, isUp ? "" : "no answer: refused",
+            Role.NODE == process.role() ? leader : Map.of(), true);
+    }
+
+    private int run(final List<String> command)
+    {
+        command.stream().map((word) -> word.split("=")[0])
+            .filter((word) -> word.matches("--(into|node|bridge|old-data)|apply")).forEach(host.actions::add);
+        if (command.contains(failingStep))
+        {
+            return 1;
+        }
+        if (command.contains("--node"))
+        {
+            MANIFEST.write(dataDir);
+            leader = Map.of("role", "LEADER", "restoreId", ID);
+        }
+        else if (command.contains("--into"))
+        {
+            final Path target = Path.of(command.get(command.indexOf("--into") + 1));
+            NodeDataCopier.FOLDERS.forEach((folder) -> DurableFiles.write(target.resolve(folder).resolve("file"), ""));
+            PreparedBackup.seal(target, MANIFEST);
+        }
+        return command.contains("apply") ? applyExitCode : 0;
+    }
+
+    private String actions()
+    {
+        final String text = String.join(", ", host.actions).replaceAll("lockstep-|\\.service", "");
+        host.actions.clear();
+        return text;
+    }
+}

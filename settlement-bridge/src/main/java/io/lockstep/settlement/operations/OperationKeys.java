@@ -1,0 +1,24 @@
+package io.lockstep.settlement.operations;
+
+import io.lockstep.client.RequestKey;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
+
+import java.nio.charset.StandardCharsets;
+
+/** The idempotency keys of records of {@code balance.operations} without a timestamp of their own. */
+public final class OperationKeys
+{
+    private OperationKeys()
+    {
+    }
+
+    /** The key leaves out the time, because each duplicate of the record has a different Kafka timestamp. */
+    public static RequestKey of(
+        final boolean isDeposit, final long userId, final int assetId, final long amount, final String requestId,
+        final long requestTimeNs)
+    {
+        final String fields =
+            "balance.operations " + isDeposit + ' ' + userId + ' ' + assetId + ' ' + amount + ' ' + requestId;
+        return RequestKey.of(requestTimeNs, ClientOrderIdReuse.AS_COMMAND, fields.getBytes(StandardCharsets.US_ASCII));
+    }
+}
