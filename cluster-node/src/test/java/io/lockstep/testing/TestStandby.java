@@ -33,6 +33,7 @@ public final class TestStandby implements AutoCloseable
         properties.setProperty("cluster.members", node.getProperty("cluster.members"));
         properties.setProperty("principals.file", node.getProperty("principals.file"));
         properties.setProperty("standby.host", "127.0.0.1");
+        properties.setProperty("fence.payouts", "true");
         properties.setProperty("standby.port", Integer.toString(cluster.freePort()));
         properties.setProperty("data.dir", cluster.dataDir(0).resolveSibling("standby").toString());
         properties.setProperty("aeron.dir", node.getProperty("aeron.dir") + "-standby");

@@ -27,7 +27,9 @@ record FixConfiguration(
     Path certificateFile,
     Path keyFile,
     FixLimits limits,
-    boolean rejectsContradictions)
+    boolean rejectsContradictions,
+    boolean keepsOrderId,
+    boolean sharesLogons)
 {
     /** The configuration keys. */
     static final class Keys
@@ -42,6 +44,8 @@ record FixConfiguration(
         private final Setting<Long> maxMessages;
         private final Setting<Long> maxPendingBytes;
         private final Setting<String> contradictions;
+        private final Setting<Boolean> keepsOrderId;
+        private final Setting<Boolean> sharesLogons;
 
         Keys(final Settings keys)
         {
@@ -69,6 +73,10 @@ record FixConfiguration(
             contradictions = keys.add("fix.contradictions",
                 Rule.matching("ignore or reject", Pattern.compile("ignore|reject")), "ignore",
                 "the answer to an order whose Account(1) or Currency(15) contradicts its key or its symbol");
+            keepsOrderId = keys.add("fix.replace.keeps.order.id", Rule.flag(), "false",
+                "whether a plain replacement keeps its OrderID(37), from feature level 8 on; new set-ups have true");
+            sharesLogons = keys.add("fix.logon.shared", Rule.flag(), "true",
+                "whether one address may use a signed Logon for each kind of session; new set-ups have false");
         }
 
         /** The arguments after the first are those of the HTTP server, which FIX inherits. */
@@ -92,7 +100,7 @@ record FixConfiguration(
                 new FixLimits(
                     values.getInt(maxSessions), values.getInt(reservedSessions), values.getInt(maxSessionsPerAccount),
                     values.get(maxMessages), maxBodyBytes, values.getInt(maxPendingBytes)),
-                "reject".equals(values.get(contradictions)));
+                "reject".equals(values.get(contradictions)), values.get(keepsOrderId), values.get(sharesLogons));
             // Refusing the Logon would be too late: the client has sent its password by then.
             if (!served.isEmpty() && null == configuration.certificateFile() &&
                 !Arrays.stream(configuration.hosts().split(",")).allMatch(Keys::isLoopback))

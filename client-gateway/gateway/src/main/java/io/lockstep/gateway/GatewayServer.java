@@ -117,7 +117,7 @@ public final class GatewayServer implements AutoCloseable
             fixSessions = new FixAcceptor(
                 gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, fix, reports),
                 fix.limits(), fixTls, epochMicros, reports.isOpen() ? configuration.reports().dir() : null,
-                new LogonReplayGuard(agent));
+                new LogonReplayGuard(agent, fix.sharesLogons()));
             opened = new ClusterConnection(configuration.cluster(), agent, ReportRecorder.of(reports),
                 replays::onQuery, configuration::idleStrategy);
             replays.start(opened.aeronDirectoryName());

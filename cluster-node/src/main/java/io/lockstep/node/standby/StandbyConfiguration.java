@@ -63,7 +63,7 @@ public record StandbyConfiguration(
         KEYS.addRequired("principals.file", Rule.path(), "a copy of the nodes' principals file; owner-readable only");
     private static final Setting<String> FENCE_PRINCIPAL = KEYS.add("fence.principal", Rule.name(), "admin",
         "a principal with the role ADMIN, as which a promoted standby closes the old cluster");
-    private static final Setting<Boolean> FENCE_PAYOUTS = KEYS.add("fence.payouts", Rule.flag(), "true",
+    private static final Setting<Boolean> FENCE_PAYOUTS = KEYS.add("fence.payouts", Rule.flag(), "false",
         "whether a standby with an empty data.dir sets the payout fence once its copy is complete");
     private static final Setting<Path> AERON_DIR = KEYS.addOptional("aeron.dir", Rule.path(),
         "named after the base port", "directory of the standby's media driver, in shared memory");

@@ -22,8 +22,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Makes a signed Logon valid once. From feature level 8 on, the cluster stores a verdict for it, so that also holds at
- * another gateway and after a restart. An engine may sign the same values for its sessions of different kinds, so the
- * first address may use them once for each kind; for one with more permissions, only at once. Thread-safe.
+ * another gateway and after a restart. Thread-safe.
  */
 public final class LogonReplayGuard
 {
@@ -35,14 +34,20 @@ public final class LogonReplayGuard
 
     private final Map<RequestKey, Use> uses = new LinkedHashMap<>();
     private final AsyncClusterClient port;
+    private final boolean isShared;
 
     private record Use(long timeUs, InetAddress address, Set<SessionKind> kinds, CompletableFuture<ApiException> error)
     {
     }
 
-    /** @param port null to ask no cluster. */
-    public LogonReplayGuard(final AsyncClusterClient port)
+    /**
+     * @param port null to ask no cluster.
+     * @param isShared serves engines that sign the same values for their sessions of different kinds. The first address
+     *     may then use them once for each kind; for one with more permissions, only at once.
+     */
+    public LogonReplayGuard(final AsyncClusterClient port, final boolean isShared)
     {
+        this.isShared = isShared;
         this.port = port;
     }
 
@@ -60,8 +65,9 @@ public final class LogonReplayGuard
             (key) -> new Use(nowUs, address, EnumSet.noneOf(SessionKind.class), claimInCluster(key, accountId)));
         final boolean isOfOneStart = nowUs - first.timeUs() <= SAME_START_US ||
             first.kinds().stream().anyMatch((used) -> used.permissions().containsAll(kind.permissions()));
-        return isOfOneStart && Objects.equals(address, first.address()) && first.kinds().add(kind) ?
-            first.error() : CompletableFuture.completedFuture(used());
+        final boolean isValid =
+            first.kinds().isEmpty() || isShared && isOfOneStart && Objects.equals(address, first.address());
+        return isValid && first.kinds().add(kind) ? first.error() : CompletableFuture.completedFuture(used());
     }
 
     private CompletableFuture<ApiException> claimInCluster(final RequestKey key, final long accountId)

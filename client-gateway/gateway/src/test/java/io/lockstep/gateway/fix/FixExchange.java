@@ -55,7 +55,8 @@ public final class FixExchange implements AutoCloseable
     public FixExchange(
         final Path directory, final int featureLevel, final Map<String, String> settings, final FixKey... moreKeys)
     {
-        final Map<String, String> all = new HashMap<>(Map.of("cluster.max.wait.ms", "0"));
+        final Map<String, String> all = new HashMap<>(
+            Map.of("cluster.max.wait.ms", "0", "fix.replace.keeps.order.id", "true", "fix.logon.shared", "false"));
         for (final SessionKind kind : SessionKind.values())
         {
             ports.put(kind, cluster.freePort());

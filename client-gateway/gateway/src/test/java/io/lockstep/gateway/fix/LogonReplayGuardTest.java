@@ -7,6 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -22,10 +23,14 @@ class LogonReplayGuardTest
         final SessionKind first, final SessionKind second, final String address, final long laterUs,
         final boolean isTaken) throws UnknownHostException
     {
-        final LogonReplayGuard guard = new LogonReplayGuard(null);
         final RequestKey logon = RequestKey.of(0, ClientOrderIdReuse.AS_COMMAND, new byte[1], new byte[1]);
+        for (final boolean isShared : List.of(true, false))
+        {
+            final LogonReplayGuard guard = new LogonReplayGuard(null, isShared);
 
-        assertNull(guard.claim(logon, 1, first, InetAddress.getByName("127.0.0.1"), 0).join());
-        assertEquals(isTaken, null == guard.claim(logon, 1, second, InetAddress.getByName(address), laterUs).join());
+            assertNull(guard.claim(logon, 1, first, InetAddress.getByName("127.0.0.1"), 0).join());
+            assertEquals(isShared && isTaken,
+                null == guard.claim(logon, 1, second, InetAddress.getByName(address), laterUs).join());
+        }
     }
 }

@@ -27,7 +27,8 @@ class PendingCancelTest
             RawFixClient first = fix.connect(FixProfile.PLAIN); RawFixClient second = fix.connect(FixProfile.PLAIN);
             RawFixClient third = fix.connect(FixProfile.PLAIN))
         {
-            final OrderSessions sessions = new OrderSessions(cluster, fix.gate, new ReportPublisher(), null, false);
+            final OrderSessions sessions =
+                new OrderSessions(cluster, fix.gate, new ReportPublisher(), null, false, true);
             fix.factory = (session) ->
             {
                 fix.lastSession = session;

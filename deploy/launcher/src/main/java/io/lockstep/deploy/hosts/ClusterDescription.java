@@ -20,6 +20,7 @@ public final class ClusterDescription
     static final String CQL = "cql";
     static final String REPLICATION = "replication";
     static final String FIX = "fix";
+    static final String ADOPTED = "adopted";
     static final String PACKAGE = "package";
     static final String SPARED_UDP = "spare-udp";
     /** Key prefixes, which a host's name, a role or an audience follows. */
@@ -106,6 +107,12 @@ public final class ClusterDescription
     List<String> networks(final Audience audience)
     {
         return list(ADMIT + audience.word());
+    }
+
+    /** Whether the exchange was set up before it had a description. */
+    boolean isAdopted()
+    {
+        return Boolean.parseBoolean(values.get(ADOPTED));
     }
 
     boolean hasFix()

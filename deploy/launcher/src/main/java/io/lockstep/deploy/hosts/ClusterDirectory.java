@@ -56,6 +56,9 @@ public final class ClusterDirectory
         }
         final ClusterDescription previous =
             ClusterDescription.in(instance.dir()).orElse(new ClusterDescription(Map.of()));
+        final boolean isNewExchange =
+            previous.values().isEmpty() && !instance.exists() && !Files.exists(instance.principalsFile());
+        options.adopted(previous.values().isEmpty() ? !isNewExchange : previous.isAdopted());
         final ClusterDescription cluster = options.build(chainId(previous), previous);
         site.requireAtMostOneNewNode(cluster);
         for (final Role role : Role.values())
@@ -68,8 +71,6 @@ public final class ClusterDirectory
             // The exchange has run, and the new host may have a gateway that does not know it.
             site.withdrawGenesis();
         }
-        final boolean isNewExchange =
-            previous.values().isEmpty() && !instance.exists() && !Files.exists(instance.principalsFile());
         createKeys(cluster);
         if (isNewExchange)
         {

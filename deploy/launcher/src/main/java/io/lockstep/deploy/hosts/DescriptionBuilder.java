@@ -119,6 +119,11 @@ public final class DescriptionBuilder
         return put(ClusterDescription.FIX, isOn ? List.of("true") : List.of());
     }
 
+    DescriptionBuilder adopted(final boolean isOn)
+    {
+        return put(ClusterDescription.ADOPTED, isOn ? List.of("true") : List.of());
+    }
+
     public DescriptionBuilder wireGuard(final boolean isOn)
     {
         hasWireGuard = isOn;

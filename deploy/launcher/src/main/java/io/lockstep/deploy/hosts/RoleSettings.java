@@ -1,10 +1,13 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.instance.NewSetUpSettings;
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.net.ReplyPorts;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -99,6 +102,15 @@ final class RoleSettings
         member(Role.STANDBY);
         values.put("standby.host", cluster.clusterAddress(host));
         values.put("standby.port", Integer.toString(PortTable.STANDBY_BASE));
+        addUnlessAdopted(NewSetUpSettings.STANDBY);
+    }
+
+    private void addUnlessAdopted(final Map<String, String> settings)
+    {
+        if (!cluster.isAdopted())
+        {
+            values.putAll(new TreeMap<>(settings));
+        }
     }
 
     private void member(final Role role)
@@ -151,6 +163,7 @@ final class RoleSettings
             values.put("fix.drop.copy.port", Integer.toString(PortTable.FIX_BASE + 1));
             values.put("fix.market.data.port", Integer.toString(PortTable.FIX_BASE + 2));
             values.put("fix.host", EVERY_INTERFACE);
+            addUnlessAdopted(NewSetUpSettings.FIX);
             if (!cluster.overrides(Role.GATEWAY).containsKey("http.tls.certificate.file"))
             {
                 values.put("fix.tls.certificate.file", FIX_CERTIFICATE);

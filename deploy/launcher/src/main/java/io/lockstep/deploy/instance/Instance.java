@@ -3,6 +3,7 @@ package io.lockstep.deploy.instance;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.ShellQuoter;
+import io.lockstep.restore.DurableFiles;
 import io.lockstep.util.Digests;
 import io.lockstep.util.UncheckedIo;
 
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Properties;
 import java.util.stream.IntStream;
 
@@ -242,7 +244,7 @@ public final class Instance
     /** Takes effect at a gateway's next start. */
     public void setFix(final boolean isOn)
     {
-        setMarker(FIX_MARKER, isOn);
+        setMarker(FIX_MARKER, isOn, NewSetUpSettings.FIX);
     }
 
     /** The PEM certificate that FIX clients must trust. It exists once a gateway has started with FIX. */
@@ -260,7 +262,7 @@ public final class Instance
     /** Takes effect at the gateway's next start. */
     public void setForTesting(final boolean isOn)
     {
-        setMarker(TESTING_MARKER, isOn);
+        setMarker(TESTING_MARKER, isOn, Map.of());
     }
 
     /** Whether a standby follows the nodes. */
@@ -271,7 +273,7 @@ public final class Instance
 
     public void setStandby(final boolean isOn)
     {
-        setMarker(STANDBY, isOn);
+        setMarker(STANDBY, isOn, NewSetUpSettings.STANDBY);
     }
 
     /** Whether the two {@link #FEEDS} run. */
@@ -282,15 +284,35 @@ public final class Instance
 
     public void setFeed(final boolean isOn)
     {
-        setMarker(FEED, isOn);
+        setMarker(FEED, isOn, Map.of());
     }
 
-    private void setMarker(final String name, final boolean isOn)
+    /** The gateways' settings that were decided when FIX was switched on. A release's marker has none. */
+    public String fixSettings()
     {
-        DirectoryTree.delete(dir.resolve(name));
-        if (isOn)
+        return settingsIn(FIX_MARKER);
+    }
+
+    /** As {@link #fixSettings}, for the standby. */
+    public String standbySettings()
+    {
+        return settingsIn(STANDBY);
+    }
+
+    private String settingsIn(final String marker)
+    {
+        return Files.exists(dir.resolve(marker)) ? UncheckedIo.get(() -> Files.readString(dir.resolve(marker))) : "";
+    }
+
+    private void setMarker(final String name, final boolean isOn, final Map<String, String> settings)
+    {
+        if (!isOn)
         {
-            UncheckedIo.run(() -> Files.createFile(dir.resolve(name)));
+            DirectoryTree.delete(dir.resolve(name));
+        }
+        else if (!Files.exists(dir.resolve(name)))
+        {
+            DurableFiles.write(dir.resolve(name), NewSetUpSettings.text(settings));
         }
     }
 

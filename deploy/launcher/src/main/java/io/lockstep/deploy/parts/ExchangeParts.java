@@ -129,8 +129,8 @@ public final class ExchangeParts
             principals.file=%s
             http.port=%d
             """.formatted(ports.clusterMembers(), ports.clientHost(), ports.standby(), instance.data(Instance.STANDBY),
-            instance.aeronDir(Instance.STANDBY), instance.principalsFile(), ports.standbyHttp()),
-            instance.ownSettings(Instance.STANDBY));
+            instance.aeronDir(Instance.STANDBY), instance.principalsFile(), ports.standbyHttp()) +
+            instance.standbySettings(), instance.ownSettings(Instance.STANDBY));
         return standbyConfig();
     }
 
@@ -303,7 +303,7 @@ public final class ExchangeParts
         final Path identity = FixCertificates.prepare(instance);
         return "fix.order.entry.port=" + ports.fixOrderEntry(number) + "\nfix.drop.copy.port=" +
             ports.fixDropCopy(number) + "\nfix.market.data.port=" + ports.fixMarketData(number) +
-            "\nfix.tls.certificate.file=" + identity + "\nfix.tls.key.file=" + identity + "\n";
+            "\nfix.tls.certificate.file=" + identity + "\nfix.tls.key.file=" + identity + "\n" + instance.fixSettings();
     }
 
     public ProcessSpec market()

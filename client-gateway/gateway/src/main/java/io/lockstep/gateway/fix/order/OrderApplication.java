@@ -54,13 +54,14 @@ final class OrderApplication implements FixApplication
         isSequential = UNORDERED != session.logon().optionalLong(MESSAGE_HANDLING, 0) ||
             FixProfile.PLAIN == session.profile();
         final boolean hasOnlyAcks = isOrderEntry && ONLY_ACKS == session.logon().optionalLong(RESPONSE_MODE, 0);
-        queue = new ReportQueue(session, shared.budget, hasOnlyAcks);
+        queue = new ReportQueue(session, shared.newWriter(session), shared.budget, hasOnlyAcks);
         replayFrom = hasOnlyAcks ? null : ReportReplayer.startOf(session);
         scheduler = new RequestScheduler(session::resume);
         final long connectionId = session.logon().isSet(CANCEL_OWN_ON_DISCONNECT) ?
             shared.connectionIds.incrementAndGet() : DisconnectGuard.NO_CONNECTION;
         context = new OrderMessageHandler.Context(
-            shared, session, queue, scheduler, new RejectWriter(session), new ChainHints(), connectionId);
+            shared, session, queue, scheduler, new RejectWriter(session, shared.newWriter(session)), new ChainHints(),
+            connectionId);
         lastSendingTimeUs = session.logon().sendingTimeUs();
     }
 

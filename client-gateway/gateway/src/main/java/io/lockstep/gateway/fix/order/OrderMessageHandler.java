@@ -428,7 +428,7 @@ final class OrderMessageHandler
 
     private FixWriter statusOf(final OrderInfo order)
     {
-        return new ReportWriter(session).state(order, shared.port.referenceData(), 'I', "0");
+        return shared.newWriter(session).state(order, shared.port.referenceData(), 'I', "0");
     }
 
     /** The consumer gets the latest order of the chain, or null if there is no such order. */

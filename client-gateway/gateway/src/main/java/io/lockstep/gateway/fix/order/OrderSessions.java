@@ -38,6 +38,8 @@ public final class OrderSessions
     /** By account, the cancels on disconnect of all its orders that have yet to succeed. */
     final ConcurrentMap<Long, CompletableFuture<Void>> pendingCancels = new ConcurrentHashMap<>();
     final LevelProbe level;
+    /** Whether a plain report names an order by the first id of its chain. */
+    private final boolean keepsOrderId;
 
     /** @param publisher must observe the port's read model. */
     public OrderSessions(
@@ -45,10 +47,12 @@ public final class OrderSessions
         final ApiRequestFilter gate,
         final ReportPublisher publisher,
         final ReportStore store,
-        final boolean rejectsContradictions)
+        final boolean rejectsContradictions,
+        final boolean keepsOrderId)
     {
         this.store = store;
         this.rejectsContradictions = rejectsContradictions;
+        this.keepsOrderId = keepsOrderId;
         this.port = port;
         this.level = new LevelProbe(port);
         this.gate = gate;
@@ -71,5 +75,10 @@ public final class OrderSessions
                 "CancelOwnOnDisconnect (8015) is only for order entry sessions without CancelOnDisconnect (8013)");
         }
         return new OrderApplication(this, session);
+    }
+
+    ReportWriter newWriter(final FixSession session)
+    {
+        return new ReportWriter(session, keepsOrderId);
     }
 }

@@ -54,10 +54,10 @@ final class RejectWriter
     private final ReportWriter reports;
     private final boolean isPlain;
 
-    RejectWriter(final FixSession session)
+    RejectWriter(final FixSession session, final ReportWriter reports)
     {
         this.session = session;
-        this.reports = new ReportWriter(session);
+        this.reports = reports;
         this.isPlain = FixProfile.PLAIN == session.profile();
     }
 
@@ -134,7 +134,7 @@ final class RejectWriter
     {
         final char status = null == order ? '8' : reports.statusOf(order);
         final FixWriter message = replyTo(request, "9")
-            .add(ORDER_ID, null == order ? ReportWriter.NO_ORDER_ID : Long.toString(order.chainOrderId()))
+            .add(ORDER_ID, null == order ? ReportWriter.NO_ORDER_ID : Long.toString(reports.orderIdOf(order)))
             .add(ORD_STATUS, status)
             .add(CXL_REJ_RESPONSE_TO, "F".equals(request.type()) ? '1' : '2')
             .add(CXL_REJ_REASON, null == order ? 1 : ReportWriter.isClosed(status) ? 0 :

@@ -55,10 +55,10 @@ final class ReportQueue
         }
     }
 
-    ReportQueue(final FixSession session, final Budget budget, final boolean hasOnlyAcks)
+    ReportQueue(final FixSession session, final ReportWriter writer, final Budget budget, final boolean hasOnlyAcks)
     {
         this.session = session;
-        this.writer = new ReportWriter(session);
+        this.writer = writer;
         this.budget = budget;
         this.awaited = hasOnlyAcks ? new HashMap<>() : null;
     }

@@ -131,7 +131,7 @@ final class ReportReplayer
     /** They queue behind the live reports that they include. */
     private void sendOpenOrders(final String reason)
     {
-        final ReportWriter writer = new ReportWriter(session);
+        final ReportWriter writer = shared.newWriter(session);
         then(read((model) ->
         {
             final AccountView account = model.account(accountId);

@@ -111,12 +111,19 @@ final class ReportWriter
     private final FixProfile profile;
     private final boolean isPlain;
     private final boolean echoes;
+    private final boolean keepsOrderId;
 
-    ReportWriter(final FixSession session)
+    ReportWriter(final FixSession session, final boolean keepsOrderId)
     {
         profile = session.profile();
         isPlain = FixProfile.PLAIN == profile;
         echoes = EchoCodec.isOn(session);
+        this.keepsOrderId = isPlain && keepsOrderId;
+    }
+
+    long orderIdOf(final OrderInfo order)
+    {
+        return keepsOrderId ? order.chainOrderId() : order.orderId();
     }
 
     private FixWriter beginReport(final OrderInfo order)
@@ -251,7 +258,7 @@ final class ReportWriter
         final boolean hasLeaves = !isClosed(status) && OrderInfo.NONE != order.quantity();
         final long earlier = earlierQuantityOf(order);
         final long total = earlier + (isReducedToFilled(order) ? order.cumQuantity() : order.quantity());
-        message.add(ORDER_ID, isPlain ? order.chainOrderId() : order.orderId())
+        message.add(ORDER_ID, orderIdOf(order))
             .add(ORD_STATUS, status)
             .add(SYMBOL, instrument.compactSymbol())
             .add(SIDE, Side.BUY == order.side() ? '1' : '2')

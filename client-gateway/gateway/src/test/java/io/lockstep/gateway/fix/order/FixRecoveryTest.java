@@ -240,9 +240,8 @@ class FixRecoveryTest
             final String logon = RawFixClient.frame(first.logonFields(FixExchange.ALICE_ED25519, Instant.now()));
             first.write(logon + RawFixClient.frame(first.fields("5"))).next("A");
             first.awaitLogout();
-            copy.write(logon).next("A");
 
-            for (final RawFixClient replay : List.of(again, elsewhere))
+            for (final RawFixClient replay : List.of(again, copy, elsewhere))
             {
                 assertTrue(replay.write(logon).awaitLogout().contains("has been used"));
             }

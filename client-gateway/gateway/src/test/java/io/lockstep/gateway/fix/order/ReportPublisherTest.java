@@ -55,7 +55,8 @@ class ReportPublisherTest
         script.reference().account(ALICE).account(BOB);
         publisher.onReady(model, 0);
         model.listen(publisher);
-        publisher.subscribe(ALICE, new ReportQueue(session, new ReportQueue.Budget(100), false));
+        publisher.subscribe(
+            ALICE, new ReportQueue(session, new ReportWriter(session, true), new ReportQueue.Budget(100), false));
     }
 
     private void reply(final long orderId, final long eventsAhead, final long accountSeq)

@@ -37,7 +37,7 @@ class ReportQueueTest
             default -> null;
         });
     private final ReportQueue.Budget budget = new ReportQueue.Budget(100);
-    private final ReportQueue queue = new ReportQueue(session, budget, false);
+    private final ReportQueue queue = new ReportQueue(session, new ReportWriter(session, true), budget, false);
 
     private List<FixWriter> add(final int count)
     {
@@ -95,7 +95,7 @@ class ReportQueueTest
         final ReportPublisher publisher = new ReportPublisher();
         publisher.subscribe(ACCOUNT_ID, queue);
         publisher.onReady(new ReadModel(), 0);
-        publisher.subscribe(ACCOUNT_ID, new ReportQueue(session, budget, false));
+        publisher.subscribe(ACCOUNT_ID, new ReportQueue(session, new ReportWriter(session, true), budget, false));
         publisher.onStopped(0);
         publisher.onStopped(1);
         channel.runPendingTasks();

@@ -1,6 +1,5 @@
 package io.lockstep.deploy.command.admin;
 
-import io.lockstep.feature.Feature;
 import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
@@ -44,10 +43,6 @@ final class FeatureLevelGuard
         err.println("  to the client of " + CONSUMERS.get(level) +
             " or later: your consumers of the event stream, the event archive and engine.outputs");
         err.println("Programs that trade over SBE, FIX or HTTP need no upgrade.");
-        if (Feature.UNTAGGED_CHAINS.isOn(level))
-        {
-            err.println("But a plain FIX replacement then keeps its OrderID. Its id for HTTP is in the ExecID.");
-        }
 
         final List<SystemStatus.Entry> nodes =
             processes.stream().filter((process) -> process.name().startsWith(Role.NODE.word())).toList();

@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,6 +77,18 @@ class UpCommandTest
         assertEquals(true, instance.isForTesting());
         up("--testing=false");
         assertEquals(false, instance.isForTesting());
+    }
+
+    @Test
+    void shouldChangeTheDefaultsOnlyWhereNoReleaseHasServedFix() throws IOException
+    {
+        final Instance instance = new Instance(dir);
+        up("--free-ports", "--fix");
+        assertEquals("fix.logon.shared=false\nfix.replace.keeps.order.id=true\n", instance.fixSettings());
+
+        Files.writeString(dir.resolve("fix"), "");
+        up("--fix");
+        assertEquals("", instance.fixSettings());
     }
 
     @Test
