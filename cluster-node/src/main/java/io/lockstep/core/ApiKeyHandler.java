@@ -172,6 +172,10 @@ final class ApiKeyHandler
         {
             return outcome.reject(RejectCode.INVALID_ENUM_VALUE);
         }
+        if (state.site.areKeysLocked)
+        {
+            return outcome.reject(RejectCode.EXCHANGE_CLOSED);
+        }
         final int number = load(key.digestHigh, key.digestLow);
         if (stored.isRevoked() || stored.accountId != key.accountId)
         {

@@ -62,6 +62,10 @@ class FeatureLevelTest
         service.logPosition += 64;
         service.ingress.onMessage(
             service.session, service.logPosition, service.core.nowNs() + 1_000, message, 0, message.capacity());
+        if (CommandKind.STANDBY_ACK == kind && service.egress.replies.isEmpty())
+        {
+            return RejectCode.NONE;
+        }
         final MessageHeaderDecoder reply = new MessageHeaderDecoder().wrap(service.egress.replies.get(0), 0);
         return AccountSeqReportDecoder.TEMPLATE_ID == reply.templateId() ? RejectCode.NONE :
             new CommandResultDecoder().wrapAndApplyHeader(reply.buffer(), 0, reply).code();

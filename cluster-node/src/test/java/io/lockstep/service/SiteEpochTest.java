@@ -1,14 +1,18 @@
 package io.lockstep.service;
 
+import io.lockstep.sbe.client.ChangeListenKeyEncoder;
 import io.lockstep.sbe.client.ConfirmHoldsEncoder;
 import io.lockstep.sbe.client.UnlockKeysEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.ClosureReason;
+import io.lockstep.sbe.common.ListenKeyAction;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.proof.RestoreToken;
 import org.junit.jupiter.api.Test;
+
+import java.util.function.IntSupplier;
 
 import static io.lockstep.service.ControlFixture.CUSTOMER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -77,6 +81,18 @@ class SiteEpochTest
         assertEquals(RejectCode.EXCHANGE_CLOSED, exchange.send(exchange.keyed(1, nowNs, withdrawalAt(nowNs, "a"))));
         open();
         assertEquals(RejectCode.EXCHANGE_CLOSED, exchange.send(exchange.keyed(2, nowNs, withdrawalAt(nowNs, "a"))));
+    }
+
+    @Test
+    void shouldOpenNoListenKeyWhileTheKeysAreLocked()
+    {
+        final IntSupplier listen = () -> new ChangeListenKeyEncoder()
+            .wrapAndApplyHeader(exchange.service.buffer, 0, exchange.service.header)
+            .action(ListenKeyAction.OPEN).accountId(CUSTOMER).limit();
+        exchange.restore(TOKEN);
+        assertEquals(RejectCode.EXCHANGE_CLOSED, exchange.send(listen.getAsInt()));
+        open();
+        assertEquals(RejectCode.UNKNOWN_API_KEY, exchange.send(listen.getAsInt()));
     }
 
     @Test

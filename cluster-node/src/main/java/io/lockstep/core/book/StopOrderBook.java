@@ -176,6 +176,12 @@ public final class StopOrderBook implements PriceListener
         return order.isRising() ? rising : falling;
     }
 
+    /** Released logs cap a trigger at 2^63 - 1 ticks. That is a price only if the tick is 1. */
+    private boolean saturates()
+    {
+        return 1 == instrument.price(1);
+    }
+
     private void updateNearestStops()
     {
         if (!due.isEmpty() || !reached.isEmpty())
@@ -192,7 +198,8 @@ public final class StopOrderBook implements PriceListener
         }
         else
         {
-            final boolean hasTrailingBuys = Order.NONE != trailingBuys.oldest();
+            final boolean hasTrailingBuys =
+                Order.NONE != trailingBuys.oldest() && (saturates() || !trailingBuys.isOutOfReach());
             instrument.nearestStops(
                 hasTrailingBuys ? Math.min(belowRisingPrice, trailingBuys.nearestPrice() - 1) : belowRisingPrice,
                 Math.max(fallingPrice, trailingSells.nearestPrice()));
@@ -229,8 +236,8 @@ public final class StopOrderBook implements PriceListener
             return Order.NONE;
         }
 
-        final int bought = trailingBuys.firstReached(lastPrice);
-        final int first = Order.NONE == bought ? trailingSells.firstReached(lastPrice) : bought;
+        final int bought = trailingBuys.firstReached(lastPrice, saturates());
+        final int first = Order.NONE == bought ? trailingSells.firstReached(lastPrice, false) : bought;
         updateNearestStops();
         return first;
     }

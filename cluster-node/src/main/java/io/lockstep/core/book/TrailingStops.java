@@ -43,6 +43,7 @@ final class TrailingStops
     private long lastNumber;
     /** A conservative bound: no order triggers before the price reaches this value. */
     private long nearestPrice;
+    private boolean isOutOfReach;
 
     TrailingStops(final boolean isSell, final BookAllocator memory)
     {
@@ -63,11 +64,15 @@ final class TrailingStops
     /** Returns the trigger price of an order, given the best price since it started trailing. */
     static long triggerPrice(final boolean isSell, final long bestPrice, final int distanceBps)
     {
-        final long ppm = (long)distanceBps * (Quantities.PPM / 10_000);
-        // Rounded up, so that the price must retrace the whole distance.
-        final long distance = Quantities.shareRoundedUp(bestPrice, ppm);
+        final long distance = distance(bestPrice, distanceBps);
         return isSell ? bestPrice - distance :
             distance > Long.MAX_VALUE - bestPrice ? Long.MAX_VALUE : bestPrice + distance;
+    }
+
+    /** Rounded up, so that the price must retrace the whole distance. */
+    private static long distance(final long bestPrice, final int distanceBps)
+    {
+        return Quantities.shareRoundedUp(bestPrice, (long)distanceBps * (Quantities.PPM / 10_000));
     }
 
     private static long extension(final Order stop)
@@ -111,8 +116,15 @@ final class TrailingStops
         }
     }
 
+    /** Whether not even the highest price triggers a buy, although {@link #nearestPrice} cannot be beyond it. */
+    boolean isOutOfReach()
+    {
+        return isOutOfReach;
+    }
+
     private void comesNearer(final long price)
     {
+        isOutOfReach = false;
         nearestPrice = isSell ? Math.max(nearestPrice, price) : Math.min(nearestPrice, price);
     }
 
@@ -237,6 +249,7 @@ final class TrailingStops
         keepBest(price);
         if (isNewBest)
         {
+            isOutOfReach = false;
             nearestPrice = triggerPrice(isSell, bests.value(0), distances[0]);
         }
     }
@@ -280,8 +293,10 @@ final class TrailingStops
     /**
      * Returns the order to trigger at this price: the oldest among those with the smallest distance. If there is none,
      * returns 0 and leaves {@link #nearestPrice} short of the price.
+     *
+     * @param saturates whether the highest price reaches a trigger price that lies beyond it.
      */
-    int firstReached(final long price)
+    int firstReached(final long price, final boolean saturates)
     {
         if (isSell ? price > nearestPrice : price < nearestPrice)
         {
@@ -291,14 +306,17 @@ final class TrailingStops
         long nearest = isSell ? 0 : Long.MAX_VALUE;
         for (int queue = 0; queue < queueCount; queue++)
         {
-            final long trigger = triggerPrice(isSell, bestPrice(order.at(firsts[queue])), distances[queue]);
-            if (isSell ? price <= trigger : price >= trigger)
+            final long best = bestPrice(order.at(firsts[queue]));
+            final long trigger = triggerPrice(isSell, best, distances[queue]);
+            if (isSell ? price <= trigger :
+                price >= trigger && (saturates || price - best >= distance(best, distances[queue])))
             {
                 return firsts[queue];
             }
             nearest = isSell ? Math.max(nearest, trigger) : Math.min(nearest, trigger);
         }
         nearestPrice = nearest;
+        isOutOfReach = !isSell && Long.MAX_VALUE == price;
         return NO_ORDER;
     }
 

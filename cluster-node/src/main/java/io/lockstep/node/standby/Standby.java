@@ -226,7 +226,7 @@ public final class Standby implements AutoCloseable
             }
             lag.onCopied(follower.seal());
             closeFollower();
-            IoUtil.delete(folder.seed().toFile(), false);
+            folder.setSeedAside();
             folder.markPromoted(handover + "; the copy ends at log position " + lag.position() + (wasDiverged ?
                 ". WARNING: the cluster was restored or replaced, and the copy lacks all that it did since" : ""));
         }

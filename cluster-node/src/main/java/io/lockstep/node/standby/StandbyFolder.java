@@ -90,6 +90,18 @@ record StandbyFolder(Path dir)
         }
     }
 
+    /** An unfinished copy is newer than the replica, so it may have the only trace of lost changes. */
+    void setSeedAside()
+    {
+        if (Files.exists(seed()))
+        {
+            final Path kept = dir.resolve("unfinished-" + System.currentTimeMillis());
+            DurableFiles.move(seed(), kept);
+            LoggerFactory.getLogger(StandbyFolder.class)
+                .warn("an unfinished, newer copy is kept in {}; pass it to loss record --old-data", kept);
+        }
+    }
+
     private Path replaced()
     {
         return dir.resolve("replaced");

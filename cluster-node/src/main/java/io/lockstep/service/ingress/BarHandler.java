@@ -1,6 +1,7 @@
 package io.lockstep.service.ingress;
 
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
@@ -88,7 +89,11 @@ final class BarHandler
     void set(final long fingerprint)
     {
         RejectCode code = RejectCode.NONE;
-        if (0 == fingerprint)
+        if (ClosureReason.RESTORE == core.closure() && command.session.principal().has(Role.GATEWAY))
+        {
+            code = RejectCode.EXCHANGE_CLOSED;
+        }
+        else if (0 == fingerprint)
         {
             bars.clear();
         }

@@ -99,9 +99,10 @@ final class ModelKeys
         return Answer.done();
     }
 
-    Answer changeListenKey(final ListenKeyAction action, final ModelKey asked, final long nowNs)
+    Answer changeListenKey(final ListenKeyAction action, final ModelKey asked, final long nowNs, final boolean isLocked)
     {
         Refused.when(null == action, RejectCode.INVALID_ENUM_VALUE);
+        Refused.when(isLocked, RejectCode.EXCHANGE_CLOSED);
         final ModelKey key = all.get(asked.digest);
         Refused.when(null == key || key.isRevoked() || key.accountId != asked.accountId, RejectCode.UNKNOWN_API_KEY);
         Refused.when(key.version != asked.version, RejectCode.API_KEY_CHANGED);

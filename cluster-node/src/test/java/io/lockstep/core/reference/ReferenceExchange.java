@@ -406,6 +406,6 @@ public final class ReferenceExchange
 
     Answer changeListenKey(final ListenKeyAction action, final ModelKey key)
     {
-        return silently(() -> keys.changeListenKey(action, key, nowNs));
+        return silently(() -> keys.changeListenKey(action, key, nowNs, site.areKeysLocked));
     }
 }

@@ -49,7 +49,7 @@ class SmallLimitsTest
     void shouldRefuseAtEveryBoundAndGoOn()
     {
         assertEquals(
-            "[ACCOUNT, ADJUST, DEPOSIT, FEES, HOLD, PLACE, PLACE_LIST, PLACE_TRAILING, PUT_KEY, QUOTES, " +
+            "[ACCOUNT, ADJUST, DECIDE, DEPOSIT, FEES, HOLD, PLACE, PLACE_LIST, PLACE_TRAILING, PUT_KEY, QUOTES, " +
             "REVOKE_KEY, TRANSFER, WITHDRAW]",
             busyCommands("small-limits", SMALL), "commands that were answered BUSY");
     }

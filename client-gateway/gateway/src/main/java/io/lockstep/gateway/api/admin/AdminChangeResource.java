@@ -14,6 +14,8 @@ import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.gateway.security.Permission;
@@ -156,7 +158,12 @@ public final class AdminChangeResource
             .thenCompose((second) -> switch (second.kind())
             {
                 case APPLIED -> CompletableFuture.completedFuture(second.isDuplicate() ? first : second);
-                case REJECTED -> cluster.requireApplied(call, rules, second);
+                case REJECTED -> cluster.explain(call, rules, second, RejectCodeMapper.Request.COMMAND)
+                    .<Outcome>thenApply((error) ->
+                    {
+                        throw new ApiException(error.httpStatus(), error.code(), error.getMessage(),
+                            "the reference price is set, but the rules are not: " + error.detail(), error.reject());
+                    });
                 // Their own errors would claim that nothing was sent.
                 case UNKNOWN, EXPIRED, INVALID, NOT_SENT -> throw ApiErrors.outcomeUnknown();
             }));
