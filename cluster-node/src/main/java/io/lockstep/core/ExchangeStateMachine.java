@@ -608,6 +608,12 @@ public final class ExchangeStateMachine
         return PendingWithdrawals.NONE != pending && state.withdrawals.isUnconfirmed(pending);
     }
 
+    public boolean knowsTransfer(final long accountId, final RequestId transferId)
+    {
+        return TransferLog.NONE != state.transfers.find(accountId, transferId) ||
+            PendingWithdrawals.NONE != state.withdrawals.find(accountId, transferId);
+    }
+
     /** Whether a money command was applied in an earlier epoch. */
     public boolean isInherited(final long accountId, final RequestId transferId)
     {

@@ -155,8 +155,8 @@ final class InstrumentUpdateHandler
         final StopOrderBook waiting = state.books.waiting(stop.instrumentId());
         final long fromPrice =
             waiting.isFollowing(stop) ? waiting.bestPrice(stop) : stop.steps().price(stop.stopPriceTicks());
-        return !waiting.isReached(stop, fromPrice, lastPrice) &&
-            waiting.isReached(stop, remembered(fromPrice, next), remembered(lastPrice, next));
+        return !waiting.isReached(stop, fromPrice, lastPrice, stop.steps().price(1)) &&
+            waiting.isReached(stop, remembered(fromPrice, next), remembered(lastPrice, next), next.tickSize());
     }
 
     /** Price levels are keyed by ticks, so all orders leave their books, and return in the same sequence. */

@@ -10,6 +10,7 @@ import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.proof.RestoreToken;
+import io.lockstep.service.ingress.LoggedCommand;
 import org.junit.jupiter.api.Test;
 
 import java.util.function.IntSupplier;
@@ -81,6 +82,30 @@ class SiteEpochTest
         assertEquals(RejectCode.EXCHANGE_CLOSED, exchange.send(exchange.keyed(1, nowNs, withdrawalAt(nowNs, "a"))));
         open();
         assertEquals(RejectCode.EXCHANGE_CLOSED, exchange.send(exchange.keyed(2, nowNs, withdrawalAt(nowNs, "a"))));
+    }
+
+    @Test
+    void shouldGiveAnOldWithdrawalNoVerdictUntilTheOpeningAlthoughTheKeysAreUnlocked()
+    {
+        exchange.restoreAndClaim();
+        assertEquals("site:UNCONFIRMED", exchange.told(earlierWithdrawal("lost")));
+        assertEquals(RejectCode.NONE, exchange.correct(exchange.withdraw(5, "lost")));
+        open();
+        assertEquals("site:INHERITED NONE", exchange.told(earlierWithdrawal("lost")));
+    }
+
+    @Test
+    void shouldNotRejectABarredRepeatOfAnAppliedWithdrawal()
+    {
+        final int length = exchange.withdraw(5, "paid");
+        final long fingerprint = LoggedCommand.of(exchange.service.buffer, 0, length).get(0).fingerprint();
+        assertEquals("NONE", exchange.told(length));
+        exchange.service.verdicts.bars.add(fingerprint, exchange.service.core.nowNs());
+
+        assertEquals("site:UNCONFIRMED", exchange.told(earlierWithdrawal("paid")));
+        exchange.service.verdicts.bars.clear();
+        assertEquals("NONE", exchange.told(earlierWithdrawal("paid")));
+        assertEquals(funds - 5, exchange.available());
     }
 
     @Test

@@ -159,27 +159,19 @@ public final class StopOrderBook implements PriceListener
      *
      * @param fromPrice the best price for an order that has started trailing, and the stop price for any other.
      */
-    public boolean isReached(final Order order, final long fromPrice, final long lastPrice)
+    public boolean isReached(final Order order, final long fromPrice, final long lastPrice, final long tickSize)
     {
         if (!isFollowing(order))
         {
             return order.isRising() ? lastPrice >= fromPrice : lastPrice <= fromPrice;
         }
 
-        final boolean isSell = Side.SELL == order.side();
-        final long triggerPrice = TrailingStops.triggerPrice(isSell, fromPrice, order.trailingBps());
-        return isSell ? lastPrice <= triggerPrice : lastPrice >= triggerPrice;
+        return TrailingStops.isReached(Side.SELL == order.side(), fromPrice, order.trailingBps(), lastPrice, tickSize);
     }
 
     private BookSide side(final Order order)
     {
         return order.isRising() ? rising : falling;
-    }
-
-    /** Released logs cap a trigger at 2^63 - 1 ticks. That is a price only if the tick is 1. */
-    private boolean saturates()
-    {
-        return 1 == instrument.price(1);
     }
 
     private void updateNearestStops()
@@ -198,8 +190,7 @@ public final class StopOrderBook implements PriceListener
         }
         else
         {
-            final boolean hasTrailingBuys =
-                Order.NONE != trailingBuys.oldest() && (saturates() || !trailingBuys.isOutOfReach());
+            final boolean hasTrailingBuys = trailingBuys.isWithinReach(instrument.price(1));
             instrument.nearestStops(
                 hasTrailingBuys ? Math.min(belowRisingPrice, trailingBuys.nearestPrice() - 1) : belowRisingPrice,
                 Math.max(fallingPrice, trailingSells.nearestPrice()));
@@ -236,8 +227,9 @@ public final class StopOrderBook implements PriceListener
             return Order.NONE;
         }
 
-        final int bought = trailingBuys.firstReached(lastPrice, saturates());
-        final int first = Order.NONE == bought ? trailingSells.firstReached(lastPrice, false) : bought;
+        final long tickSize = instrument.price(1);
+        final int bought = trailingBuys.firstReached(lastPrice, tickSize);
+        final int first = Order.NONE == bought ? trailingSells.firstReached(lastPrice, tickSize) : bought;
         updateNearestStops();
         return first;
     }

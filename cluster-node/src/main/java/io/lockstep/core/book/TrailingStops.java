@@ -43,7 +43,6 @@ final class TrailingStops
     private long lastNumber;
     /** A conservative bound: no order triggers before the price reaches this value. */
     private long nearestPrice;
-    private boolean isOutOfReach;
 
     TrailingStops(final boolean isSell, final BookAllocator memory)
     {
@@ -62,17 +61,26 @@ final class TrailingStops
     }
 
     /** Returns the trigger price of an order, given the best price since it started trailing. */
-    static long triggerPrice(final boolean isSell, final long bestPrice, final int distanceBps)
+    private static long triggerPrice(final boolean isSell, final long bestPrice, final int distanceBps)
     {
         final long distance = distance(bestPrice, distanceBps);
         return isSell ? bestPrice - distance :
             distance > Long.MAX_VALUE - bestPrice ? Long.MAX_VALUE : bestPrice + distance;
     }
 
+    /** Released logs cap a trigger at 2^63 - 1 ticks. That is a price only if the tick is 1. */
+    static boolean isReached(
+        final boolean isSell, final long bestPrice, final int distanceBps, final long price, final long tickSize)
+    {
+        return (isSell ? bestPrice - price : price - bestPrice) >= distance(bestPrice, distanceBps) ||
+            !isSell && Long.MAX_VALUE == price && 1 == tickSize;
+    }
+
     /** Rounded up, so that the price must retrace the whole distance. */
     private static long distance(final long bestPrice, final int distanceBps)
     {
-        return Quantities.shareRoundedUp(bestPrice, (long)distanceBps * (Quantities.PPM / 10_000));
+        final long ppm = (long)distanceBps * (Quantities.PPM / 10_000);
+        return Quantities.shareRoundedUp(bestPrice, ppm);
     }
 
     private static long extension(final Order stop)
@@ -116,15 +124,21 @@ final class TrailingStops
         }
     }
 
-    /** Whether not even the highest price triggers a buy, although {@link #nearestPrice} cannot be beyond it. */
-    boolean isOutOfReach()
+    /** Whether any price triggers a buy. A {@link #nearestPrice} of 2^63 - 1 may stand for a higher one. */
+    boolean isWithinReach(final long tickSize)
     {
-        return isOutOfReach;
+        boolean isWithinReach = NO_ORDER != oldest && nearestPrice < Long.MAX_VALUE;
+        for (int queue = 0; !isWithinReach && queue < queueCount; queue++)
+        {
+            final long best = bestPrice(order.at(firsts[queue]));
+            isWithinReach =
+                Quantities.NULL_VALUE == best || isReached(false, best, distances[queue], Long.MAX_VALUE, tickSize);
+        }
+        return isWithinReach;
     }
 
     private void comesNearer(final long price)
     {
-        isOutOfReach = false;
         nearestPrice = isSell ? Math.max(nearestPrice, price) : Math.min(nearestPrice, price);
     }
 
@@ -249,7 +263,6 @@ final class TrailingStops
         keepBest(price);
         if (isNewBest)
         {
-            isOutOfReach = false;
             nearestPrice = triggerPrice(isSell, bests.value(0), distances[0]);
         }
     }
@@ -293,10 +306,8 @@ final class TrailingStops
     /**
      * Returns the order to trigger at this price: the oldest among those with the smallest distance. If there is none,
      * returns 0 and leaves {@link #nearestPrice} short of the price.
-     *
-     * @param saturates whether the highest price reaches a trigger price that lies beyond it.
      */
-    int firstReached(final long price, final boolean saturates)
+    int firstReached(final long price, final long tickSize)
     {
         if (isSell ? price > nearestPrice : price < nearestPrice)
         {
@@ -308,15 +319,13 @@ final class TrailingStops
         {
             final long best = bestPrice(order.at(firsts[queue]));
             final long trigger = triggerPrice(isSell, best, distances[queue]);
-            if (isSell ? price <= trigger :
-                price >= trigger && (saturates || price - best >= distance(best, distances[queue])))
+            if (isReached(isSell, best, distances[queue], price, tickSize))
             {
                 return firsts[queue];
             }
             nearest = isSell ? Math.max(nearest, trigger) : Math.min(nearest, trigger);
         }
         nearestPrice = nearest;
-        isOutOfReach = !isSell && Long.MAX_VALUE == price;
         return NO_ORDER;
     }
 

@@ -90,6 +90,19 @@ public final class ResultPublisher
         egress.flush();
     }
 
+    /** Rejects a money command that has not reached the core, unless the state hides the result. */
+    public void rejectMoney(
+        final RejectCode code, final long accountId, final RequestId transferId, final PayoutState payoutState,
+        final long clusterTimeNs)
+    {
+        eventPublisher.countReject(code);
+        if (egress.isSending())
+        {
+            encodeResult(code, accountId, clusterTimeNs, transferId);
+            fence.onResult(buffer, payoutState);
+        }
+    }
+
     /** Rejects a command that has not reached the core. */
     public void reject(final RejectCode code, final long accountId, final long clusterTimeNs)
     {

@@ -5,7 +5,10 @@ import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.core.types.RequestId;
 import io.lockstep.sbe.client.NewOrderDecoder;
+import io.lockstep.sbe.client.PayoutState;
+import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.egress.ResultPublisher;
 import io.lockstep.service.events.EventPublisher;
 import io.lockstep.service.ingress.DeduplicationRule.Scope;
@@ -18,6 +21,7 @@ final class BarHandler
 {
     private static final int ID_LENGTH = NewOrderDecoder.clientOrderIdLength();
 
+    private final RequestId transferId = new RequestId();
     private final CommandContext command;
     private final ExchangeStateMachine core;
     private final EventPublisher events;
@@ -74,7 +78,11 @@ final class BarHandler
     boolean rejects(final CommandDecoder decoder)
     {
         final int bar = bars.indexOf(fingerprint(decoder));
-        if (bar >= 0 && CommandKind.SETTLEMENT_ACK != decoder.kind())
+        if (bar >= 0 && decoder.kind().deduplication.isMoney())
+        {
+            rejectMoney(decoder);
+        }
+        else if (bar >= 0 && CommandKind.SETTLEMENT_ACK != decoder.kind())
         {
             // An older request may repeat an equal order that was placed. STALE_REQUEST leaves its outcome open.
             final DeduplicationRule rule = decoder.kind().deduplication;
@@ -83,6 +91,17 @@ final class BarHandler
             answer(mayBePlaced ? RejectCode.STALE_REQUEST : RejectCode.INVALID_COMBINATION, decoder.accountId());
         }
         return bar >= 0;
+    }
+
+    /** Money may have moved under a known id. Its repeat gets no verdict, because a reject would deny that. */
+    private void rejectMoney(final CommandDecoder decoder)
+    {
+        AsciiFields.get(decoder.buffer(), decoder.body() + decoder.kind().deduplication.requestIdOffset(), transferId);
+        final boolean isKnown = core.knowsTransfer(decoder.accountId(), transferId);
+        command.verdict.code = isKnown ? RejectCode.NONE : RejectCode.INVALID_COMBINATION;
+        events.endCommand();
+        replies.rejectMoney(RejectCode.INVALID_COMBINATION, decoder.accountId(), transferId,
+            isKnown ? PayoutState.UNCONFIRMED : PayoutState.NONE, core.nowNs());
     }
 
     /** Only the node that prepares a restore sets a bar. An administrator could block a revocation with one. */

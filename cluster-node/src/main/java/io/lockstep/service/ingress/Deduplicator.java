@@ -312,7 +312,10 @@ final class Deduplicator
     /** Whether a rejected money command has no verdict yet, because the correction of a restore may apply it. */
     boolean awaitsCorrections(final RejectCode code)
     {
-        return core.site().areKeysLocked && Scope.MONEY == identity.scope() && !core.isCorrection() &&
+        // An operator can unlock the keys early, so an old request waits until the opening has spent the token.
+        final boolean mayBeCorrected = core.site().areKeysLocked ||
+            0 != core.site().tokenDigest && (ownRequestTimeNs < core.site().requestFloorNs || hasKeyBeforeRestore());
+        return mayBeCorrected && Scope.MONEY == identity.scope() && !core.isCorrection() &&
             (RejectCode.STALE_REQUEST == code || RejectCode.EXCHANGE_CLOSED == code ||
             RejectCode.UNKNOWN_ACCOUNT == code || RejectCode.UNKNOWN_ASSET == code);
     }

@@ -186,7 +186,7 @@ public final class IngressAdapter
         switch (deduplicator.identify(decoder, buffer, blockHash))
         {
             case FIRST -> apply();
-            case APPLIED_MONEY -> handlers.dispatch();
+            case APPLIED_MONEY -> repeatMoney();
             default -> answerCopy(buffer);
         }
         endCommand();
@@ -282,7 +282,10 @@ public final class IngressAdapter
         if (0 != bars.size() && handlers.bars.rejects(decoder))
         {
             // A copy must get the same verdict after the bar is lifted.
-            deduplicator.remember();
+            if (command.verdict.isRejected())
+            {
+                deduplicator.remember();
+            }
             return;
         }
         if (isAttributed)
@@ -293,6 +296,14 @@ public final class IngressAdapter
         handlers.dispatch();
         reports.describeOrders(command.verdict);
         deduplicator.remember();
+    }
+
+    private void repeatMoney()
+    {
+        if (0 == bars.size() || !handlers.bars.rejects(decoder))
+        {
+            handlers.dispatch();
+        }
     }
 
     /** Advances the core's time. The resulting events precede the command's own and are not replies to it. */

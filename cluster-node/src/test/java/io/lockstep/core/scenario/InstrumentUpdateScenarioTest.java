@@ -205,13 +205,11 @@ class InstrumentUpdateScenarioTest
             place 7 b BUY LIMIT 1@5
             => ACCEPTED #2 hold 5 of 2 (995/5 v2)
             => TRADE 1 #2 buys 1@5 of #1 fees 0,0 refund 0 leaves 0,0 buyer (995/0 v3)(101/0 v2) seller (99/0 v3)(1005/0 v2) revenue (-)(-)
+            trail 1000 7 t BUY STOP_LOSS 1
+            => ACCEPTED #3 hold 7 of 2 (988/7 v4)
+            => FOLLOWING #3 by 1000 from 5
             update 1 tick:7 minPrice:9223372036854775807 maxPrice:9223372036854775807
             => UPDATED 1 tick 7 from 9223372036854775807 to 9223372036854775807, lot 1 from 1 to 1000000, last 9223372036854775807
-            update 1 minPrice:7
-            => UPDATED 1 tick 7 from 7 to 9223372036854775807, lot 1 from 1 to 1000000, last 9223372036854775807
-            trail 1000 7 t BUY STOP_LOSS_LIMIT 1@7
-            => ACCEPTED #3 hold 7 of 2 (988/7 v4)
-            => FOLLOWING #3 by 1000 from 9223372036854775807
             status 1 POST_ONLY
             => STATUS_CHANGED 1 TRADING to POST_ONLY
             status 1 TRADING

@@ -72,9 +72,13 @@ final class CorrectionLog
         }
         else
         {
-            open.remove(id);
+            final String line = open.remove(id);
             isUntouched = false;
-            lastAppliedId = Outcome.APPLIED == outcome ? id : lastAppliedId;
+            // The cluster's events show a repeated reject as a reject, so it cannot prove that they have the record.
+            if (Outcome.APPLIED == outcome && CorrectionAction.REPEAT_REJECT != Correction.of(line).action())
+            {
+                lastAppliedId = id;
+            }
         }
     }
 

@@ -31,8 +31,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Derives the corrections from the lost events. They come in an order in which each can succeed: creations, keys,
- * cancels, money, and then the last state of everything else that was changed. Single-threaded.
+ * Derives the corrections from the lost events. They come in an order in which each can succeed: declines, creations,
+ * keys, cancels, money, and then the last state of everything else that was changed. Single-threaded.
  */
 final class CorrectionPlanner
 {
@@ -42,6 +42,7 @@ final class CorrectionPlanner
     private final MarketStatusPlanner statuses;
     private final Set<Integer> transferRuleAssetIds = new HashSet<>();
     private final Set<Long> lostApprovalIds = new HashSet<>();
+    private final Set<Long> declinedIds = new HashSet<>();
     private final List<Correction> creations = new ArrayList<>();
     private final Map<Long, Correction> cancels = new TreeMap<>();
     /** By what they set, in the order of their last change. */
@@ -261,6 +262,10 @@ final class CorrectionPlanner
         {
             lostApprovalIds.add(it.approvalId());
         }
+        else if (ApprovalStatus.DECLINED == it.status())
+        {
+            declinedIds.add(it.approvalId());
+        }
         final boolean isEnded = ApprovalStatus.DECLINED == it.status() || ApprovalStatus.APPLIED == it.status();
         return !isEnded || ApprovalKind.KEY == it.kind() || lostApprovalIds.remove(it.approvalId()) ? null :
             correction(event, CorrectionAction.DECLINE_APPROVAL, Math.max(0, it.accountId()), asset,
@@ -301,7 +306,12 @@ final class CorrectionPlanner
         // their place among the keys, because they decide whether a key needs a second person.
         final Set<CorrectionAction> rights = Set.of(
             CorrectionAction.RESTORE_KEY, CorrectionAction.SET_APPROVAL_RULE, CorrectionAction.SET_TRANSFER_RULE);
-        final List<Correction> all = new ArrayList<>(states((action) -> CorrectionAction.REVOKE_KEY == action));
+        // A key's correction ends its requests, after which their decline could no longer bar the transfer id.
+        final Predicate<Correction> isDecline =
+            (it) -> CorrectionAction.DECLINE_APPROVAL == it.action() && declinedIds.contains(it.number("approvalId"));
+        final List<Correction> all = new ArrayList<>(states.values().stream().filter(isDecline).toList());
+        states.values().removeIf(isDecline);
+        all.addAll(states((action) -> CorrectionAction.REVOKE_KEY == action));
         all.addAll(creations);
         all.addAll(states(rights::contains));
         all.addAll(cancels.values());

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -214,7 +215,7 @@ class LostRestrictionsTest
             restore.send((to) -> to.setApprovalRule(71, 0, 0));
             assertEquals(RejectCode.APPROVAL_REQUIRED,
                 restore.send((to) -> to.setApprovalRule(71, 9, 9)).rejectCode());
-            final List<SettlementEvent> events = restore.restoredEvents();
+            final List<SettlementEvent> events = List.copyOf(restore.restoredEvents());
             final MarketNames names = new MarketNames(ReferenceData.EMPTY);
             events.forEach((event) -> names.learn(new EventView().wrap(event.buffer(), 0)));
             final UnsafeBuffer ended = new UnsafeBuffer(events.get(events.size() - 2).bytes().clone());
@@ -224,9 +225,14 @@ class LostRestrictionsTest
             final long approvalId = view.approval().approval().approvalId();
             final CorrectionPlanner planner = new CorrectionPlanner(names, 0, 1);
 
+            restore.send((to) -> to.revokeApiKey(1, 1));
             planner.onEvent(view);
+            restore.restoredEvents().stream().skip(events.size())
+                .forEach((event) -> planner.onEvent(new EventView().wrap(event.buffer(), 0)));
 
-            final List<Correction> corrections = planner.finish();
+            final List<Correction> corrections = new ArrayList<>(planner.finish());
+            assertEquals(
+                CorrectionAction.REVOKE_KEY, corrections.remove(ApprovalStatus.DECLINED == status ? 1 : 0).action());
             assertEquals(count, corrections.size());
             corrections.forEach((it) -> restore.send((to) -> it.action().send(to, it, null)));
             assertEquals(0 == count ? RejectCode.SAME_PERSON : RejectCode.UNKNOWN_APPROVAL,

@@ -1,12 +1,16 @@
 package io.lockstep.settlement.loss;
 
 import io.lockstep.client.ExchangeCommands;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,6 +32,24 @@ class SecondLossTest
 
             assertEquals("", secondLoss(first, journal));
             assertTrue(secondLoss(second, journal).contains(reason));
+        }
+    }
+
+    @Test
+    void shouldNotTakeARepeatedRejectForALostCorrection(@TempDir final Path directory) throws IOException
+    {
+        try (RestoreFixture restore = new RestoreFixture(directory, 1, 100, 200))
+        {
+            final LossRecord record = restore.recordAll();
+            for (final String file : List.of(LossRecord.PROPOSED, LossRecord.CORRECTIONS))
+            {
+                Files.writeString(record.folder().resolve(file),
+                    "1.9999,9,REPEAT_REJECT,7001,,,rejected,assetId=1 units=5\n", StandardOpenOption.APPEND);
+            }
+            Files.writeString(record.folder().resolve(LossRecord.SUMS), "");
+
+            assertEquals(List.of(), restore.apply(record));
+            assertEquals("", secondLoss(restore, RestoreFixture.store(restore.restoredEvents())));
         }
     }
 

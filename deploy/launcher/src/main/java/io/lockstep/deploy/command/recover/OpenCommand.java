@@ -26,6 +26,10 @@ import java.util.concurrent.Callable;
     footer = {"", "Exit codes: 0 the exchange is open, 1 it may not be, 2 usage error."})
 public final class OpenCommand extends BaseCommand implements Callable<Integer>
 {
+    /** The new site cannot know whether the old one has lifted its fence since the copy's end. */
+    static final String OLD_SITE = "if an old site still runs, cut it off from the payment systems: it can pay " +
+        "unless it has the payout fence and no standby";
+
     private static final String OR_FORCE = ". The exchange stays closed; --force opens it anyway";
     private static final String OUTSTANDING = "corrections are outstanding; run the command loss apply, or loss waive";
 
@@ -105,8 +109,7 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
         final boolean hasFence = Boolean.TRUE.equals(status.get("payoutFence"));
         if (!ClusterAccess.restoreId(status).isEmpty())
         {
-            out().println("if an old site still runs, cut it off from the payment systems" + (hasFence ?
-                ": it can pay if it has a standby, or has lifted its fence" : ": there was no payout fence"));
+            out().println(OLD_SITE);
         }
         if (hasFence && !isWithoutStandby)
         {

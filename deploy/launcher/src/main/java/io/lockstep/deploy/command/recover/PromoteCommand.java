@@ -75,6 +75,7 @@ public final class PromoteCommand extends InstanceCommand
                 "for each node: " + LauncherScript.command() + " restore " + ShellQuoter.of(into.toString()) +
                 " --node FILE");
         }
+        progress.say("before you open: " + OpenCommand.OLD_SITE);
         return 0;
     }
 

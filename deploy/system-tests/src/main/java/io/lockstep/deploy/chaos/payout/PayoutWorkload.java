@@ -29,6 +29,7 @@ public final class PayoutWorkload implements Workload
     private static final long DEPOSIT = 1_000;
     private static final long FIRST_ACCOUNT_ID = 5_000_000;
     private static final long RESEND_MS = 500;
+    private static final int MAX_IN_FLIGHT_MS = 40;
 
     private final PayoutLedger ledger = new PayoutLedger();
     private final List<Withdrawal> withdrawals = new CopyOnWriteArrayList<>();
@@ -97,7 +98,12 @@ public final class PayoutWorkload implements Workload
     @Override
     public void onFault(final ChaosFault disaster)
     {
+        // The standby may die between its fsync and its acknowledgement.
+        ask(1 + random.nextInt(9));
+        final CompletableFuture<Void> inFlight = CompletableFuture.runAsync(() -> payer.send(withdrawals));
+        RecoveryMonitor.pause(random.nextInt(MAX_IN_FLIGHT_MS));
         sites.beginLoss(disaster);
+        inFlight.join();
         ask(50 + random.nextInt(100));
         ask(DEPOSIT);
         payer.send(withdrawals);

@@ -18,6 +18,7 @@ import io.lockstep.util.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -46,6 +47,12 @@ public final class SiteOperator implements AutoCloseable
         final Instance site = add();
         site.save(InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.DURABLE));
         up();
+        if (hasEpochs())
+        {
+            // Each disaster restarts most processes. Another release keeps its archives elsewhere.
+            exchange(site).keepClasses(
+                Set.of(Instance.NODE, Instance.GATEWAY, Instance.BRIDGE, Instance.KAFKA, Instance.CASSANDRA));
+        }
     }
 
     private Instance add()
@@ -74,7 +81,7 @@ public final class SiteOperator implements AutoCloseable
     /** Waits for all processes, the standby included. */
     private void up()
     {
-        run(hasStores ? "up --standby" : "up --standby --no-stores");
+        run(hasStores ? "up --standby --no-warm-up" : "up --standby --no-stores");
     }
 
     /** From here on, the copy that the disaster leaves lacks what the site does. */
