@@ -7,8 +7,6 @@ import com.datastax.oss.driver.api.core.cql.BatchableStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
-import com.datastax.oss.driver.api.core.cql.PreparedStatement;
-import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
 import io.lockstep.settlement.sink.RecordKind;
@@ -37,7 +35,7 @@ final class RowStatementBinder
     private static final int MAX_REQUEST_BYTES = 40_000;
 
     private final int maxPartitions;
-    private final Map<Table, PreparedStatement> inserts = new EnumMap<>(Table.class);
+    private final Map<Table, InsertCache> inserts = new EnumMap<>(Table.class);
     private final Map<RecordKind, Long> retentionSeconds = new EnumMap<>(RecordKind.class);
     private final Map<RecordKind, Integer> secondsLeft = new EnumMap<>(RecordKind.class);
     private final List<BatchableStatement<?>> request = new ArrayList<>();
@@ -71,8 +69,7 @@ final class RowStatementBinder
         }
         for (final Table table : tables)
         {
-            inserts.put(table, session.prepare(SimpleStatement.newInstance(table.insert(
-                keyspace, retentionSeconds.containsKey(table.kind()))).setIdempotent(true)));
+            inserts.put(table, new InsertCache(session, table, keyspace, retentionSeconds.containsKey(table.kind())));
         }
     }
 
@@ -154,21 +151,24 @@ final class RowStatementBinder
     /** Binds a single row. Thread-safe for tables without a TTL. */
     BoundStatement bind(final Row row)
     {
-        final BoundStatementBuilder builder = inserts.get(row.table()).boundStatementBuilder();
         final Object[] values = row.values();
+        final InsertCache.Insert insert = inserts.get(row.table()).of(values);
+        final BoundStatementBuilder builder = insert.statement().boundStatementBuilder();
         final List<String> types = row.table().types();
+        int marker = 0;
         for (int i = 0; i < values.length; i++)
         {
             // A null is left unset, because writing it would create a tombstone.
             if (null != values[i])
             {
-                builder.setBytesUnsafe(i, encode(types.get(i), values[i]));
+                builder.setBytesUnsafe(marker, encode(types.get(i), values[i]));
             }
+            marker += (int)(insert.columns() >>> i & 1);
         }
-        builder.setLong(values.length, row.timestampMicros());
+        builder.setLong(marker, row.timestampMicros());
         if (retentionSeconds.containsKey(row.table().kind()))
         {
-            builder.setInt(values.length + 1, secondsLeft.get(row.table().kind()));
+            builder.setInt(marker + 1, secondsLeft.get(row.table().kind()));
         }
         return builder.build();
     }

@@ -205,7 +205,14 @@ public enum Table
     /** Returns the table's INSERT. Its parameters are the columns, the write timestamp and, if rows expire, the TTL. */
     public String insert(final String keyspace, final boolean expires)
     {
-        return "INSERT INTO " + keyspace + "." + cqlName() + " (" + String.join(", ", columns) + ") VALUES (" +
-            "?, ".repeat(columns.size() - 1) + "?) USING TIMESTAMP ?" + (expires ? " AND TTL ?" : "");
+        return insert(keyspace, expires, -1);
+    }
+
+    /** @param wanted a bit for each column to include. */
+    String insert(final String keyspace, final boolean expires, final long wanted)
+    {
+        final List<String> names = columns.stream().filter((name) -> 0 != (wanted & 1L << indexOf(name))).toList();
+        return "INSERT INTO " + keyspace + "." + cqlName() + " (" + String.join(", ", names) + ") VALUES (" +
+            "?, ".repeat(names.size() - 1) + "?) USING TIMESTAMP ?" + (expires ? " AND TTL ?" : "");
     }
 }

@@ -441,7 +441,7 @@ public final class ExchangeParts
             cql.keyspace.replication={'class':'SimpleStrategy','replication_factor':1}
             cql.keyspace.options=
             cql.batch.partitions=50
-            cql.batch.interval.ms=400
+            cql.batch.interval.ms=150
             cql.trades.interval.ms=60
             cql.max.in.flight=8
             batch.max.events=3000
