@@ -97,6 +97,10 @@ final class BridgeStatusPages
                 generator.writeNumberField("ageMs", ageMs(sink.status(), position));
                 generator.writeStringField("state", sink.status().state().name());
                 generator.writeStringField("error", sink.status().error());
+                if (!sink.status().product().isEmpty())
+                {
+                    generator.writeStringField("store", sink.status().product());
+                }
                 generator.writeEndObject();
             }
             if (null != operations)

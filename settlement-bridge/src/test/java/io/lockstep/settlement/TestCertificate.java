@@ -35,6 +35,22 @@ public record TestCertificate(Path keystore, Path pemFile)
             directory.resolve(name + ".pem"), pem(keystore, name)));
     }
 
+    /** Writes the private key as a PEM file. */
+    public Path keyFile() throws IOException
+    {
+        try
+        {
+            final KeyStore keys = KeyStore.getInstance(keystore.toFile(), PASSWORD.toCharArray());
+            final byte[] key = keys.getKey(keys.aliases().nextElement(), PASSWORD.toCharArray()).getEncoded();
+            return Files.writeString(Path.of(pemFile + ".key"), "-----BEGIN PRIVATE KEY-----\n" +
+                Base64.getMimeEncoder().encodeToString(key) + "\n-----END PRIVATE KEY-----\n");
+        }
+        catch (final GeneralSecurityException ex)
+        {
+            throw new IOException(ex);
+        }
+    }
+
     private static String pem(final Path keystore, final String name) throws IOException, GeneralSecurityException
     {
         final KeyStore keys = KeyStore.getInstance("PKCS12");

@@ -92,7 +92,7 @@ final class CqlChecks
             .filter((node) -> configuration.cqlDatacenter().equals(node.getDatacenter()))
             .filter((node) -> NodeState.UP != node.getState()).map((node) -> node.getEndPoint().toString()).toList();
         require(down.isEmpty(), "down, or not reachable from here: " + down);
-        return changes.liveNodes().size() + " up";
+        return changes.liveNodes().size() + " up, " + changes.inspect().product();
     }
 
     private static SimpleStatement on(final Node node, final String query)
@@ -205,6 +205,11 @@ final class CqlChecks
             require(replicas <= nodes, "replication factor " + replicas + " needs as many nodes; " + nodes + " are up");
             return "factor " + replicas + (exists ? " in keyspace " : " when the bridge creates keyspace ") + keyspace;
         });
+        if (exists)
+        {
+            report.check("cql tablets", () -> keyspaces.requireLightweightTransactions(keyspace)
+                .orElse("keyspace " + keyspace + " can hold the writer lease"));
+        }
         if (exists && changes.columns(changes.liveNodes().get(0), keyspace).containsKey("schema_version"))
         {
             report.check("cql permissions", () ->

@@ -3,7 +3,9 @@ package io.lockstep.settlement.cql;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.servererrors.InvalidConfigurationInQueryException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import com.datastax.oss.driver.api.core.servererrors.SyntaxError;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -88,6 +90,7 @@ public final class CqlSchema
             requireOwn(versions.getOrDefault(CqlSink.MAIN, VERSION), keyspace);
             RetentionValidator.require(session, versionTable, configuration);
             complete(session, changes, keyspace, tables(configuration));
+            purgeWithoutRepair(changes, configuration);
             if (!versions.containsKey(CqlSink.MAIN))
             {
                 putVersion(session, keyspace, CqlSink.MAIN, 0);
@@ -96,6 +99,23 @@ public final class CqlSchema
         catch (final ConfigurationException ex)
         {
             throw new SinkHaltedException(ex.getMessage());
+        }
+    }
+
+    /** ScyllaDB may keep expired rows until a repair. The bridge deletes none, so a purge can resurrect none. */
+    private static void purgeWithoutRepair(final DdlRunner changes, final SettlementConfiguration configuration)
+    {
+        final StoreInspector store = changes.inspect();
+        for (final Table table : Table.values())
+        {
+            if (store.isScylla() && 0 != configuration.cqlRetentionSeconds(table.kind()) &&
+                store.purgesAfterRepair(configuration.cqlKeyspace(), table.cqlName()))
+            {
+                final String statement = "ALTER TABLE " + configuration.cqlKeyspace() + '.' + table.cqlName() +
+                    " WITH tombstone_gc = {'mode':'timeout'}";
+                LOG.info("running {}", statement);
+                changes.run(statement);
+            }
         }
     }
 
@@ -117,8 +137,14 @@ public final class CqlSchema
                 throw new IllegalStateException("keyspace " + keyspace + " does not exist, and this user may not " +
                     "create it: create it, and GRANT ALL PERMISSIONS ON KEYSPACE " + keyspace + " to the user", ex);
             }
+            catch (final SyntaxError | InvalidConfigurationInQueryException ex)
+            {
+                throw new SinkHaltedException("keyspace " + keyspace + " cannot be created: correct " +
+                    "cql.keyspace.replication or cql.keyspace.options, and restart the bridge: " + ex.getMessage());
+            }
         }
         keyspaces.requireConfiguredDurability(keyspace);
+        keyspaces.requireLightweightTransactions(keyspace).ifPresent(LOG::warn);
         complete(session, changes, keyspace, tables(configuration).subList(0, 1));
         return keyspace + '.' + VERSION_TABLE;
     }

@@ -122,6 +122,8 @@ public final class CqlSink implements EventSink
     public SinkPosition open()
     {
         session = CqlSessions.open(configuration);
+        status.product(new DdlRunner(session).inspect().product());
+        LOG.info("sink {} is connected to {}", name(), status.product());
         CqlSchema.apply(session, configuration);
         statements = new RowStatementBinder(session, configuration);
         return tryAcquireLease();

@@ -46,6 +46,12 @@ public final class DdlRunner implements AutoCloseable
         return nodes;
     }
 
+    /** Inspects the node that coordinates DDL. */
+    public StoreInspector inspect()
+    {
+        return new StoreInspector(session, liveNodes().get(0));
+    }
+
     /**
      * Executes one DDL statement.
      *

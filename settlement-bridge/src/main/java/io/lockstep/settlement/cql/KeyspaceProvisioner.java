@@ -10,14 +10,16 @@ import io.lockstep.settlement.sink.SinkHaltedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Creates a keyspace in a form that this store accepts, and compares an existing one with the configuration. */
 public final class KeyspaceProvisioner
 {
     private static final Logger LOG = LoggerFactory.getLogger(KeyspaceProvisioner.class);
+    private static final String NO_TABLETS = " AND tablets={'enabled':false}";
     private static final Pattern TABLETS_OPTION = Pattern.compile("(?i)AND\\s+tablets\\s*=\\s*\\{[^}]*}");
     private static final Pattern TABLETS_REJECTION =
         Pattern.compile("Cannot disable tablets|Unknown property 'tablets'");
@@ -62,9 +64,9 @@ public final class KeyspaceProvisioner
     {
         String replication = configuration.cqlKeyspaceReplication();
         String options = configuration.cqlKeyspaceOptions();
-        if (!TABLETS_OPTION.matcher(options).find() && hasTabletsWithoutLwt())
+        if (!TABLETS_OPTION.matcher(options).find() && changes.inspect().hasTabletsWithoutLwt())
         {
-            options += " AND tablets={'enabled':false}";
+            options += NO_TABLETS;
         }
         while (true)
         {
@@ -95,16 +97,28 @@ public final class KeyspaceProvisioner
         }
     }
 
-    /** ScyllaDB before 2025.4 has no lightweight transactions on tablets, and {@link CqlWriterLease} needs them. */
-    private boolean hasTabletsWithoutLwt()
+    /**
+     * Checks that an existing keyspace can hold the writer lease.
+     *
+     * @return how it differs from cql.keyspace.options, if it does.
+     * @throws SinkHaltedException when it has no lightweight transactions.
+     */
+    public Optional<String> requireLightweightTransactions(final String keyspace)
     {
-        final Row node = PagedRowReader.one(session, local("SELECT * FROM system.local WHERE key = 'local'"));
-        if (!node.getColumnDefinitions().contains("supported_features") || node.isNull("supported_features"))
+        final StoreInspector store = changes.inspect();
+        if (!store.usesTablets(keyspace))
         {
-            return false;
+            return Optional.empty();
         }
-        final List<String> features = List.of(node.getString("supported_features").split(","));
-        return features.contains("TABLETS") && !features.contains("LWT_WITH_TABLETS");
+        if (store.hasTabletsWithoutLwt())
+        {
+            throw new SinkHaltedException("keyspace " + keyspace + " has tablets, on which this ScyllaDB has no " +
+                "lightweight transactions: drop it, create it with" + NO_TABLETS + ", grant again, then resume");
+        }
+        final Matcher option = TABLETS_OPTION.matcher(configuration.cqlKeyspaceOptions());
+        return option.find() && option.group().toLowerCase(Locale.ROOT).contains("false") ?
+            Optional.of("keyspace " + keyspace + " has tablets, although cql.keyspace.options disables them") :
+            Optional.empty();
     }
 
     /**

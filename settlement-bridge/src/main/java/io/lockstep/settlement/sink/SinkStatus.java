@@ -29,6 +29,7 @@ public final class SinkStatus
 
     private volatile State state = State.RETRYING;
     private volatile String error = "not opened yet";
+    private volatile String product = "";
     private volatile SinkPosition position;
     private volatile SinkPosition synced;
     private volatile long eventTimeMs;
@@ -150,6 +151,17 @@ public final class SinkStatus
     public SinkPosition synced()
     {
         return synced;
+    }
+
+    public void product(final String nameAndVersion)
+    {
+        product = nameAndVersion;
+    }
+
+    /** Returns the store's name and version, or an empty string while that is unknown. */
+    public String product()
+    {
+        return product;
     }
 
     public State state()

@@ -1,7 +1,9 @@
 package io.lockstep.settlement.check;
 
+import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
+import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.PagedRowReader;
 import io.lockstep.settlement.cql.ScyllaDialect;
 import io.lockstep.settlement.cql.ScyllaProxy;
@@ -74,7 +76,7 @@ class CqlChecksTest
             assertRun(store.through(proxy, BRIDGE, KEYSPACE), 0);
         }
         assertLine("ok +cql scratch keyspace: .* checked.lockstep_check_0123abcd_\\*");
-        assertLine("ok +all: 17 passed, 1 skipped");
+        assertLine("ok +all: 18 passed, 1 skipped");
     }
 
     @Test
@@ -97,6 +99,17 @@ class CqlChecksTest
                 "cql IN lists", "cql paging", "cql migration", "cql cleanup");
         }
         assertLine("FAIL +cql cleanup: .*left to do: DROP KEYSPACE IF EXISTS lockstep_check_0123abcd");
+    }
+
+    @Test
+    void shouldJudgeTheBridgesKeyspaceAlsoForAUserThatMayCreateOthers() throws Exception
+    {
+        try (ScyllaProxy proxy = store.proxy(new ScyllaDialect(ScyllaDialect.Release.V2025_3));
+            CqlSession session = CqlSessions.open(store.through(proxy, CREATOR, "checked_tablets")))
+        {
+            session.execute(SecuredStore.manualsKeyspace("checked_tablets", false));
+            assertRun(store.through(proxy, CREATOR, "checked_tablets"), 1, "cql tablets");
+        }
     }
 
     @Test

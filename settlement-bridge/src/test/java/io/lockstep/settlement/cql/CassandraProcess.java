@@ -18,6 +18,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * One real Apache Cassandra as a child process. It needs the class path that the deploy module writes, and Java 17.
+ * With LOCKSTEP_SCYLLA it runs that program instead.
  */
 public final class CassandraProcess implements AutoCloseable
 {
@@ -41,8 +42,10 @@ public final class CassandraProcess implements AutoCloseable
 
     private final Path directory;
     private final int port;
+    private final int tlsPort;
     private final int storagePort;
     private final boolean isRestartable;
+    private TestCertificate certificate;
     private Process process;
 
     /**
@@ -59,6 +62,7 @@ public final class CassandraProcess implements AutoCloseable
         this.directory = directory.toAbsolutePath();
         this.isRestartable = FORGETFUL.equals(commitLog);
         this.port = TestPorts.findPort();
+        this.tlsPort = ScyllaCommand.isSet() ? TestPorts.findPort() : port;
         this.storagePort = TestPorts.findPort();
         Files.createDirectories(this.directory.resolve("triggers"));
         Files.writeString(this.directory.resolve("cassandra.yaml"), """
@@ -116,7 +120,7 @@ public final class CassandraProcess implements AutoCloseable
      */
     public static CassandraProcess secured(final Path directory, final TestCertificate certificate) throws IOException
     {
-        return new CassandraProcess(directory, """
+        final CassandraProcess store = new CassandraProcess(directory, """
             commitlog_sync_period: 1000ms
             authenticator: PasswordAuthenticator
             authorizer: CassandraAuthorizer
@@ -126,6 +130,8 @@ public final class CassandraProcess implements AutoCloseable
               keystore: %s
               keystore_password: %s
             """.formatted(certificate.keystore(), TestCertificate.PASSWORD));
+        store.certificate = certificate;
+        return store;
     }
 
     /**
@@ -179,6 +185,12 @@ public final class CassandraProcess implements AutoCloseable
      */
     public void start() throws IOException
     {
+        start(ScyllaCommand.isSet() ?
+            ScyllaCommand.of(directory, port, tlsPort, storagePort, isRestartable, certificate) : cassandraCommand());
+    }
+
+    private List<String> cassandraCommand() throws IOException
+    {
         final String classpath = Files.readString(CLASSPATH).strip();
         final String jamm = Stream.of(classpath.split(":"))
             .filter((jar) -> jar.contains("/jamm-")).findFirst().orElseThrow();
@@ -211,6 +223,11 @@ public final class CassandraProcess implements AutoCloseable
             command.addAll(List.of("--add-opens", name + "=ALL-UNNAMED"));
         }
         command.addAll(List.of("-cp", classpath, "org.apache.cassandra.service.CassandraDaemon"));
+        return command;
+    }
+
+    private void start(final List<String> command) throws IOException
+    {
         process = new ProcessBuilder(command)
             .directory(directory.toFile())
             .redirectErrorStream(true)
@@ -268,6 +285,11 @@ public final class CassandraProcess implements AutoCloseable
     public String contact()
     {
         return "127.0.0.1:" + port;
+    }
+
+    String tlsContact()
+    {
+        return "127.0.0.1:" + tlsPort;
     }
 
     @Override

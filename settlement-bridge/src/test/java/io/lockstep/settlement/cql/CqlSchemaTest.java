@@ -1,7 +1,9 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.ProtocolVersion;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.cql.ScyllaDialect.Release;
@@ -17,8 +19,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 import static io.lockstep.settlement.cql.SecuredStore.BRIDGE;
 import static io.lockstep.settlement.cql.SecuredStore.CREATOR;
@@ -195,6 +204,57 @@ class CqlSchemaTest
             .reduce((earlier, later) -> later).orElseThrow();
         assertTrue(accepted.contains(expectedStrategy), accepted);
         assertEquals(expectsDisabledTablets, accepted.contains("tablets"), accepted);
+    }
+
+    @Test
+    void shouldHaltOnTabletsWithoutLightweightTransactionsUntilTheKeyspaceIsTheManuals() throws Exception
+    {
+        try (ScyllaProxy proxy = store.proxy(new ScyllaDialect(Release.V2025_3));
+            CqlSession session = CqlSessions.open(store.through(proxy, CREATOR, "none")))
+        {
+            session.execute(SecuredStore.manualsKeyspace("with_tablets", false));
+            assertContains("create it with AND tablets={'enabled':false}",
+                assertThrows(SinkHaltedException.class, () -> open(store.through(proxy, CREATOR, "with_tablets"))));
+
+            session.execute(SecuredStore.manualsKeyspace("cured", true));
+            assertEquals(0, open(store.through(proxy, CREATOR, "cured")));
+            for (final String page : List.of("reference/tables.md", "start.md"))
+            {
+                final List<String> queries = Pattern.compile("SELECT [^`\"]* FROM trading\\.[^`\"]*")
+                    .matcher(Files.readString(Path.of("..", "docs", page))).results().map(MatchResult::group).toList();
+                assertFalse(queries.isEmpty(), page);
+                queries.forEach((query) -> session.execute(query.replace("trading.", "cured.")));
+            }
+        }
+    }
+
+    @Test
+    void shouldReportTabletsAgainstTheOptionsAndPurgeExpiredRowsWithoutARepair() throws Exception
+    {
+        final ScyllaDialect dialect = new ScyllaDialect(Release.V2026_2);
+        final ByteBuffer repair = TypeCodecs.mapOf(TypeCodecs.TEXT, TypeCodecs.TEXT)
+            .encode(Map.of("tombstone_gc", "mode repair"), ProtocolVersion.DEFAULT);
+        dialect.replaceFirstCell("SELECT extensions", repair.array());
+        try (ScyllaProxy proxy = store.proxy(dialect);
+            CqlSession session = CqlSessions.open(store.through(proxy, CREATOR, "none"));
+            DdlRunner changes = new DdlRunner(session))
+        {
+            final SettlementConfiguration configuration = store.through(proxy, CREATOR, "expiring",
+                "cql.keyspace.options", "AND tablets={'enabled':false}", "cql.retention.statistics.days", "1");
+            session.execute(SecuredStore.manualsKeyspace("expiring", false));
+            assertEquals(Optional.of("keyspace expiring has tablets, although cql.keyspace.options disables them"),
+                new KeyspaceProvisioner(session, changes, configuration).requireLightweightTransactions("expiring"));
+            open(configuration);
+        }
+        assertEquals(List.of("expiring.candles", "expiring.account_statistics"), dialect.queries().stream()
+            .filter((query) -> query.contains("'timeout'")).map((query) -> query.split(" ")[2]).toList());
+    }
+
+    @Test
+    void shouldHaltOnOptionsThatTheStoreRejects()
+    {
+        assertContains("correct cql.keyspace.replication or cql.keyspace.options", assertThrows(
+            SinkHaltedException.class, () -> open(store.direct(CREATOR, "odd", "cql.keyspace.options", "AND a = 1"))));
     }
 
     /** The packaged configurations disable tablets. */

@@ -261,7 +261,11 @@ public final class ScyllaDialect
 
     private static String forCassandra(final String text)
     {
-        return TTL.matcher(TABLETS.matcher(text).replaceAll(""))
+        // The proxy imitates tablets also in front of a real ScyllaDB, which may be of another release.
+        final String vnodes =
+            ScyllaCommand.isSet() && CREATE_KEYSPACE.matcher(text).matches() ? " AND tablets={'enabled':false}" : "";
+        return TTL.matcher(TABLETS.matcher(text).replaceAll("").replace("scylla_keyspaces", "keyspaces")
+            .replaceAll("tombstone_gc = .*", "comment = ''") + vnodes)
             .replaceAll((ttl) -> "TTL " + Math.min(Long.parseLong(ttl.group(1)), MAX_UPSTREAM_TTL_SECONDS));
     }
 
@@ -275,6 +279,10 @@ public final class ScyllaDialect
         {
             return withText(withText(rows, "release_version", "3.0.8"), "supported_features",
                 Release.V2025_3 == release ? "LWT,TABLETS" : "LWT,LWT_WITH_TABLETS,TABLETS");
+        }
+        if (text.contains("scylla_keyspaces") && !rows.getData().isEmpty())
+        {
+            return withText(rows, "initial_tablets", tabletKeyspaces.contains(text.split("'")[1]) ? "0" : null);
         }
         // A conditional statement returns the old row even when it is applied. Here one null column stands for that.
         return CONDITIONAL.matcher(text).matches() && 1 == rows.getMetadata().columnSpecs.size() ?

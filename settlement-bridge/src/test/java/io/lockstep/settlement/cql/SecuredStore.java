@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.settlement.TestCertificate;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Assumptions;
 
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
 
@@ -84,12 +86,24 @@ public final class SecuredStore
         admin.execute(SimpleStatement.newInstance(statement).setTimeout(CqlSessions.DDL_TIMEOUT));
     }
 
-    /** As an administrator does before the first start. */
+    /** Runs the manual's statements, as an administrator does before the first start. */
     public void createKeyspace(final String keyspace)
     {
-        run("CREATE KEYSPACE " + keyspace + " WITH replication = {'class':'NetworkTopologyStrategy','datacenter1':1}");
-        run("GRANT ALL PERMISSIONS ON KEYSPACE " + keyspace + " TO " + BRIDGE);
-        run("GRANT SELECT ON KEYSPACE " + keyspace + " TO " + GATEWAY);
+        run(manualsKeyspace(keyspace, ScyllaCommand.isSet()));
+        manualsStatements("GRANT ", keyspace).filter((grant) -> ScyllaCommand.isSet() || !grant.contains("system."))
+            .forEach(this::run);
+    }
+
+    /** The manual's CREATE KEYSPACE for one node. */
+    public static String manualsKeyspace(final String keyspace, final boolean isForScylla)
+    {
+        return manualsStatements("CREATE KEYSPACE ", keyspace).toList().get(isForScylla ? 1 : 0).replace(":3", ":1");
+    }
+
+    private static Stream<String> manualsStatements(final String start, final String keyspace)
+    {
+        return UncheckedIo.get(() -> Files.readAllLines(Path.of("..", "docs", "operating", "stores.md"))).stream()
+            .filter((line) -> line.startsWith(start)).map((line) -> line.replace("trading", keyspace).replace(";", ""));
     }
 
     public ScyllaProxy proxy(final ScyllaDialect dialect) throws IOException
@@ -100,7 +114,7 @@ public final class SecuredStore
     /** Over TLS. Later keys replace earlier ones. */
     public SettlementConfiguration direct(final String user, final String keyspace, final String... keysAndValues)
     {
-        return configuration(user, keyspace, List.of("cql.contact", cassandra.contact(),
+        return configuration(user, keyspace, List.of("cql.contact", cassandra.tlsContact(),
             "cql.tls", "on", "cql.tls.ca.file", certificate.pemFile().toString()), keysAndValues);
     }
 

@@ -6,6 +6,8 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.tools.ApiKey;
+
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** The {@code demo} command's end-to-end scenario, on a dedicated instance that starts empty. Single-threaded. */
@@ -26,12 +28,14 @@ public final class DemoScenario
     /** Runs all steps. The exchange stays up, so that the caller can keep or stop it. */
     public void run(final InstanceSettings settings)
     {
-        checks.step("Start Cassandra, Kafka, three nodes, bridge and gateway", () ->
+        checks.step("Start the CQL store, Kafka, three nodes, bridge and gateway", () ->
         {
             exchange.setUp(settings);
             exchange.up(new TreeSet<>(instance.processNames()));
             checks.eventually("everything is ready", () ->
                 new SystemStatus(instance, exchange.supervisor()).notReady());
+            final Optional<String> store = new SystemStatus(instance, exchange.supervisor()).cqlStore();
+            checks.that("the CQL store is " + store.orElse("named"), store.isPresent(), "the bridge names none");
         });
         if (!checks.allPassed())
         {

@@ -55,7 +55,8 @@ public final class Instance
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
-        "settings", "shm", EventArchiveLink.FILE, FEED, FIX_MARKER, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
+        "settings", "shm", EventArchiveLink.FILE, ScyllaLink.FILE,
+        FEED, FIX_MARKER, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
         "unfinished");
 
     /** The settings of the Debian package. */

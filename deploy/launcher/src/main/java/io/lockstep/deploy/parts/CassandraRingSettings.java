@@ -10,6 +10,7 @@ final class CassandraRingSettings
 {
     /** A coordinator thread blocks until a slow replica responds, so replicated nodes need spare threads. */
     static final int THREADS = 8;
+    static final String SECURITY = "authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer\n";
 
     private CassandraRingSettings()
     {
@@ -44,7 +45,7 @@ final class CassandraRingSettings
         final StringBuilder yaml = new StringBuilder();
         if (stores.isSecured())
         {
-            yaml.append("authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer\n");
+            yaml.append(SECURITY);
         }
         if (stores.isReplicated(Instance.CASSANDRA))
         {

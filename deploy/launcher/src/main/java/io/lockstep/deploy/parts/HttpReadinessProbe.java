@@ -15,4 +15,10 @@ record HttpReadinessProbe(String host, int port) implements Readiness
         }
         return 0 == answer.code() ? "port " + port + " is closed" : answer.body().strip();
     }
+
+    @Override
+    public boolean isFinal(final String reason)
+    {
+        return reason.contains(" HALTED: ");
+    }
 }

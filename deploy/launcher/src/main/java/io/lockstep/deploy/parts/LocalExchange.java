@@ -6,6 +6,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
+import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
@@ -107,6 +108,7 @@ public final class LocalExchange
      */
     public void setUp(final InstanceSettings wanted)
     {
+        new ScyllaLink(instance).update(System.getenv());
         if (!instance.exists())
         {
             save(null != wanted ? wanted :
@@ -288,7 +290,8 @@ public final class LocalExchange
             stores.forEach(this::start);
             supervisor.awaitReady(market, Await.TIMEOUT_MS);
             supervisor.awaitReady(stores, Await.TIMEOUT_MS);
-            if (hasWarmUp && missing.contains(Instance.CASSANDRA) && !bridge.isEmpty())
+            if (hasWarmUp && missing.contains(Instance.CASSANDRA) && !bridge.isEmpty() &&
+                new ScyllaLink(instance).program().isEmpty())
             {
                 warmUpCassandra();
             }
@@ -349,7 +352,9 @@ public final class LocalExchange
         }
         return switch (StoreLayout.storeOf(name))
         {
-            case Instance.CASSANDRA -> new CassandraSpecFactory(sources, instance, System.getenv()).spec(replica);
+            case Instance.CASSANDRA -> new ScyllaLink(instance).program()
+                .map((program) -> ScyllaSpecFactory.spec(instance, program, replica))
+                .orElseGet(() -> new CassandraSpecFactory(sources, instance, System.getenv()).spec(replica));
             case Instance.KAFKA -> new KafkaSpecFactory(sources, instance).spec(replica);
             case Instance.BRIDGE -> parts.bridge();
             case Instance.MARKET -> parts.market();

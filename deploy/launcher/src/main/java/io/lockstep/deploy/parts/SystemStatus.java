@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
@@ -139,6 +141,13 @@ public final class SystemStatus
     {
         return entries.stream().filter((entry) -> entry.name().startsWith(Instance.NODE))
             .mapToLong((entry) -> Json.number(entry.page().get("eventSeq"))).max().orElse(UNKNOWN);
+    }
+
+    /** The CQL store's name and version, once a bridge has connected to it. */
+    public Optional<String> cqlStore()
+    {
+        return entries.stream().map((entry) -> Json.asObject(entry.page().get("cql")).get("store"))
+            .filter(Objects::nonNull).map(Object::toString).findFirst();
     }
 
     /** The bridge's stages in order, from the nodes to the stores; empty if the bridge does not respond. */

@@ -3,8 +3,11 @@ package io.lockstep.deploy.parts;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.settings.PropertiesParser;
 import io.lockstep.util.UncheckedIo;
+
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -20,24 +23,25 @@ public final class TextFile
     }
 
     /**
-     * Writes a properties file and appends the user's overrides verbatim. For a duplicate key the last value wins.
+     * Writes a properties file and appends the user's overrides verbatim. A key that they set is left out.
      *
      * @param own the user's overrides; need not exist.
      */
     static void writeProperties(final Path file, final String text, final Path own)
     {
-        writeProperties(file, text);
-        if (Files.exists(own))
+        final byte[] overrides;
+        try
         {
-            try
-            {
-                Files.write(file, Files.readAllBytes(own), StandardOpenOption.APPEND);
-            }
-            catch (final IOException ex)
-            {
-                throw new CommandFailure("cannot read " + own + ": " + ex.getMessage(), ex);
-            }
+            overrides = Files.exists(own) ? Files.readAllBytes(own) : new byte[0];
         }
+        catch (final IOException ex)
+        {
+            throw new CommandFailure("cannot read " + own + ": " + ex.getMessage(), ex);
+        }
+        final String ownText = new String(overrides, StandardCharsets.ISO_8859_1);
+        write(file, PropertiesParser.without(
+            escape(text), (key) -> PropertiesParser.without(ownText, key::equals).length() < ownText.length()));
+        UncheckedIo.run(() -> Files.write(file, overrides, StandardOpenOption.APPEND));
     }
 
     /**

@@ -10,4 +10,10 @@ public interface Readiness
      * @return an empty string if the process is ready, otherwise the reason.
      */
     String reasonNotReady();
+
+    /** Whether only an operator can end this reason, so that waiting is pointless. */
+    default boolean isFinal(final String reason)
+    {
+        return false;
+    }
 }

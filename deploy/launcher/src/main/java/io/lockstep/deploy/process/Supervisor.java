@@ -150,6 +150,10 @@ public final class Supervisor
                     reasons.remove(spec.name());
                     progress.say(spec.name() + " ready" + (spec.endpoint().isEmpty() ? "" : " on " + spec.endpoint()));
                 }
+                else if (spec.readiness().isFinal(reason))
+                {
+                    throw failure(spec, "cannot become ready (" + reason + ")");
+                }
                 else if (nowMs() - beginMs > timeoutMs)
                 {
                     throw failure(spec, "is not ready after " + timeoutMs / 1000 + " s (" + reason + ")");

@@ -41,6 +41,16 @@ class TextFileTest
         assertEquals("idle=backoff\n", Files.readString(file));
         Files.writeString(own, "idle=spin # on cores of its own\n");
         TextFile.writeProperties(file, "idle=backoff\n", own);
-        assertEquals("idle=backoff\nidle=spin # on cores of its own\n", Files.readString(file));
+        assertEquals("idle=spin # on cores of its own\n", Files.readString(file));
+    }
+
+    @Test
+    void shouldLeaveOutAKeyThatTheUserSets(@TempDir final Path folder) throws IOException
+    {
+        final Path own = Files.writeString(folder.resolve("own"), "#a=0\n b : 3");
+
+        TextFile.writeProperties(folder.resolve("all"), "a=1\nb=2\n", own);
+
+        assertEquals("a=1\n#a=0\n b : 3", Files.readString(folder.resolve("all")));
     }
 }

@@ -94,6 +94,30 @@ class SupervisorTest
     }
 
     @Test
+    void shouldNotWaitForWhatNeedsAnOperator()
+    {
+        final ProcessSpec spec = spec("exec sleep 300", new Readiness()
+        {
+            @Override
+            public String reasonNotReady()
+            {
+                return "the cure";
+            }
+
+            @Override
+            public boolean isFinal(final String reason)
+            {
+                return true;
+            }
+        }, 0);
+        supervisor().start(spec);
+        final CommandFailure failure =
+            assertThrows(CommandFailure.class, () -> supervisor.awaitReady(List.of(spec), 10_000));
+        supervisor.stopStarted(10_000);
+        assertTrue(failure.getMessage().contains("cannot become ready (the cure)"), failure.getMessage());
+    }
+
+    @Test
     void shouldStartAgainWhatEndedBeforeItWasReady()
     {
         final ProcessSpec spec = spec(

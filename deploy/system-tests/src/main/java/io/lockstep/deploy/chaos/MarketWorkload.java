@@ -11,6 +11,7 @@ import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
@@ -26,6 +27,7 @@ final class MarketWorkload implements Workload
     private final Topology topology;
     private final LocalExchange exchange;
     private final OutageRecorder failovers;
+    private final Progress progress;
     private final StoreChecker stores;
     private LocalBrokerSet brokers;
     private LocalCqlNodeSet cqlNodes;
@@ -36,6 +38,7 @@ final class MarketWorkload implements Workload
         this.topology = topology;
         this.exchange = exchange;
         this.failovers = failovers;
+        this.progress = progress;
         stores = new StoreChecker(topology, progress);
     }
 
@@ -45,6 +48,8 @@ final class MarketWorkload implements Workload
         final Instance instance = topology.endpoints().instance();
         final StoreLayout layout = instance.settings().stores();
         brokers = layout.isReplicated(Instance.KAFKA) ? new LocalBrokerSet(instance) : null;
+        new SystemStatus(instance, exchange.supervisor()).cqlStore()
+            .ifPresent((store) -> progress.say("CQL store: " + store));
         cqlNodes = layout.isReplicated(Instance.CASSANDRA) ? new LocalCqlNodeSet(instance) : null;
         requireInSync(brokers, "brokers");
         requireInSync(cqlNodes, "CQL nodes");

@@ -48,6 +48,7 @@ public final class StatusCommand extends InstanceCommand
         {
             printProcesses(status, !cluster.isEmpty(), out);
             printHops(status, out);
+            status.cqlStore().ifPresent((store) -> out.printf("%nCQL store: %s%n", store));
             printFeeds(status, out);
             printStandby(status, out);
             if (null != host && !host.isDescribed())

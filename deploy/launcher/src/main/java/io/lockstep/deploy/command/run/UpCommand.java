@@ -11,6 +11,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
+import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatusClient;
@@ -39,7 +40,8 @@ import java.util.Set;
     footer = {
         "",
         "The first start creates configuration and keys in DIR. Later starts keep the data and start only missing " +
-            "processes. Ctrl-C stops the processes started so far."})
+            "processes. Ctrl-C stops the processes started so far.",
+        "With " + ScyllaLink.VARIABLE + "=/usr/bin/scylla, a new instance runs that program in place of Cassandra."})
 public final class UpCommand extends InstanceCommand
 {
     public static final long DEFAULT_SEED = 1;

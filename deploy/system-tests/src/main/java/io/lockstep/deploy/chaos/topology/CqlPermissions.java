@@ -4,12 +4,14 @@ import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.instance.StoreUser;
 import io.lockstep.deploy.parts.CqlSessions;
+
 import java.util.List;
 
 /**
- * Creates the keyspace and roles of a secured Cassandra. Bridge and gateway get exactly the permissions listed in
+ * Creates the keyspace and roles of a secured CQL store. Bridge and gateway get exactly the permissions listed in
  * docs/operating/stores.md. Stateless.
  */
 final class CqlPermissions
@@ -37,7 +39,8 @@ final class CqlPermissions
             // A node that has not yet discovered its peers would consider itself the only replica.
             StoreRetrier.retried("reach all CQL nodes", () -> requireRing(session, instance));
             for (final String statement : List.of(
-                "CREATE KEYSPACE IF NOT EXISTS " + KEYSPACE + " WITH replication = " + replication(instance),
+                "CREATE KEYSPACE IF NOT EXISTS " + KEYSPACE + " WITH replication = " + replication(instance) +
+                    (isScylla(instance) ? " AND tablets={'enabled':false}" : ""),
                 role(StoreUser.BRIDGE, instance),
                 role(StoreUser.GATEWAY, instance),
                 "GRANT ALL PERMISSIONS ON KEYSPACE " + KEYSPACE + " TO " + StoreUser.BRIDGE.login(),
@@ -47,20 +50,33 @@ final class CqlPermissions
             {
                 StoreRetrier.retried("set up Cassandra's roles", () -> session.execute(statement));
             }
+            if (isScylla(instance))
+            {
+                StoreRetrier.retried("grant the version", () ->
+                    session.execute("GRANT SELECT ON system.versions TO " + StoreUser.BRIDGE.login()));
+            }
         }
     }
 
     private static Object requireRing(final CqlSession session, final Instance instance)
     {
         final int nodes = instance.settings().stores().cqlNodes();
-        final long known = 1 + session.execute("SELECT tokens FROM system.peers_v2").all().stream()
+        final long known = 1 + session.execute("SELECT tokens FROM system.peers").all().stream()
             .filter((peer) -> !peer.isNull(0)).count();
         if (known < nodes)
         {
             throw new IllegalStateException(known + " of " + nodes + " are in the ring");
         }
-        return session.execute(SimpleStatement.newInstance("SELECT role FROM system_auth.roles")
+        // ScyllaDB replicates its roles by Raft.
+        return session.execute(isScylla(instance) ?
+            SimpleStatement.newInstance("SELECT role FROM system.roles") :
+            SimpleStatement.newInstance("SELECT role FROM system_auth.roles")
             .setConsistencyLevel(ConsistencyLevel.ALL));
+    }
+
+    private static boolean isScylla(final Instance instance)
+    {
+        return new ScyllaLink(instance).program().isPresent();
     }
 
     private static String role(final StoreUser user, final Instance instance)
