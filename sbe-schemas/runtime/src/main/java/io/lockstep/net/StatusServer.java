@@ -18,16 +18,19 @@ import java.util.stream.Collectors;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
-/** Serves a process's {@code /livez}, {@code /readyz} and further pages. All handlers run on one thread. */
+/** Serves a process's {@code /livez}, {@code /readyz} and further pages. One handler runs at a time. */
 public final class StatusServer implements AutoCloseable
 {
     public static final String TEXT = "text/plain";
     public static final String JSON = "application/json";
 
     private static final long CLOSE_TIMEOUT_S = 5;
+    /** The JDK reads a request on these threads, so each client that stalls in its headers takes one. */
+    private static final int THREADS = 8;
 
     private final ExecutorService executor =
-        Executors.newSingleThreadExecutor((task) -> Threads.daemon("status-server", task));
+        Executors.newFixedThreadPool(THREADS, (task) -> Threads.daemon("status-server", task));
+    private final Object handlerLock = new Object();
     private final HttpServer server;
 
     /** The source of a page's body. */
@@ -78,7 +81,13 @@ public final class StatusServer implements AutoCloseable
     /** Adds a path whose handler reads the request, or responds later. */
     public StatusServer handle(final String path, final HttpHandler handler)
     {
-        server.createContext(path, handler);
+        server.createContext(path, (exchange) ->
+        {
+            synchronized (handlerLock)
+            {
+                handler.handle(exchange);
+            }
+        });
         return this;
     }
 

@@ -2,11 +2,15 @@ package io.lockstep.net;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.net.URI;
+import java.net.URLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
 
 import static io.lockstep.net.StatusServer.JSON;
@@ -66,5 +70,22 @@ class StatusServerTest
             HttpResponse.BodyHandlers.ofString());
         return response.statusCode() + " " + response.headers().firstValue("Content-Type").orElse("") + " " +
             response.body();
+    }
+
+    @Test
+    void shouldAnswerBesideHalfARequest() throws IOException
+    {
+        try (StatusServer own = new StatusServer("127.0.0.1", 0, StatusServer.TEXT, () -> null).start();
+            Socket stalled = new Socket("127.0.0.1", own.port()))
+        {
+            stalled.getOutputStream().write("GET /li".getBytes(StandardCharsets.US_ASCII));
+            for (int i = 0; i < 3; i++)
+            {
+                final URLConnection probe =
+                    URI.create("http://127.0.0.1:" + own.port() + "/livez").toURL().openConnection();
+                probe.setReadTimeout(60_000);
+                assertEquals("alive\n", new String(probe.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
+            }
+        }
     }
 }
