@@ -88,7 +88,7 @@ class AccessTableTest
         BEGIN_EPOCH             n      n       n         n
         STANDBY_ACK             n      n       n         n
         DECIDE_APPROVAL         aGO    aGO     aO        aO
-        SET_COMMAND_BAR         aGO    aGO     aGO       aGO
+        SET_COMMAND_BAR         aGO    aGO     aO        aO
         STATE_HASH_REQUEST      aGO    aGO     aGO       aGO
         PUT_API_KEY             gaGO   gaGO    gaGO      gaGO
         REVOKE_API_KEY          gaGO   gaGO    gaGO      gaGO
