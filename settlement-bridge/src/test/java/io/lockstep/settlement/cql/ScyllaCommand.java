@@ -1,6 +1,7 @@
 package io.lockstep.settlement.cql;
 
 import io.lockstep.settlement.TestCertificate;
+import io.lockstep.testing.TestPorts;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,14 +42,14 @@ public final class ScyllaCommand
             commitlog_sync_period_in_ms: %d
             commitlog_use_o_dsync: false
             flush_schema_tables_after_modification: false
-            native_shard_aware_transport_port: 0
-            native_shard_aware_transport_port_ssl: 0
+            native_shard_aware_transport_port: %d
             api_port: 0
             prometheus_port: 0
             skip_wait_for_gossip_to_settle: 0
             ring_delay_ms: 0
             auto_snapshot: false
-            """.formatted(port, storagePort, isForgetful ? 60_000 : 1_000) + (null == certificate ? "" : """
+            """.formatted(port, storagePort, isForgetful ? 60_000 : 1_000, TestPorts.findPort()) +
+            (null == certificate ? "" : """
             authenticator: PasswordAuthenticator
             authorizer: CassandraAuthorizer
             permissions_validity_in_ms: 0

@@ -34,7 +34,10 @@ final class ScyllaSpecFactory
             () -> TextFile.write(yaml, renderYaml(settings, node)));
     }
 
-    /** Tablets are on, as in ScyllaDB's own file. Port 0 disables a listener, but gives the REST API a free port. */
+    /**
+     * Tablets are on, as in ScyllaDB's own file. The shard-aware port stays closed if only its TLS variant is set. The
+     * REST API cannot be disabled, so it gets a free port.
+     */
     private static String renderYaml(final InstanceSettings settings, final int node)
     {
         return """
@@ -49,7 +52,7 @@ final class ScyllaSpecFactory
             rpc_address: %<s
             storage_port: %d
             native_transport_port: %d
-            native_shard_aware_transport_port: 0
+            native_shard_aware_transport_port_ssl: 0
             prometheus_port: 0
             api_address: 127.0.0.1
             api_port: 0
