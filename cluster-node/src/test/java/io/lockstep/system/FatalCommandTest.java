@@ -108,7 +108,7 @@ class FatalCommandTest
             }
             final TestTrading trading = assertBarredAfterAStart(cluster);
 
-            BarLifter.lift(cluster.node(0).configuration(), TestPrincipals.GATEWAY);
+            BarLifter.lift(cluster.node(0).configuration(), TestPrincipals.ADMIN);
             assertEquals(RejectCode.EXCHANGE_CLOSED, trading.setFees(7, TestTrading.INSTRUMENT, 1, 2));
         }
     }

@@ -1,6 +1,7 @@
 package io.lockstep.system;
 
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.net.StatusServer;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.PeerHttpClient;
@@ -11,6 +12,7 @@ import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +22,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -75,17 +79,26 @@ class LeaderMoveTest
         }
     }
 
-    /** Half a request occupies the peer's status server, until a request that follows the move's has timed out. */
+    /** Half requests occupy the peer's status server, until a request that follows the move's has timed out. */
     private static void createWhileBusy(final Path file, final ExchangeNode node) throws IOException
     {
         final NodeConfiguration.Member peer = node.configuration().self();
-        try (Socket socket = new Socket(peer.host(), node.httpPort()))
+        final List<Socket> stalled = new ArrayList<>();
+        try
         {
-            socket.getOutputStream().write('G');
+            for (int i = 0; i < StatusServer.THREADS; i++)
+            {
+                stalled.add(new Socket(peer.host(), node.httpPort()));
+                stalled.get(i).getOutputStream().write('G');
+            }
             Await.until("the peer is busy", () -> PeerHttpClient.get(peer, "/livez").isEmpty());
             Files.createFile(file);
             Await.until("the file is taken", () -> Files.notExists(file));
             assertEquals("", PeerHttpClient.get(peer, "/livez") + PeerHttpClient.get(peer, "/livez"));
+        }
+        finally
+        {
+            CloseHelper.closeAll(stalled);
         }
     }
 }

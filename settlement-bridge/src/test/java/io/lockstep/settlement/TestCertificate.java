@@ -25,7 +25,7 @@ public record TestCertificate(Path keystore, Path pemFile)
         final Path keystore = directory.resolve(name + ".p12");
         final Process keytool = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-alias", name,
-            "-keyalg", "EC", "-dname", "CN=" + name, "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
+            "-keyalg", "RSA", "-dname", "CN=" + name, "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
             "-storepass", PASSWORD, "-keystore", keystore.toString()).inheritIO().start();
         if (0 != keytool.waitFor())
         {
@@ -35,7 +35,7 @@ public record TestCertificate(Path keystore, Path pemFile)
             directory.resolve(name + ".pem"), pem(keystore, name)));
     }
 
-    /** Writes the private key as a PEM file. */
+    /** Writes the private key as a PEM file. It is RSA, because ScyllaDB cannot read Java's form of an EC key. */
     public Path keyFile() throws IOException
     {
         try

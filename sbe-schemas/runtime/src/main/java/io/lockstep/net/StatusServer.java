@@ -23,10 +23,10 @@ public final class StatusServer implements AutoCloseable
 {
     public static final String TEXT = "text/plain";
     public static final String JSON = "application/json";
+    /** The JDK reads a request on these threads, so each client that stalls in its headers takes one. */
+    public static final int THREADS = 8;
 
     private static final long CLOSE_TIMEOUT_S = 5;
-    /** The JDK reads a request on these threads, so each client that stalls in its headers takes one. */
-    private static final int THREADS = 8;
 
     private final ExecutorService executor =
         Executors.newFixedThreadPool(THREADS, (task) -> Threads.daemon("status-server", task));
