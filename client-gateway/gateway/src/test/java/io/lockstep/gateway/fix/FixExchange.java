@@ -99,7 +99,8 @@ public final class FixExchange implements AutoCloseable
     {
         return new KeyGateway(
             cluster, keyFile, Stream.of(keys).map(FixKey::lines).collect(Collectors.joining()),
-            Map.of(SessionKind.DROP_COPY.portKey(), "" + dropCopyPort, "api.keys.import", "false")).awaitReady();
+            Map.of(SessionKind.DROP_COPY.portKey(), "" + dropCopyPort, "api.keys.import", "false",
+                "fix.replace.keeps.order.id", "true")).awaitReady();
     }
 
     public int port(final SessionKind kind)

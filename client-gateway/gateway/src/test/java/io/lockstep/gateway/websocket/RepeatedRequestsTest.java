@@ -372,13 +372,13 @@ class RepeatedRequestsTest
         order(BOB, SELL + 1).send();
         try
         {
-            // The last price of 100 becomes 98, and a finer tick does not bring it back.
+            // The last price stays 100, although the coarser tick has no such price.
             updateMarket("tickSize=7&priceBandBps=1000");
             assertBand("91", "105", "112");
             updateMarket("tickSize=0.01&minPrice=0.01");
-            assertBand("88.20", "107.80", "107.81");
+            assertBand("90", "110", "110.01");
             order(BOB, SELL + 1).send();
-            assertBand("97.02", "118.58", "118.59");
+            assertBand("99", "121", "121.01");
         }
         finally
         {
