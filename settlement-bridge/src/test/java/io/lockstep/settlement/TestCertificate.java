@@ -1,5 +1,7 @@
 package io.lockstep.settlement;
 
+import io.lockstep.settlement.cql.ScyllaCommand;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -23,9 +25,11 @@ public record TestCertificate(Path keystore, Path pemFile)
     public static TestCertificate create(final Path directory, final String name) throws Exception
     {
         final Path keystore = directory.resolve(name + ".p12");
+        // ScyllaDB cannot read an EC key as Java writes it.
+        final String algorithm = ScyllaCommand.isSet() ? "RSA" : "EC";
         final Process keytool = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-alias", name,
-            "-keyalg", "RSA", "-dname", "CN=" + name, "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
+            "-keyalg", algorithm, "-dname", "CN=" + name, "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
             "-storepass", PASSWORD, "-keystore", keystore.toString()).inheritIO().start();
         if (0 != keytool.waitFor())
         {
@@ -35,7 +39,7 @@ public record TestCertificate(Path keystore, Path pemFile)
             directory.resolve(name + ".pem"), pem(keystore, name)));
     }
 
-    /** Writes the private key as a PEM file. It is RSA, because ScyllaDB cannot read Java's form of an EC key. */
+    /** Writes the private key as a PEM file. */
     public Path keyFile() throws IOException
     {
         try
