@@ -52,7 +52,8 @@ public final class ScyllaCommand
             (null == certificate ? "" : """
             authenticator: PasswordAuthenticator
             authorizer: CassandraAuthorizer
-            permissions_validity_in_ms: 0
+            permissions_validity_in_ms: 100
+            permissions_update_interval_in_ms: 100
             native_transport_port_ssl: %d
             client_encryption_options: {enabled: true, certificate: %s, keyfile: %s}
             """.formatted(tlsPort, certificate.pemFile(), certificate.keyFile())));
