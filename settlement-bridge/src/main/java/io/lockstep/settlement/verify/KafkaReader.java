@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
 /** Scans whole Kafka topics, and retries failed requests. Single-threaded. */
 public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
@@ -29,6 +30,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int TIMEOUT_MS = 15_000;
     private static final int FETCH_WAIT_MS = 20;
+    private static final int MAX_PASSES = 5;
     /**
      * The timeout of one attempt to read. Three attempts take 90 s, longer than the 60 s after which a broker aborts
      * the open transaction of a dead bridge.
@@ -41,7 +43,10 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     private final KafkaConsumer<byte[], byte[]> consumer;
     /** Uses read_committed, because operations, and the answers of earlier releases, may be transactional. */
     private final KafkaConsumer<byte[], byte[]> committedConsumer;
+    /** The begin offsets that this pass has reported, at which its scans start. */
+    private final Map<TopicPartition, Long> begins = new HashMap<>();
     private final Duration timeout;
+    private String overtakenTopic;
 
     public KafkaReader(final SettlementConfiguration configuration)
     {
@@ -64,8 +69,8 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false,
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
             ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation,
-            // Retention may delete records during the scan; continue with the rest.
-            ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest",
+            // A silent reset would make records that retention has just deleted look lost.
+            ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none",
             // A pending fetch at the end of one topic delays the first fetch of the next.
             ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS),
             new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -82,6 +87,24 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     public void read(final KafkaCheck check)
     {
         check.read(this);
+    }
+
+    /** Repeats a pass over the topics until retention has deleted no record before the pass could read it. */
+    <T> T withoutGaps(final Supplier<T> pass)
+    {
+        for (int i = 0; i < MAX_PASSES; i++)
+        {
+            begins.clear();
+            overtakenTopic = null;
+            final T result = pass.get();
+            if (null == overtakenTopic)
+            {
+                return result;
+            }
+            System.err.println("verify: Kafka has deleted records of " + overtakenTopic + " meanwhile, reading again");
+        }
+        throw new UnreadableStoreException(
+            "Kafka deletes the records of " + overtakenTopic + " faster than they are read", null);
     }
 
     private List<TopicPartition> partitions(final String topic)
@@ -102,8 +125,10 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     @Override
     public Map<Integer, Long> beginOffsets(final String topic)
     {
-        return retrier.call("find the start of " + topic, () -> consumer.beginningOffsets(partitions(topic), timeout))
-            .entrySet().stream().collect(Collectors.toMap((begin) -> begin.getKey().partition(), Map.Entry::getValue));
+        final Map<Integer, Long> offsets = new HashMap<>();
+        retrier.call("find the start of " + topic, () -> consumer.beginningOffsets(partitions(topic), timeout)).forEach(
+            (partition, now) -> offsets.put(partition.partition(), begins.computeIfAbsent(partition, (any) -> now)));
+        return offsets;
     }
 
     @Override
@@ -133,7 +158,8 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
             retrier.call("find the end of " + topic, () -> reader.endOffsets(partitions(topic), timeout)) :
             endOffsets(topic);
         reader.assign(ends.keySet());
-        reader.seekToBeginning(ends.keySet());
+        beginOffsets(topic);
+        ends.keySet().forEach((partition) -> reader.seek(partition, begins.get(partition)));
 
         ConsumerRecords<byte[], byte[]> records;
         while (null != (records = retrier.call("read " + topic, () -> next(reader, ends))))
@@ -149,7 +175,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
         final long startNs = System.nanoTime();
         while (ends.entrySet().stream().anyMatch((end) -> reader.position(end.getKey(), timeout) < end.getValue()))
         {
-            final ConsumerRecords<byte[], byte[]> records = reader.poll(POLL);
+            final ConsumerRecords<byte[], byte[]> records = poll(reader);
             if (!records.isEmpty())
             {
                 return records;
@@ -160,6 +186,20 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
             }
         }
         return null;
+    }
+
+    private ConsumerRecords<byte[], byte[]> poll(final KafkaConsumer<byte[], byte[]> reader)
+    {
+        try
+        {
+            return reader.poll(POLL);
+        }
+        catch (final OffsetOutOfRangeException ex)
+        {
+            overtakenTopic = ex.partitions().iterator().next().topic();
+            reader.seekToBeginning(ex.partitions());
+            return ConsumerRecords.empty();
+        }
     }
 
     @Override

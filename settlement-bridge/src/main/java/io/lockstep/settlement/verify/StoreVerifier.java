@@ -32,8 +32,12 @@ final class StoreVerifier
             try (KafkaReader reader = new KafkaReader(configuration))
             {
                 reader.awaitEvent(truth.size());
-                final KafkaCheck check = new KafkaCheck(truth, model);
-                reader.read(check);
+                final KafkaCheck check = reader.withoutGaps(() ->
+                {
+                    final KafkaCheck pass = new KafkaCheck(truth, model);
+                    reader.read(pass);
+                    return pass;
+                });
                 newestSeq = Math.max(newestSeq, check.newestSeq());
                 return check.finish();
             }

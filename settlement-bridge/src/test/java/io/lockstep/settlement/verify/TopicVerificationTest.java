@@ -322,6 +322,27 @@ class TopicVerificationTest
         }
         final String line = balances();
         assertTrue(line.matches("ok .*deleted by Kafka.*partition " + PARTITION + " from event [1-9]\\d+ on.*"), line);
+
+        assertEquals(List.of(), findingsWhileDeleting(RecordsToDelete.beforeOffset(30)));
+        assertEquals(List.of(), findingsWhileDeleting(RecordsToDelete.beforeOffset(-1)));
+    }
+
+    /** Retention strikes after the check has learnt where the partition begins. */
+    private List<String> findingsWhileDeleting(final RecordsToDelete deletion) throws Exception
+    {
+        final TopicPartition partition = new TopicPartition(KafkaTopics.BALANCE_EVENTS, PARTITION);
+        final VerifiedStream fresh = VerifiedStream.of(EVENTS);
+        try (Admin admin = admin(); KafkaReader reader = new KafkaReader(configuration))
+        {
+            return reader.withoutGaps(() ->
+            {
+                reader.beginOffsets(partition.topic());
+                admin.deleteRecords(Map.of(partition, deletion)).all().toCompletionStage().toCompletableFuture().join();
+                final KafkaCheck check = new KafkaCheck(fresh.stream(), fresh.model());
+                reader.read(check);
+                return check;
+            }).finish().stream().filter((check) -> !check.isOk()).map(Check::line).toList();
+        }
     }
 
     private String balances()

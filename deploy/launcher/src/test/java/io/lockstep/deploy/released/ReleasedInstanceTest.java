@@ -87,11 +87,15 @@ class ReleasedInstanceTest
 
     @Test
     @Timeout(600)
-    void shouldFindTheStoresEqualToTheNodes()
+    void shouldFindTheStoresEqualToTheNodes() throws IOException
     {
         ReleasedFiles.startWithStores(exchange);
-        assertEquals(0, Foreground.run("verify", new ProcessBuilder(
-            new ExchangeParts(SourceTree.find(), instance).verifyCommand()).inheritIO(), TIMEOUT_MS));
+        final Path output = dir.resolve("verify.txt");
+        final int exitCode = Foreground.run("verify", new ProcessBuilder(
+            new ExchangeParts(SourceTree.find(), instance).verifyCommand())
+            .redirectErrorStream(true).redirectOutput(output.toFile()), TIMEOUT_MS);
+        assertEquals(0, exitCode, Files.readAllLines(output).stream()
+            .filter((line) -> !line.startsWith("ok") && !line.startsWith("none")).toList().toString());
     }
 
     private void assertStateHash()
