@@ -229,8 +229,10 @@ final class MoneyCommandHandler
      */
     private RejectCode checkRejected(final MoneyCommand command, final BalanceReason reason)
     {
-        final boolean isBeforeRestore =
-            command.hasKeyBeforeRestore || command.requestTimeNs < state.site.requestFloorNs;
+        // Staff need adjustments right after the corrections.
+        final long floorNs =
+            BalanceReason.ADJUSTMENT == reason ? state.site.requestFloorNs : state.site.payoutFloorNs();
+        final boolean isBeforeRestore = command.hasKeyBeforeRestore || command.requestTimeNs < floorNs;
         return transfers.isDeclined(command.accountId, command.transferId) ? RejectCode.APPROVAL_DECLINED :
             isBeforeRestore && BalanceReason.DEPOSIT != reason ? RejectCode.STALE_REQUEST : RejectCode.NONE;
     }

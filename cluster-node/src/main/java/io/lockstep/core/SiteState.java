@@ -1,5 +1,7 @@
 package io.lockstep.core;
 
+import io.lockstep.core.types.ExchangeLimits;
+
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /** What keeps this site from repeating the payments of another, or of a lost history. Only the core may change it. */
@@ -19,6 +21,15 @@ public final class SiteState
     public boolean isFenced;
     /** Whether API keys are refused, because a restore may have lost their revocation. */
     public boolean areKeysLocked;
+
+    /**
+     * The request floor of withdrawals and transfers. A lost history accepted request times from clocks that were
+     * ahead, and nothing tells the copy of such a request from a new one.
+     */
+    public long payoutFloorNs()
+    {
+        return 0 == epoch ? NULL_VALUE : requestFloorNs + ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS;
+    }
 
     void set(final SiteState other)
     {

@@ -133,6 +133,8 @@ final class NodeStatusPages implements AutoCloseable
             ",\"latestFeatureLevel\":" + FeatureLevel.LATEST +
             ",\"closure\":\"" + status.closure() + "\"" +
             ",\"siteEpoch\":" + status.siteEpoch() +
+            ",\"keysLocked\":" + status.areKeysLocked() +
+            ",\"payoutFloorMs\":" + status.payoutFloorMs() +
             ",\"payoutFence\":" + status.isFenced() +
             ",\"unconfirmedHolds\":" + status.unconfirmedHoldCount() +
             ",\"stateHash\":\"" + Long.toUnsignedString(status.stateHash()) + '"' +

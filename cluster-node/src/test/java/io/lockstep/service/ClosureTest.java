@@ -83,6 +83,7 @@ class ClosureTest
         assertEquals(RejectCode.UNAUTHORISED, exchange.correct(exchange.cancel(1001, "resting")));
 
         exchange.restoreAndClaim();
+        exchange.service.tick(ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS);
         assertEquals(EXCHANGE_CLOSED, exchange.send(exchange.attributed("x", "restore:", exchange.withdraw(5, "a"))));
         assertEquals(EXCHANGE_CLOSED, exchange.send(exchange.operator, exchange.withdraw(5, "a")));
         assertEquals(RejectCode.UNAUTHORISED, exchange.send(exchange.operator, exchange.cancel(1001, "resting")));

@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.client.ConfirmHoldsEncoder;
 import io.lockstep.sbe.client.SetTransferRuleEncoder;
@@ -46,6 +47,8 @@ public record RestoredStream(List<byte[]> events, List<byte[]> snapshot, long si
         exchange.send(exchange.complete("paid", true));
         exchange.told(confirm(service, ControlFixture.NONE, ""));
         exchange.send(exchange.complete("lost", false));
+        exchange.send(exchange.withdraw(9, "too-early"));
+        service.tick(ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS);
         exchange.send(exchange.hold(8, "new"));
 
         return new RestoredStream(

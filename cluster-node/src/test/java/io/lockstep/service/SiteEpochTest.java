@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.function.IntSupplier;
 
+import static io.lockstep.core.types.ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS;
 import static io.lockstep.service.ControlFixture.CUSTOMER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -31,6 +32,7 @@ class SiteEpochTest
     {
         assertEquals("NONE", exchange.told(exchange.open()));
         exchange.restart();
+        exchange.service.tick(MAX_REQUEST_TIME_AHEAD_NS);
     }
 
     private int earlierWithdrawal(final String transferId)
@@ -73,12 +75,27 @@ class SiteEpochTest
     }
 
     @Test
+    void shouldApplyNoCopyFromAClockThatWasAhead()
+    {
+        exchange.restoreAndClaim();
+        final long aheadNs = exchange.service.core.nowNs() + MAX_REQUEST_TIME_AHEAD_NS - 1;
+        assertEquals("site:UNCONFIRMED", exchange.told(withdrawalAt(aheadNs, "a")), "a correction may yet debit it");
+        assertEquals("NONE", exchange.told(exchange.open()));
+
+        assertEquals("site:NONE STALE_REQUEST", exchange.told(withdrawalAt(aheadNs, "a")));
+        assertEquals("site:NONE STALE_REQUEST", exchange.told(exchange.hold(5, "b")));
+        assertEquals(funds, exchange.available());
+        assertEquals(APPLIED, exchange.told(exchange.adjust(5, "by-staff")));
+        assertEquals(APPLIED, exchange.told(withdrawalAt(aheadNs + 1, "a")));
+    }
+
+    @Test
     void shouldKeepTheRejectOfAWithdrawalThatCameBeforeTheOpening()
     {
         exchange.restore(TOKEN);
         exchange.send(exchange.operator,
             new UnlockKeysEncoder().wrapAndApplyHeader(exchange.service.buffer, 0, exchange.service.header).limit());
-        final long nowNs = exchange.service.core.nowNs();
+        final long nowNs = exchange.service.core.nowNs() + MAX_REQUEST_TIME_AHEAD_NS;
         assertEquals(RejectCode.EXCHANGE_CLOSED, exchange.send(exchange.keyed(1, nowNs, withdrawalAt(nowNs, "a"))));
         open();
         assertEquals(RejectCode.EXCHANGE_CLOSED, exchange.send(exchange.keyed(2, nowNs, withdrawalAt(nowNs, "a"))));

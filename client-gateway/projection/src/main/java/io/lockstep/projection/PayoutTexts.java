@@ -28,6 +28,7 @@ public final class PayoutTexts
     public static String staleSuffix(final long siteEpoch)
     {
         return 0 == siteEpoch ? "" : "; except for a deposit, it must also be later than the corrections of the " +
-            "restore at " + Instant.ofEpochMilli(siteEpoch) + ", which may have lost its verdict";
+            "restore at " + Instant.ofEpochMilli(siteEpoch) + ", which may have lost its verdict, and for a " +
+            "withdrawal or a transfer a minute later";
     }
 }

@@ -637,7 +637,8 @@ public final class EventEncoder extends ControlEventEncoder
         final int assetId,
         final RequestId requestId)
     {
-        final int body = openInBuffer(CommandRejectedEncoder.TEMPLATE_ID, CommandRejectedEncoder.BLOCK_LENGTH);
+        final int body =
+            open(commandRejected, CommandRejectedEncoder.chainHashEncodingOffset(), command.rejectAmount > 0);
         commandRejected.wrap(events.buffer(), body)
             .accountId(accountId)
             .orderId(orderId)
@@ -649,6 +650,10 @@ public final class EventEncoder extends ControlEventEncoder
             events.buffer(),
             body + CommandRejectedEncoder.requestIdEncodingOffset(),
             requestId.isValid() ? requestId : noRequestId);
+        if (command.rejectAmount > 0)
+        {
+            commandRejected.amount(command.rejectAmount);
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.ubs.Account;
+import io.lockstep.feature.Feature;
 import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.client.CompleteWithdrawalDecoder;
 import io.lockstep.sbe.client.ConfirmHoldsDecoder;
@@ -21,6 +22,7 @@ import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.egress.ResultPublisher;
 import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.session.CommandContext;
 
 /**
  * Decodes the commands for accounts and money and passes them to the core. Allocates nothing.
@@ -30,17 +32,20 @@ final class AccountIngress
     private final MoneyCommand money = new MoneyCommand();
     private final WithdrawalCompletion completion = new WithdrawalCompletion();
     private final AccountUpdate accountUpdate = new AccountUpdate();
+    private final CommandContext command;
     private final ExchangeStateMachine core;
     private final EventPublisher events;
     private final ResultPublisher replies;
     private final Deduplicator deduplicator;
 
     AccountIngress(
+        final CommandContext command,
         final ExchangeStateMachine core,
         final EventPublisher events,
         final ResultPublisher replies,
         final Deduplicator deduplicator)
     {
+        this.command = command;
         this.deduplicator = deduplicator;
         this.core = core;
         this.events = events;
@@ -120,7 +125,9 @@ final class AccountIngress
         money.requestTimeNs = message.requestTimeNs();
         AsciiFields.get(
             message.buffer(), message.offset() + WithdrawDecoder.transferIdEncodingOffset(), money.transferId);
+        command.rejectAmount = Feature.SITE_EPOCHS.isOn(core.featureLevel()) ? money.amount : 0;
         final CommandOutcome outcome = core.withdraw(money);
+        command.rejectAmount = 0;
         final boolean isInherited = outcome.isDuplicate() && core.isInherited(money.accountId, money.transferId);
         answerMoney(outcome, isInherited ? PayoutState.INHERITED : PayoutState.NONE);
     }

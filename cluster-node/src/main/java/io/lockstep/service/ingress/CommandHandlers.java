@@ -16,6 +16,7 @@ import io.lockstep.sbe.client.ReportQueryDecoder;
 import io.lockstep.service.egress.ReportQueryRouter;
 import io.lockstep.service.egress.ResultPublisher;
 import io.lockstep.service.events.EventPublisher;
+import io.lockstep.service.session.CommandContext;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 import java.util.Arrays;
@@ -42,6 +43,7 @@ final class CommandHandlers
         .toArray(MessageDecoderFlyweight[]::new);
 
     CommandHandlers(
+        final CommandContext command,
         final CommandDecoder decoder,
         final ExchangeStateMachine core,
         final EventPublisher events,
@@ -63,7 +65,7 @@ final class CommandHandlers
         this.orders = orders;
         this.quotes = quotes;
         this.reportQueries = reportQueries;
-        this.accounts = new AccountIngress(core, events, replies, deduplicator);
+        this.accounts = new AccountIngress(command, core, events, replies, deduplicator);
         this.apiKeys = new ApiKeyIngress(core);
     }
 

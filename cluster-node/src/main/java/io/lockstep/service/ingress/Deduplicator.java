@@ -314,7 +314,7 @@ final class Deduplicator
     {
         // An operator can unlock the keys early, so an old request waits until the opening has spent the token.
         final boolean mayBeCorrected = core.site().areKeysLocked ||
-            0 != core.site().tokenDigest && (ownRequestTimeNs < core.site().requestFloorNs || hasKeyBeforeRestore());
+            0 != core.site().tokenDigest && (ownRequestTimeNs < core.site().payoutFloorNs() || hasKeyBeforeRestore());
         return mayBeCorrected && Scope.MONEY == identity.scope() && !core.isCorrection() &&
             (RejectCode.STALE_REQUEST == code || RejectCode.EXCHANGE_CLOSED == code ||
             RejectCode.UNKNOWN_ACCOUNT == code || RejectCode.UNKNOWN_ASSET == code);
@@ -323,7 +323,8 @@ final class Deduplicator
     /** After a restore, a correction may yet apply the very transfer that is rejected now. */
     private boolean isRetryable(final RejectCode code)
     {
-        final boolean mayBeLost = 0 == core.site().epoch || ownRequestTimeNs < core.site().requestFloorNs;
+        final long floorNs = identity.isMoney() ? core.site().payoutFloorNs() : core.site().requestFloorNs;
+        final boolean mayBeLost = 0 == core.site().epoch || ownRequestTimeNs < floorNs;
         return RejectCode.BUSY == code ||
             RejectCode.EXCHANGE_CLOSED == code && ClosureReason.RESTORE == core.closure() && mayBeLost;
     }

@@ -64,7 +64,7 @@ public final class IngressAdapter
         this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.attribution = new AttributionHandler(command, events);
         this.bars = verdicts.bars;
-        this.handlers = new CommandHandlers(decoder, core, events, replies, attribution, deduplicator,
+        this.handlers = new CommandHandlers(command, decoder, core, events, replies, attribution, deduplicator,
             new BarHandler(command, core, events, replies, bars),
             new OrderIngress(decoder, messages, core, events, replies), quotes, reports.newQueryRouter());
     }

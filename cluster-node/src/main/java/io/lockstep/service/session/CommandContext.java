@@ -22,6 +22,8 @@ public final class CommandContext
     public boolean isForwarded;
     /** The bits of {@link ReplyOptions} that the sender has set. */
     public int replyOptions;
+    /** The amount that the event of a reject names; 0 for none. */
+    public long rejectAmount;
     /** The command's result, filled in as the reply is built. */
     public final Verdict verdict = new Verdict();
 

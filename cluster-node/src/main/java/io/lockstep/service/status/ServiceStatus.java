@@ -3,6 +3,7 @@ package io.lockstep.service.status;
 import io.lockstep.core.SiteState;
 import io.lockstep.core.types.ClosureReason;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -31,6 +32,8 @@ public final class ServiceStatus
     private final ServiceCounters counters = new ServiceCounters();
     private final AtomicLong newestSnapshotEventPosition = new AtomicLong();
     private volatile long siteEpoch;
+    private volatile long payoutFloorMs;
+    private volatile boolean areKeysLocked;
     private volatile boolean isFenced;
     private volatile int unconfirmedHoldCount;
     private volatile ClosureReason closure = ClosureReason.NONE;
@@ -62,6 +65,8 @@ public final class ServiceStatus
     public void onSite(final SiteState site, final int unconfirmedHolds)
     {
         siteEpoch = site.epoch;
+        payoutFloorMs = 0 == site.epoch ? 0 : TimeUnit.NANOSECONDS.toMillis(site.payoutFloorNs()) + 1;
+        areKeysLocked = site.areKeysLocked;
         isFenced = site.isFenced;
         unconfirmedHoldCount = unconfirmedHolds;
         issuedPrincipals().areLocked(site.areKeysLocked);
@@ -70,6 +75,17 @@ public final class ServiceStatus
     public long siteEpoch()
     {
         return siteEpoch;
+    }
+
+    /** The earliest request time of a new withdrawal; 0 without an epoch. It rises when the keys are unlocked. */
+    public long payoutFloorMs()
+    {
+        return payoutFloorMs;
+    }
+
+    public boolean areKeysLocked()
+    {
+        return areKeysLocked;
     }
 
     public boolean isFenced()

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -107,8 +108,9 @@ final class ModelMoney
         {
             Refused.when(declines.stream().anyMatch(decline -> decline.accountId == command.accountId &&
                 decline.transferId.equals(command.transferId.toString())), RejectCode.APPROVAL_DECLINED);
-            Refused.when(BalanceReason.DEPOSIT != kind &&
-                (command.hasKeyBeforeRestore || command.requestTimeNs < catalog.closure.site.requestFloorNs),
+            final long leadNs = BalanceReason.ADJUSTMENT == kind ? 0 : TimeUnit.MINUTES.toNanos(1);
+            Refused.when(BalanceReason.DEPOSIT != kind && 0 != catalog.closure.site.epoch &&
+                (command.hasKeyBeforeRestore || command.requestTimeNs < catalog.closure.site.requestFloorNs + leadNs),
                 RejectCode.STALE_REQUEST);
         }
     }

@@ -274,7 +274,7 @@ class EventArchiveTest
                 .egressListener((sessionId, timestamp, buffer, offset, length, header) -> answered[0]++)))
         {
             final long count = SEGMENT_LENGTH / EventStream.positionAfter(
-                0, MessageHeaderEncoder.ENCODED_LENGTH + CommandRejectedEncoder.BLOCK_LENGTH) + 1;
+                0, MessageHeaderEncoder.ENCODED_LENGTH + CommandRejectedEncoder.amountEncodingOffset()) + 1;
             long sent = 0;
             while (answered[0] < count)
             {

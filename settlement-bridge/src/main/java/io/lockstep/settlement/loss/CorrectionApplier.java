@@ -26,6 +26,7 @@ final class CorrectionApplier
     static final String REASON_PREFIX = "restore:";
 
     private static final int SYNC_INTERVAL = 5_000;
+    private static final int MAX_REPAIR_ROUNDS = 10;
     private static final String STATUS_KEPT = "the status that was set since the restore stays";
 
     private final RestoredHistory restored;
@@ -33,6 +34,7 @@ final class CorrectionApplier
     private final String requestedBy;
     private final Map<Long, SettlementEvent> keyEvents = new HashMap<>();
     private RestrictionTracker restrictions;
+    private long lastSentSeq;
 
     CorrectionApplier(final RestoredHistory restored, final CommandSender sender, final String requestedBy)
     {
@@ -60,18 +62,22 @@ final class CorrectionApplier
         {
             for (int i = 0; i < ids.size(); i++)
             {
-                counts.merge(apply(record, log, ids.get(i), keptIds.contains(ids.get(i))), 1, Integer::sum);
-                if (0 == (i + 1) % SYNC_INTERVAL)
+                if (i > 0 && 0 == i % SYNC_INTERVAL)
                 {
                     log.sync();
-                    System.err.println("correction " + (i + 1) + " of " + ids.size());
+                    System.err.println("correction " + i + " of " + ids.size());
                 }
+                counts.merge(apply(record, log, ids.get(i), keptIds.contains(ids.get(i))), 1, Integer::sum);
             }
         }
-        finally
+        catch (final IOException | RuntimeException ex)
         {
             log.sync();
+            throw ex;
         }
+        // The last sync closes the record, so a failure before it leaves this step to the next run.
+        keepRestrictions(record);
+        log.sync();
         return counts;
     }
 
@@ -97,7 +103,9 @@ final class CorrectionApplier
 
     private Reply call(final String reason, final ToLongFunction<ExchangeCommands> command)
     {
-        return sender.send((commands) -> commands.attributed(requestedBy, reason, command));
+        final Reply reply = sender.send((commands) -> commands.attributed(requestedBy, reason, command));
+        lastSentSeq = Math.max(lastSentSeq, reply.eventSeq());
+        return reply;
     }
 
     static String undone(final LossRecord record)
@@ -175,16 +183,15 @@ final class CorrectionApplier
         else
         {
             final boolean keepsStatus = restrictions.isLiftedBy(correction);
-            final Reply result = sender.send((commands) -> commands.attributed(requestedBy, reason, (to) ->
-                keepsStatus ? setFeeGroup(to, correction) :
-                correction.action().send(to, correction, keyEvents.get(correction.eventSeq()))));
+            final Reply result = call(reason, (to) -> keepsStatus ? setFeeGroup(to, correction) :
+                correction.action().send(to, correction, keyEvents.get(correction.eventSeq())));
             outcome = outcome(correction, result);
             detail = RejectCode.NONE != result.rejectCode() ? result.rejectCode().name() :
                 keepsStatus ? STATUS_KEPT : "";
         }
         if (restrictions.needsHaltAfter(correction))
         {
-            repeatHalt();
+            repeat(ExchangeCommands::haltTrading);
         }
         log.add(id, outcome, requestedBy, detail);
         return outcome;
@@ -195,13 +202,36 @@ final class CorrectionApplier
         return to.updateAccount(new AccountRequest().accountId(it.accountId()).feeGroupId(it.integer("feeGroupId")));
     }
 
-    private void repeatHalt()
+    /**
+     * Restores the freezes and halts that operators made after the history was read, and that a correction has lifted.
+     * An operator may race with a repair too, so this repeats until the events show nothing to repair.
+     */
+    private void keepRestrictions(final LossRecord record) throws IOException
     {
-        final RejectCode code = sender.send((commands) -> commands.attributed(
-            requestedBy, REASON_PREFIX + " " + STATUS_KEPT, ExchangeCommands::haltTrading)).rejectCode();
+        for (int round = 0; round < MAX_REPAIR_ROUNDS; round++)
+        {
+            try (RestoredHistory present = restored.reread())
+            {
+                if (present.lastSeq() >= lastSentSeq)
+                {
+                    final var repairs = present.restrictionsSince(record).repairs(restrictions);
+                    if (repairs.isEmpty())
+                    {
+                        return;
+                    }
+                    repairs.forEach(this::repeat);
+                }
+            }
+        }
+        throw new LossException("freezes or halts keep changing while the corrections are applied; run apply again");
+    }
+
+    private void repeat(final ToLongFunction<ExchangeCommands> restriction)
+    {
+        final RejectCode code = call(REASON_PREFIX + " " + STATUS_KEPT, restriction).rejectCode();
         if (RejectCode.NONE != code)
         {
-            throw new LossException("the halt that was made since the restore cannot be repeated: " + code);
+            throw new LossException("a halt or freeze that was made since the restore cannot be repeated: " + code);
         }
     }
 

@@ -171,9 +171,9 @@ final class LostHistoryReader
             if (!answer.path("success").asBoolean() && eventSeq > sharedSeq &&
                 "TransferOut".equals(answer.path("type").asText()))
             {
-                record.onRejectedWithdrawal(new Correction(eventSeq, CorrectionAction.REPEAT_REJECT,
-                    answer.path("user_id").asLong(), "", "", answer.path("request_id").asText(), Correction.arguments(
-                    "assetId", answer.path("asset_id").asLong(), "units", answer.path("amount_raw").asLong())));
+                record.onRejectedWithdrawal(eventSeq, answer.path("user_id").asLong(),
+                    answer.path("request_id").asText(), answer.path("asset_id").asLong(),
+                    answer.path("amount_raw").asLong());
             }
         });
         movements.values().forEach(new RowEventEncoder(record::onRebuilt)::balanceChanged);

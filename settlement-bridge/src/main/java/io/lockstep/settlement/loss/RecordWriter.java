@@ -1,5 +1,6 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.IdFloor;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
@@ -17,10 +18,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Builds one record from the lost events, which it is given in order. Single-threaded. */
@@ -44,7 +45,7 @@ final class RecordWriter implements AutoCloseable
     private final List<String> sourceEnds = new ArrayList<>();
     private final List<String> origins = new ArrayList<>();
     private final List<String> unknowns = new ArrayList<>();
-    private final Set<Correction> rejects = new LinkedHashSet<>();
+    private final Map<String, Correction> rejects = new LinkedHashMap<>();
     private SettlementEvent lastExact;
     private long exactCount;
     private boolean mustReconcile;
@@ -107,6 +108,12 @@ final class RecordWriter implements AutoCloseable
         {
             write(LossRecord.KEYS, event);
         }
+        if (EventType.COMMAND_REJECTED == view.type() && view.rejected().amount() > 0 &&
+            view.rejected().accountId() > 0 && !view.rejected().requestId().isEmpty())
+        {
+            onRejectedWithdrawal(view.header().eventSeq(), view.rejected().accountId(), view.rejected().requestId(),
+                view.rejected().assetId(), view.rejected().amount());
+        }
         if (!isRepeated)
         {
             planner.onEvent(view);
@@ -137,11 +144,15 @@ final class RecordWriter implements AutoCloseable
         sourceEnds.add(LossRecord.end(end));
     }
 
-    void onRejectedWithdrawal(final Correction correction)
+    /** A Kafka record without a timestamp has no age, so only the stored reject keeps its copy from being paid. */
+    void onRejectedWithdrawal(
+        final long eventSeq, final long accountId, final String transferId, final long assetId, final long units)
     {
-        if (!isIn(recordedEarlier, correction.eventSeq()))
+        if (!isIn(recordedEarlier, eventSeq))
         {
-            rejects.add(correction);
+            final String arguments = Correction.arguments("assetId", assetId, "units", units);
+            rejects.putIfAbsent(accountId + " " + transferId + " " + arguments,
+                new Correction(eventSeq, CorrectionAction.REPEAT_REJECT, accountId, "", "", transferId, arguments));
         }
     }
 
@@ -194,7 +205,7 @@ final class RecordWriter implements AutoCloseable
                 Correction.arguments("idFloor", Math.max(IdFloor.at(System.currentTimeMillis()), highestId + 1))));
         }
         corrections.addAll(planner.finish());
-        corrections.addAll(rejects);
+        corrections.addAll(rejects.values());
         if (mustReconcile)
         {
             corrections.add(new Correction(lastSeq(), CorrectionAction.RECONCILE, 0, LossRecord.SUMMARY, "", "", ""));

@@ -73,8 +73,8 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     private final DataOutputStream out;
     private final List<byte[]> creations = new ArrayList<>();
     private final LongHashSet accountIds = new LongHashSet();
-    /** For a {@link RestrictionTracker}: the events of each operator's command, by its last event. */
-    private final NavigableMap<Long, List<byte[]>> statusCommands = new TreeMap<>();
+    /** For a {@link RestrictionTracker}: each command that concerns a status, by its last event. */
+    private final NavigableMap<Long, RestrictionTracker.Command> statusCommands = new TreeMap<>();
     private final List<byte[]> statusEvents = new ArrayList<>();
     private final Set<String> appliedReasons = new HashSet<>();
     private final NavigableMap<Long, Long> idFloorsBySeq = new TreeMap<>();
@@ -135,6 +135,12 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
             throw new LossException(
                 "the cluster's events from " + (start.last().eventSeq() + 1) + " on cannot be read: " + ex);
         }
+    }
+
+    /** Reads the history again, up to its present end. The caller closes the result. */
+    RestoredHistory reread()
+    {
+        return read(directory, source, Long.MAX_VALUE);
     }
 
     private static HistoryStart startUpTo(final Source source, final long eventSeq)
@@ -255,14 +261,14 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
         {
             statusEvents.clear();
         }
-        else if (RestrictionTracker.needs(event.view()) &&
-            (null == attributedReason || !attributedReason.startsWith(CorrectionApplier.REASON_PREFIX)))
+        else if (RestrictionTracker.needs(event.view()))
         {
             statusEvents.add(event.bytes());
         }
         if (0 != event.view().header().lastOfCommand() && !statusEvents.isEmpty())
         {
-            statusCommands.put(lastSeq, List.copyOf(statusEvents));
+            statusCommands.put(lastSeq, new RestrictionTracker.Command(List.copyOf(statusEvents),
+                null != attributedReason && attributedReason.startsWith(CorrectionApplier.REASON_PREFIX)));
             statusEvents.clear();
         }
     }
@@ -273,7 +279,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
         // No operator reaches the cluster before the snapshot of the preparation, which is the first after the fork.
         extendTo(source.snapshots().stream().mapToLong((snapshot) -> snapshot.last().eventSeq())
             .filter((eventSeq) -> eventSeq > record.sharedSeq()).reduce(record.restoredSeq(), Math::min));
-        final NavigableMap<Long, List<byte[]>> commands = new TreeMap<>();
+        final NavigableMap<Long, RestrictionTracker.Command> commands = new TreeMap<>();
         for (RestoredHistory part = this; null != part; part = part.older)
         {
             commands.putAll(part.statusCommands.tailMap(record.sharedSeq(), false));

@@ -72,6 +72,18 @@ class LostRestrictionsTest
         });
     }
 
+    /** An operator's restriction comes before the corrections are applied, or meanwhile. */
+    private static void apply(
+        final RestoreFixture restore, final LossRecord record, final boolean isMeanwhile,
+        final ToLongFunction<ExchangeCommands> restriction) throws IOException
+    {
+        if (!isMeanwhile)
+        {
+            restore.send(restriction);
+        }
+        assertEquals(List.of(), restore.apply(record, isMeanwhile ? List.of(restriction) : List.of()));
+    }
+
     private static List<String> statuses(final RestoreFixture restore, final int count)
     {
         final Map<String, String> settings = new HistoryOutcome(restore.restoredEvents()).settings;
@@ -161,12 +173,17 @@ class LostRestrictionsTest
     @Test
     void shouldRejectTheCopyOfAKafkaRecordWithoutATimestamp() throws IOException
     {
-        try (RestoreFixture restore =
-            lose(List.of((to) -> to.createAccount(7_001, 0), (to) -> to.deposit(7_001, 71, 10, "in"))))
+        // Kafka is lost with its results, so only the events tell of the reject.
+        try (RestoreFixture restore = new RestoreFixture(directory, 1, 0, 0, (send) ->
         {
-            restore.apply(restore.recordAll());
-            final Correction reject = Correction.of("1.1,9,REPEAT_REJECT,7001,,,rejected,assetId=71 units=5");
-            restore.send((all) -> all.attributed("alice", "restore:", (to) -> reject.action().send(to, reject, null)));
+            send.accept((to) -> to.createAsset(71, 8, "LOSTA"));
+            send.accept((to) -> to.createAccount(7_001, 0));
+            send.accept(new RestoreFixture.Rejected((to) -> to.withdraw(7_001, 71, 5, "rejected")));
+            send.accept(new RestoreFixture.Rejected((to) -> to.withdraw(7_001, 71, 5, "rejected")));
+            send.accept((to) -> to.deposit(7_001, 71, 10, "in"));
+        }))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
             restore.send(ExchangeCommands::openExchange);
 
             assertEquals(List.of(RejectCode.STALE_REQUEST, RejectCode.NONE), Stream.of("rejected", "new").map((id) ->
@@ -241,9 +258,10 @@ class LostRestrictionsTest
     }
 
     @ParameterizedTest
-    @CsvSource({"true, HALT, POST_ONLY", "false, TRADING, HALT"})
-    void shouldKeepAHaltThatWasMadeSinceTheRestore(final boolean isOfAll, final String other, final String resumed)
-        throws IOException
+    @CsvSource({"true, HALT, POST_ONLY, false", "false, TRADING, HALT, false", "true, HALT, POST_ONLY, true",
+        "false, TRADING, HALT, true"})
+    void shouldKeepAHaltThatWasMadeSinceTheRestore(
+        final boolean isOfAll, final String other, final String resumed, final boolean isMeanwhile) throws IOException
     {
         try (RestoreFixture restore = lose(List.of(market(NEW_MARKET, InstrumentStatus.TRADING),
             status(NEW_MARKET, InstrumentStatus.POST_ONLY), market(NEW_MARKET + 1, InstrumentStatus.TRADING))))
@@ -251,9 +269,9 @@ class LostRestrictionsTest
             restore.send((to) -> to.createAsset(71, 8, "LOSTA"));
             restore.send((to) -> to.createAsset(72, 8, "LOSTB"));
             restore.send(market(NEW_MARKET, InstrumentStatus.TRADING));
-            restore.send(isOfAll ? LostRestrictionsTest::halt : status(NEW_MARKET, InstrumentStatus.HALT));
 
-            assertEquals(List.of(), restore.apply(restore.recordAll()));
+            apply(restore, restore.recordAll(), isMeanwhile,
+                isOfAll ? LostRestrictionsTest::halt : status(NEW_MARKET, InstrumentStatus.HALT));
 
             assertEquals(List.of("HALT", other), statuses(restore, 2));
             restore.send(ExchangeCommands::resumeTrading);
@@ -262,18 +280,19 @@ class LostRestrictionsTest
     }
 
     @ParameterizedTest
-    @CsvSource({"ACTIVE, SUSPENDED", "CANCEL_ONLY, SUSPENDED", "SUSPENDED, CANCEL_ONLY"})
-    void shouldKeepTheStricterStatusOfAnAccountAndCorrectItsFees(final AccountStatus lost, final AccountStatus since)
-        throws IOException
+    @CsvSource({"ACTIVE, SUSPENDED, false", "CANCEL_ONLY, SUSPENDED, false", "SUSPENDED, CANCEL_ONLY, false",
+        "ACTIVE, SUSPENDED, true", "CANCEL_ONLY, SUSPENDED, true", "SUSPENDED, CANCEL_ONLY, true"})
+    void shouldKeepTheStricterStatusOfAnAccountAndCorrectItsFees(
+        final AccountStatus lost, final AccountStatus since, final boolean isMeanwhile) throws IOException
     {
         try (RestoreFixture restore = lose(List.of((to) -> to.createAccount(7_001, 0),
             (to) -> to.updateAccount(new AccountRequest().accountId(7_001).feeGroupId(3).accountStatus(lost)))))
         {
             final LossRecord record = restore.recordAll();
             restore.send((to) -> to.createAccount(7_001, 0));
-            restore.send((to) -> to.updateAccount(new AccountRequest().accountId(7_001).accountStatus(since)));
 
-            assertEquals(List.of(), restore.apply(record));
+            apply(restore, record, isMeanwhile,
+                (to) -> to.updateAccount(new AccountRequest().accountId(7_001).accountStatus(since)));
 
             assertTrue(restore.send((to) -> to.updateAccount(new AccountRequest().accountId(7_001).feeGroupId(3)
                 .accountStatus(AccountStatus.SUSPENDED))).duplicate());

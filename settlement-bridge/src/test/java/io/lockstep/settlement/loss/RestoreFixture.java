@@ -49,6 +49,16 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
     private final SteppedExchange restored;
     private final CommandSender sender;
 
+    /** A command that the original must reject. */
+    record Rejected(ToLongFunction<ExchangeCommands> command) implements ToLongFunction<ExchangeCommands>
+    {
+        @Override
+        public long applyAsLong(final ExchangeCommands to)
+        {
+            return command.applyAsLong(to);
+        }
+    }
+
     RestoreFixture(final Path lossDir, final long seed, final int backupAfter, final int commandCount)
     {
         this(lossDir, seed, backupAfter, commandCount, (send) ->
@@ -68,7 +78,11 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         final SteppedExchange original = new SteppedExchange(seed, commandCount).advance(commandCount);
         try (CommandSender operator = new CommandSender((listener) -> DirectClients.connect(original, listener)))
         {
-            more.accept((command) -> assertEquals(RejectCode.NONE, operator.send(command).rejectCode()));
+            more.accept((command) ->
+            {
+                final RejectCode code = operator.send(command).rejectCode();
+                assertEquals(command instanceof Rejected, RejectCode.NONE != code, code.name());
+            });
         }
         lost = events(original);
         restored = new SteppedExchange(seed, commandCount).advance(backupAfter / 2);
@@ -213,8 +227,16 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
     /** Returns the corrections that stay open. */
     List<String> apply(final LossRecord record) throws IOException
     {
+        return apply(record, List.of());
+    }
+
+    /** @param meanwhile an operator's commands, which come after the applier has read the history. */
+    List<String> apply(final LossRecord record, final List<ToLongFunction<ExchangeCommands>> meanwhile)
+        throws IOException
+    {
         try (RestoredHistory history = history())
         {
+            meanwhile.forEach((command) -> assertEquals(RejectCode.NONE, send(command).rejectCode()));
             new CorrectionApplier(history, sender, "alice").apply(record);
         }
         final CorrectionLog log = new CorrectionLog(record);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,7 +61,10 @@ class CashierClientTest
             cures.add(() -> TestRestores.open(exchange.cluster()));
             assertMatches("the restore at.*STALE_REQUEST.*\"site_epoch\":\\d{13}", answer(cashier, "lost", timeMs));
             assertMatches("\"site_epoch\":\\d{13},\"inherited\":true", answer(cashier, "old", timeMs));
-            assertMatches("\"inherited\":false", answer(cashier, "new", System.currentTimeMillis()));
+            // A clock that is ahead spares the test most of the wait for the payout floor.
+            final long floorMs = System.currentTimeMillis() + 60_001;
+            await().until(() -> System.currentTimeMillis() + 59_000 > floorMs);
+            assertMatches("\"inherited\":false", answer(cashier, "new", floorMs));
 
             assertMatches("lift-fence.*loss apply", reasons.toString());
             assertEquals(90, exchange.available(7, 1));

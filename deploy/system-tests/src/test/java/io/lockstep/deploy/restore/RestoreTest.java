@@ -122,7 +122,8 @@ class RestoreTest
         assertContains(local(1, "open"), "corrections are outstanding");
         local(0, "open", "--no-trading", "--force");
         assertEquals("9300", usdt());
-        assertContains(withdraw("second", "5000").toString(), "EXCHANGE_CLOSED");
+        final String closed = withdraw("second", "5000").toString();
+        assertTrue(closed.contains("EXCHANGE_CLOSED") || closed.contains("waits for lockstep loss apply"), closed);
         assertContains(local(1, "open"), "corrections are outstanding");
         local(0, "loss", "apply");
         local(0, "open", "--no-trading");

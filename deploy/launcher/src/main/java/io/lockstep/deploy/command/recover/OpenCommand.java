@@ -3,6 +3,7 @@ package io.lockstep.deploy.command.recover;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.json.Json;
@@ -30,6 +31,7 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
     static final String OLD_SITE = "if an old site still runs, cut it off from the payment systems: it can pay " +
         "unless it has the payout fence and no standby";
 
+    private static final long MAX_CLOCK_LEAD_MS = 60_000;
     private static final String OR_FORCE = ". The exchange stays closed; --force opens it anyway";
     private static final String OUTSTANDING = "corrections are outstanding; run the command loss apply, or loss waive";
 
@@ -49,6 +51,10 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
     @Option(names = "--without-standby",
         description = "Lift the payout fence, so that withdrawals do not wait for a standby. No other site may run.")
     private boolean isWithoutStandby;
+
+    @Option(names = "--no-wait",
+        description = "Return once trading is open. After a restore, withdrawals follow within a minute.")
+    private boolean isWithoutWait;
 
     @Override
     public Integer call()
@@ -100,7 +106,29 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
             out().println("the exchange " + (wasOpen ? "was open already" : "is open"));
             DirectoryTree.delete(BridgeRestore.lossDir(bridge).resolve(RestoreToken.FILE));
             advise(status);
-            return 0;
+        }
+        awaitPayouts(status);
+        return 0;
+    }
+
+    /** Until the floor has passed, a new withdrawal looks like the copy of one whose verdict was lost. */
+    private void awaitPayouts(final Map<String, Object> status)
+    {
+        final long nowMs = System.currentTimeMillis();
+        // The opening has unlocked the keys, if nothing did so before.
+        final long waitMs = Boolean.TRUE.equals(status.get("keysLocked")) ? MAX_CLOCK_LEAD_MS :
+            Math.min(MAX_CLOCK_LEAD_MS, Math.max(0, Json.number(status.get("payoutFloorMs"))) - nowMs);
+        if (waitMs <= 0)
+        {
+            return;
+        }
+        out().println("withdrawals and transfers get STALE_REQUEST for another " + (waitMs + 999) / 1_000 + " s" +
+            (isWithoutWait ? "" : "; waiting for that, which --no-wait skips"));
+        out().flush();
+        if (!isWithoutWait)
+        {
+            Await.until(2 * MAX_CLOCK_LEAD_MS, () -> System.currentTimeMillis() >= nowMs + waitMs);
+            out().println("withdrawals and transfers are accepted");
         }
     }
 

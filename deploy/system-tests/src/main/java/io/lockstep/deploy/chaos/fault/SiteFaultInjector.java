@@ -48,7 +48,7 @@ public final class SiteFaultInjector implements FaultInjector
         final CommandRunner commands = new CommandRunner(instance.log("commands"));
         commands.lockstep("promote", "--dir", instance.dir().toString());
         commands.lockstep("loss", "apply", "--dir", instance.dir().toString());
-        commands.lockstep("open", "--dir", instance.dir().toString());
+        commands.lockstep("open", "--no-wait", "--dir", instance.dir().toString());
         journal.onRecovered(ChaosFault.SITE_LOST);
         return false;
     }

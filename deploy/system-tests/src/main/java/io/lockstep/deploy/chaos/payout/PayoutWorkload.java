@@ -29,6 +29,8 @@ public final class PayoutWorkload implements Workload
     private static final long DEPOSIT = 1_000;
     private static final long FIRST_ACCOUNT_ID = 5_000_000;
     private static final long RESEND_MS = 500;
+    /** Just within the minute that the exchange accepts. */
+    private static final long CLOCK_LEAD_MS = 59_500;
     private static final int MAX_IN_FLIGHT_MS = 40;
 
     private final PayoutLedger ledger = new PayoutLedger();
@@ -40,6 +42,7 @@ public final class PayoutWorkload implements Workload
     private PaymentSimulator payer;
     private Random random;
     private long accountId;
+    private long clockLeadMs;
 
     public PayoutWorkload(final SiteOperator sites, final Progress progress, final boolean measuresLatency)
     {
@@ -53,6 +56,8 @@ public final class PayoutWorkload implements Workload
     {
         random = new Random(seed);
         accountId = FIRST_ACCOUNT_ID + round;
+        // A clock that is ahead is the harder case, and does not have to wait for the payout floor.
+        clockLeadMs = 3 == round % 4 ? 0 : CLOCK_LEAD_MS;
         final Instance site = sites.current();
         if (0 == round)
         {
@@ -85,8 +90,14 @@ public final class PayoutWorkload implements Workload
     {
         Stream.of(Withdrawal.Route.values()).filter((route) -> Withdrawal.Route.KAFKA != route || sites.hasStores())
             .forEach((route) -> withdrawals.add(new Withdrawal(
-            accountId + "-" + withdrawals.size(), accountId, amount, route, System.currentTimeMillis())));
+            accountId + "-" + withdrawals.size(), accountId, amount, route, nowMs())));
         Collections.shuffle(withdrawals, random);
+    }
+
+    /** The payment system's clock. */
+    private long nowMs()
+    {
+        return System.currentTimeMillis() + clockLeadMs;
     }
 
     private void deposit(final String id)
@@ -112,7 +123,8 @@ public final class PayoutWorkload implements Workload
         ask(10 + random.nextInt(50));
 
         final PaymentSimulator old = payer;
-        final CompletableFuture<Void> recovery = CompletableFuture.runAsync(() -> sites.recover(disaster));
+        final CompletableFuture<Void> recovery =
+            CompletableFuture.runAsync(() -> sites.recover(disaster, 0 == clockLeadMs));
         while (!recovery.isDone())
         {
             old.send(withdrawals.stream().filter((it) -> Withdrawal.Route.KAFKA != it.route())
@@ -131,7 +143,7 @@ public final class PayoutWorkload implements Workload
             old.send(isPartition ? withdrawals : List.of());
             payer.send(withdrawals);
             withdrawals.replaceAll(
-                (it) -> ledger.isRejected(it) && !ledger.isPaid(it) && random.nextBoolean() ? it.retry() : it);
+                (it) -> ledger.isRejected(it) && !ledger.isPaid(it) && random.nextBoolean() ? it.retry(nowMs()) : it);
         }
         sites.endOldSite();
     }

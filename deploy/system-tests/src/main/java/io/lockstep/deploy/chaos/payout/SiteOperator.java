@@ -98,7 +98,8 @@ public final class SiteOperator implements AutoCloseable
         }
     }
 
-    void recover(final ChaosFault disaster)
+    /** @param awaitsPayouts false to go on as soon as trading is open. */
+    void recover(final ChaosFault disaster, final boolean awaitsPayouts)
     {
         final Instance old = current();
         if (ChaosFault.SITES_PARTITIONED == disaster)
@@ -121,7 +122,7 @@ public final class SiteOperator implements AutoCloseable
             run("promote");
         }
         run("loss apply");
-        run("open");
+        run(awaitsPayouts || !hasEpochs() ? "open" : "open --no-wait");
         up();
     }
 

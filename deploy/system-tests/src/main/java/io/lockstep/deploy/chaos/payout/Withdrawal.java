@@ -8,8 +8,8 @@ record Withdrawal(String id, long accountId, long amount, Route route, long requ
         HOLD, HTTP, KAFKA
     }
 
-    Withdrawal retry()
+    Withdrawal retry(final long nowMs)
     {
-        return new Withdrawal(id, accountId, amount, route, Math.max(requestTimeMs + 1, System.currentTimeMillis()));
+        return new Withdrawal(id, accountId, amount, route, Math.max(requestTimeMs + 1, nowMs));
     }
 }

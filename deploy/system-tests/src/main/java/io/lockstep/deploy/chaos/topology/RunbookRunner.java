@@ -148,7 +148,7 @@ public final class RunbookRunner
             }
         });
         begun.join();
-        act(topology.host(Instance.BRIDGE), "lockstep open");
+        act(topology.host(Instance.BRIDGE), "lockstep open --no-wait");
         final long openMs = progress.elapsedMs();
         topology.awaitReady(topology.statusPages().keySet());
         topology.smoke();
