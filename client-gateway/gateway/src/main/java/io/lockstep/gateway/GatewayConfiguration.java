@@ -154,6 +154,9 @@ public final class GatewayConfiguration
     private static final Setting<Long> API_KEYS_MAX_AGE_MS = KEYS.add(
         "api.keys.max.age.ms", Rule.number(500, 3_600_000, "milliseconds"), "10000",
         "how long a gateway that lags or is cut off from the cluster still accepts API keys");
+    private static final Setting<Boolean> API_KEYS_STRICT_STAFF = KEYS.add(
+        "api.keys.strict.staff", Rule.flag(), "false",
+        "whether lockstep admin makes staff keys that require route signatures by default; new set-ups have true");
     private static final Setting<Long> GENESIS_CHAIN_ID = KEYS.addOptional(
         "genesis.chain.id", Rule.number(1, Long.MAX_VALUE, ""), "none",
         "chain id with which the gateway starts a new exchange, unless it has ever seen one run");
@@ -225,7 +228,13 @@ public final class GatewayConfiguration
     /** Settings that are valid but suspicious. */
     List<String> warnings()
     {
-        return values.warnings();
+        final List<String> warnings = new ArrayList<>(values.warnings());
+        if (!fix().ports().isEmpty() && fix().sharesLogons())
+        {
+            warnings.add("fix.logon.shared=true: one address can use a signed Logon for each kind of session; " +
+                "set it to false once every engine signs each session's Logon anew");
+        }
+        return warnings;
     }
 
     String httpHost()
@@ -429,6 +438,11 @@ public final class GatewayConfiguration
     Long genesisChainId()
     {
         return values.get(GENESIS_CHAIN_ID);
+    }
+
+    boolean hasStrictStaffKeys()
+    {
+        return values.get(API_KEYS_STRICT_STAFF);
     }
 
     long apiKeysMaxAgeMs()

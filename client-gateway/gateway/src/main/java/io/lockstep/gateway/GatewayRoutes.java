@@ -77,7 +77,8 @@ public final class GatewayRoutes
         final String venue,
         final LongSupplier epochMicros)
     {
-        return create(port, keys, fileExecutor, listenKeys, limits, history, venue, epochMicros, PublicIdLookup.NONE);
+        return create(
+            port, keys, fileExecutor, listenKeys, limits, history, venue, epochMicros, PublicIdLookup.NONE, false);
     }
 
     /**
@@ -96,7 +97,8 @@ public final class GatewayRoutes
         final HistoryPager history,
         final String venue,
         final LongSupplier epochMicros,
-        final PublicIdLookup feeds)
+        final PublicIdLookup feeds,
+        final boolean hasStrictStaffKeys)
     {
         final Router router = new Router();
         final RequestRateLimiter meter = new RequestRateLimiter(
@@ -138,7 +140,7 @@ public final class GatewayRoutes
         new KeyPageResource(keys, apiKeys).addTo(router);
         new AdminChangeResource(port).addTo(router);
         new ClosureResource(port).addTo(router);
-        new SiteResource(port).addTo(router);
+        new SiteResource(port, hasStrictStaffKeys).addTo(router);
         new ApprovalResource(port, keys, epochMicros).addTo(router);
         new InterventionResource(port).addTo(router);
         new CustomerResource(port, keys::find).addTo(router);

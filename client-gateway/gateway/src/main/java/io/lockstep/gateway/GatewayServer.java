@@ -113,7 +113,8 @@ public final class GatewayServer implements AutoCloseable
             final ListenKeyRegistry listenKeys = new ListenKeyRegistry(SystemEpochClock.INSTANCE, keys);
             final ApiRequestFilter gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
-                new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros, feeds);
+                new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros, feeds,
+                configuration.hasStrictStaffKeys());
             fixSessions = new FixAcceptor(
                 gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, fix, reports),
                 fix.limits(), fixTls, epochMicros, reports.isOpen() ? configuration.reports().dir() : null,

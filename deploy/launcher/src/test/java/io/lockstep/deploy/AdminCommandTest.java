@@ -210,13 +210,33 @@ class AdminCommandTest
     @Test
     void shouldRequireRouteSignaturesOfANewStaffKeyUnlessToldOtherwise()
     {
+        responses.add("200 {\"strictStaffKeys\":true}");
         for (final String key : List.of("0 ADMIN,CASHIER", "0 CASHIER --require-route-signature false", "7 READ,TRADE"))
         {
             responses.add(OK);
             assertEquals(0, admin(("create-key " + key).split(" ")));
         }
-        assertEquals(List.of("true", "false", ""),
-            requests.stream().map((sent) -> sent.parameters().getOrDefault("requireRouteSignature", "")).toList());
+        assertEquals(List.of("true", "false", ""), routeSignaturesSent());
+    }
+
+    @Test
+    void shouldKeepTheReleasedDefaultOfAStaffKeyAtAnUpgradedOrReleasedGateway()
+    {
+        for (final String site : List.of("200 {\"strictStaffKeys\":false}", "404 {\"code\":-1020}"))
+        {
+            responses.addAll(List.of(site, OK));
+            assertEquals(0, admin("create-key", "0", "CASHIER"));
+            assertTrue(err.toString().contains("api.keys.strict.staff=true"), err.toString());
+        }
+        responses.add("503 {\"code\":-1001}");
+        assertEquals(1, admin("create-key", "0", "CASHIER"));
+        assertEquals(List.of("", ""), routeSignaturesSent());
+    }
+
+    private List<String> routeSignaturesSent()
+    {
+        return requests.stream().filter((sent) -> "POST".equals(sent.method()))
+            .map((sent) -> sent.parameters().getOrDefault("requireRouteSignature", "")).toList();
     }
 
     @Test

@@ -124,7 +124,7 @@ public final class HttpFixture implements AutoCloseable
             cluster, keyStore, Runnable::run, listenKeys, rateLimits,
             new HistoryPager(hasStore ? older : null, Runnable::run), "XTST", epochMicros,
             (query) -> CompletableFuture.completedFuture(
-                "{\"orderId\":" + query.orderId() + ",\"publicOrderId\":7,\"sessionId\":\"1\",\"sequence\":9}"));
+                "{\"orderId\":" + query.orderId() + ",\"publicOrderId\":7,\"sessionId\":\"1\",\"sequence\":9}"), false);
         webSockets =
             new WebSocketAcceptor(hub, new StreamNameResolver(cluster, hub, listenKeys), gate, limits, epochMicros);
         server = new HttpServer(

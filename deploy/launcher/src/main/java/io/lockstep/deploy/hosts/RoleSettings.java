@@ -137,6 +137,7 @@ final class RoleSettings
         values.put("operations.processes",
             endpoints(Role.NODE, Role.NODE.httpPort) + "," + endpoints(Role.BRIDGE, Role.BRIDGE.httpPort));
         values.put("api.keys.file", HostFiles.API_KEYS);
+        addUnlessAdopted(NewSetUpSettings.GATEWAY);
         values.put("api.keys.import", Boolean.toString(0 == cluster.hosts(Role.GATEWAY).indexOf(host)));
         if (Boolean.parseBoolean(
             cluster.overrides(Role.GATEWAY).getOrDefault("api.keys.import", values.get("api.keys.import"))))

@@ -51,6 +51,7 @@ public final class Instance
     private static final String MARKER = "instance.properties";
     private static final String GATEWAY_COUNT = "gateways";
     private static final String FIX_MARKER = "fix";
+    private static final String DEFAULTS_MARKER = "gateway-defaults";
     private static final String TESTING_MARKER = "testing";
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
@@ -286,6 +287,18 @@ public final class Instance
     public void setFeed(final boolean isOn)
     {
         setMarker(FEED, isOn, Map.of());
+    }
+
+    /** Gives a new instance the settings that an upgraded one lacks. */
+    public void markAsNew()
+    {
+        setMarker(DEFAULTS_MARKER, true, NewSetUpSettings.GATEWAY);
+    }
+
+    /** The gateways' settings that were decided when the instance was set up. */
+    public String gatewaySettings()
+    {
+        return settingsIn(DEFAULTS_MARKER);
     }
 
     /** The gateways' settings that were decided when FIX was switched on. A release's marker has none. */

@@ -293,7 +293,7 @@ public final class ExchangeParts
             TextFile.writeProperties(
                 config,
                 renderGateway(instance, settings, number) + (instance.isForTesting() ? "testing=true\n" : "") +
-                renderFeedLookup(instance, settings.ports()) +
+                renderFeedLookup(instance, settings.ports()) + instance.gatewaySettings() +
                 (instance.hasFix() ? renderFix(settings.ports(), number) : ""),
                 instance.ownSettings(Instance.GATEWAY)));
     }

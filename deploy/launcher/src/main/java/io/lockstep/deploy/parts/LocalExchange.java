@@ -113,6 +113,7 @@ public final class LocalExchange
         {
             save(null != wanted ? wanted :
                 InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE));
+            instance.markAsNew();
         }
         else if (null != wanted)
         {

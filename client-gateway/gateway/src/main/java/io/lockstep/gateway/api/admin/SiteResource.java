@@ -23,9 +23,12 @@ public final class SiteResource
     private static final long MAX_ID = (1L << 53) - 1;
 
     private final ClusterFacade cluster;
+    private final boolean hasStrictStaffKeys;
 
-    public SiteResource(final AsyncClusterClient port)
+    /** @param hasStrictStaffKeys tells tools to ask for route signatures in a new staff key. */
+    public SiteResource(final AsyncClusterClient port, final boolean hasStrictStaffKeys)
     {
+        this.hasStrictStaffKeys = hasStrictStaffKeys;
         this.cluster = new ClusterFacade(port);
     }
 
@@ -43,6 +46,7 @@ public final class SiteResource
             .field("siteEpoch", model.siteEpoch())
             .field("fenced", model.isFenced())
             .field("unconfirmedHolds", model.waitingWithdrawals().unconfirmedCount())
+            .field("strictStaffKeys", hasStrictStaffKeys)
             .endObject()).thenAccept(call::reply);
     }
 

@@ -28,8 +28,9 @@ final class AdminClient
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(40);
     private static final int MAX_PAGE = 1_000;
-    /** The gateway's codes: the request was not sent; an id is not valid. */
+    /** The gateway's codes: the request was not sent; the route is unknown; an id is not valid. */
     private static final Long BUSY = -1001L;
+    private static final Long UNSUPPORTED = -1020L;
     private static final Long INVALID = -1130L;
 
     private final URI url;
@@ -83,6 +84,24 @@ final class AdminClient
         page.put("incomplete", notes.isEmpty() ? null : String.join("; ", notes));
 
         return page;
+    }
+
+    boolean hasStrictStaffKeys() throws Failure
+    {
+        try
+        {
+            return Boolean.TRUE.equals(
+                Json.asObject(send("GET", "/api/v1/admin/site", Map.of())).get("strictStaffKeys"));
+        }
+        catch (final Failure ex)
+        {
+            // A gateway of release 0.6.0 lacks the route.
+            if (null != ex.body && UNSUPPORTED.equals(Json.asObject(ex.body).get("code")))
+            {
+                return false;
+            }
+            throw ex;
+        }
     }
 
     /** Returns the response as {@link Json#parse} does. */

@@ -25,6 +25,7 @@ final class AdminSubcommand implements Callable<Integer>
     private static final String DRY_RUN = "--dry-run";
     private static final String FEATURE_LEVEL = "feature-level";
     private static final Set<String> STAFF = Set.of("ADMIN", "CASHIER", "SUPPORT");
+    private static final String ROUTE_SIGNATURE = "requireRouteSignature";
     private static final AdminArgument CURSOR =
         AdminArgument.of("cursor", "[--cursor CURSOR]", "Go on where an earlier list ended.");
 
@@ -98,18 +99,36 @@ final class AdminSubcommand implements Callable<Integer>
                 return ExitCode.OK;
             }
         }
-        if ("create-key".equals(route.name) &&
-            STAFF.containsAll(List.of(parameters.get("permissions").strip().split("\\s*,\\s*"))))
-        {
-            // The route keeps its released default. A key that also trades must serve Binance's clients.
-            parameters.putIfAbsent("requireRouteSignature", "true");
-        }
         final long limit = route.isPaged ? limit() : 0;
         final Path keyFile = route.returnsSecret ? newKeyFile() : null;
 
         return parent.run(spec.commandLine(), route, (client) -> route.isPaged ?
             client.pages(route.path, parameters, limit) :
-            withSecretIn(keyFile, client.send(route.method, route.path, parameters)));
+            withSecretIn(keyFile, client.send(route.method, route.path, withKeyDefaults(client, parameters))));
+    }
+
+    /**
+     * A new set-up's staff keys require route signatures. The route and an upgraded exchange keep the released default,
+     * and a key that also trades must serve Binance's clients.
+     */
+    private Map<String, String> withKeyDefaults(final AdminClient client, final Map<String, String> parameters)
+        throws AdminClient.Failure
+    {
+        if (!"create-key".equals(route.name) || parameters.containsKey(ROUTE_SIGNATURE) ||
+            !STAFF.containsAll(List.of(parameters.get("permissions").strip().split("\\s*,\\s*"))))
+        {
+            return parameters;
+        }
+        if (client.hasStrictStaffKeys())
+        {
+            parameters.put(ROUTE_SIGNATURE, "true");
+        }
+        else
+        {
+            spec.commandLine().getErr().println("lockstep: warning: this key's plain signatures are valid on any " +
+                "route; add --require-route-signature true, or give the gateways api.keys.strict.staff=true");
+        }
+        return parameters;
     }
 
     private String convert(final AdminArgument argument, final String text)
