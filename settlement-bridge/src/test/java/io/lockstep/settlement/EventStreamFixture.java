@@ -713,10 +713,6 @@ public final class EventStreamFixture
         return this;
     }
 
-    /**
-     * @param accountId whose command was refused.
-     * @return this.
-     */
     public EventStreamFixture reject(final long accountId)
     {
         final CommandRejectedEncoder rejected = new CommandRejectedEncoder();
@@ -724,7 +720,8 @@ public final class EventStreamFixture
             .accountId(accountId).orderId(CommandRejectedEncoder.orderIdNullValue()).instrumentId(1)
             .assetId(CommandRejectedEncoder.assetIdNullValue()).refTemplateId(1)
             .code(RejectCode.INSUFFICIENT_BALANCE).requestId("refused");
-        end(rejected.encodedLength(), rejected.eventHeader());
+        header.version(0).blockLength(CommandRejectedEncoder.amountEncodingOffset());
+        end(CommandRejectedEncoder.amountEncodingOffset(), rejected.eventHeader());
         return this;
     }
 

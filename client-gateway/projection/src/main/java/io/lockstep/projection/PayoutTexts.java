@@ -18,8 +18,8 @@ public final class PayoutTexts
         {
             case NO_STANDBY -> "the payout fence is set, and the standby has not acknowledged the withdrawal; " +
                 "start the standby, or, if nobody has promoted it, run: lockstep admin lift-fence";
-            case UNCONFIRMED -> "the request is from before a restore or a promotion, and may have been paid then; " +
-                "it waits for lockstep loss apply, and a hold also for lockstep admin confirm-hold";
+            case UNCONFIRMED -> "the request may be from before a restore or a promotion, and paid then; it " +
+                "waits for lockstep loss apply and open, and a hold also for lockstep admin confirm-hold";
             default -> null;
         };
     }
@@ -29,6 +29,6 @@ public final class PayoutTexts
     {
         return 0 == siteEpoch ? "" : "; except for a deposit, it must also be later than the corrections of the " +
             "restore at " + Instant.ofEpochMilli(siteEpoch) + ", which may have lost its verdict, and for a " +
-            "withdrawal or a transfer a minute later";
+            "withdrawal or a transfer a minute later than the end of lockstep loss apply";
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.cluster.GatewayJsonClient.Reply;
+import io.lockstep.deploy.process.Await;
 import io.lockstep.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,9 @@ public final class SmokeScenario
     private static final int COIN_ASSET = 4095;
     private static final long SELLER = (1L << 53) - 2;
     private static final long BUYER = (1L << 53) - 3;
+    /** Within the minute that the exchange accepts, with a margin for clock skew. */
+    private static final long CLOCK_LEAD_MS = 57_000;
+    private static final long FLOOR_TIMEOUT_MS = 10_000;
 
     private final CheckReporter checks;
     private final SmokeTarget site;
@@ -116,8 +120,8 @@ public final class SmokeScenario
 
     private boolean exchangeOrders()
     {
-        if (!ok("deposit", move(true, "in-a-", SELLER, COIN, "1")) ||
-            !ok("deposit", move(true, "in-b-", BUYER, MONEY, "10")) ||
+        if (!ok("deposit", deposit("in-a-", SELLER, COIN, "1")) ||
+            !ok("deposit", deposit("in-b-", BUYER, MONEY, "10")) ||
             !hasStatus("an order rests", "NEW", order(SELLER, "SELL")))
         {
             return false;
@@ -132,8 +136,8 @@ public final class SmokeScenario
             site.checkStored(
                 checks, new SmokeTarget.Trade(Json.asObject(fills.get(0)).get("tradeId"), BUYER, SELLER));
         }
-        ok("the buyer withdraws the base asset", move(false, "out-a-", BUYER, COIN, "1"));
-        ok("the seller withdraws the quote asset", move(false, "out-b-", SELLER, MONEY, "10"));
+        ok("the buyer withdraws the base asset", withdraw("out-a-", BUYER, COIN, "1"));
+        ok("the seller withdraws the quote asset", withdraw("out-b-", SELLER, MONEY, "10"));
         return true;
     }
 
@@ -158,11 +162,32 @@ public final class SmokeScenario
         return desk.administer("instrument-status", "symbol", SYMBOL, "instrumentStatus", status);
     }
 
-    private Reply move(
-        final boolean isDeposit, final String id, final long account, final String asset, final String amount)
+    private Reply deposit(final String id, final long account, final String asset, final String amount)
     {
-        return desk.cashier(isDeposit ? "transfer_in" : "transfer_out",
-            "request_id", "smoke-" + id + run, "user_id", account, "asset", asset, "amount", amount);
+        return desk.cashier(
+            "transfer_in", "request_id", "smoke-" + id + run, "user_id", account, "asset", asset, "amount", amount);
+    }
+
+    /** Just after a restore, only a request time that is ahead is above the payout floor. */
+    private Reply withdraw(final String id, final long account, final String asset, final String amount)
+    {
+        final Reply[] reply = {desk.cashier(
+            "transfer_out", "request_id", "smoke-" + id + run, "user_id", account, "asset", asset, "amount", amount)};
+        if (isBelowFloor(reply[0]))
+        {
+            Await.until(FLOOR_TIMEOUT_MS, () ->
+            {
+                reply[0] = desk.cashier("transfer_out", "request_id", "smoke-" + id + run, "user_id", account,
+                    "asset", asset, "amount", amount, "request_time", System.currentTimeMillis() + CLOCK_LEAD_MS);
+                return !isBelowFloor(reply[0]);
+            });
+        }
+        return reply[0];
+    }
+
+    private static boolean isBelowFloor(final Reply reply)
+    {
+        return "STALE_REQUEST".equals(reply.json().get("reject")) && Json.number(reply.json().get("site_epoch")) > 0;
     }
 
     private Reply order(final long account, final String side)

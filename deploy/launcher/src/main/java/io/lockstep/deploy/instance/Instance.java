@@ -58,7 +58,7 @@ public final class Instance
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
         "settings", "shm", EventArchiveLink.FILE, ScyllaLink.FILE,
         FEED, FIX_MARKER, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
-        "unfinished");
+        DEFAULTS_MARKER, "unfinished");
 
     /** The settings of the Debian package. */
     private static final Path INSTALLED = Path.of("/etc/lockstep");

@@ -128,7 +128,7 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
         if (!isWithoutWait)
         {
             Await.until(2 * MAX_CLOCK_LEAD_MS, () -> System.currentTimeMillis() >= nowMs + waitMs);
-            out().println("withdrawals and transfers are accepted");
+            out().println("the payout floor has passed");
         }
     }
 

@@ -43,6 +43,7 @@ public final class PayoutWorkload implements Workload
     private Random random;
     private long accountId;
     private long clockLeadMs;
+    private boolean awaitsPayouts;
 
     public PayoutWorkload(final SiteOperator sites, final Progress progress, final boolean measuresLatency)
     {
@@ -56,8 +57,9 @@ public final class PayoutWorkload implements Workload
     {
         random = new Random(seed);
         accountId = FIRST_ACCOUNT_ID + round;
-        // A clock that is ahead is the harder case, and does not have to wait for the payout floor.
-        clockLeadMs = 3 == round % 4 ? 0 : CLOCK_LEAD_MS;
+        clockLeadMs = clockLeadMs(round);
+        // A clock that is ahead does not have to wait for the payout floor.
+        awaitsPayouts = 0 == clockLeadMs || 0 == clockLeadMs(round + 1);
         final Instance site = sites.current();
         if (0 == round)
         {
@@ -83,6 +85,12 @@ public final class PayoutWorkload implements Workload
         {
             throw new CommandFailure("a healthy site has rejected one of " + withdrawals);
         }
+    }
+
+    /** A clock that is ahead is the harder case, so most rounds have one. */
+    private static long clockLeadMs(final int round)
+    {
+        return 3 == round % 4 ? 0 : CLOCK_LEAD_MS;
     }
 
     /** Asks for the amount on every route. */
@@ -124,7 +132,7 @@ public final class PayoutWorkload implements Workload
 
         final PaymentSimulator old = payer;
         final CompletableFuture<Void> recovery =
-            CompletableFuture.runAsync(() -> sites.recover(disaster, 0 == clockLeadMs));
+            CompletableFuture.runAsync(() -> sites.recover(disaster, awaitsPayouts));
         while (!recovery.isDone())
         {
             old.send(withdrawals.stream().filter((it) -> Withdrawal.Route.KAFKA != it.route())
