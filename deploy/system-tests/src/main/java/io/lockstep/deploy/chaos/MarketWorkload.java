@@ -1,8 +1,10 @@
 package io.lockstep.deploy.chaos;
 
+import io.lockstep.deploy.chaos.fault.FaultJournal;
 import io.lockstep.deploy.chaos.fault.OutageRecorder;
 import io.lockstep.deploy.chaos.fault.ReplicatedStores;
 import io.lockstep.deploy.chaos.fault.ResponseMeter;
+import io.lockstep.deploy.chaos.fault.SettlementPauseSampler;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.LocalBrokerSet;
 import io.lockstep.deploy.chaos.topology.LocalCqlNodeSet;
@@ -27,17 +29,20 @@ final class MarketWorkload implements Workload
     private final Topology topology;
     private final LocalExchange exchange;
     private final OutageRecorder failovers;
+    private final OutageRecorder pauses;
     private final Progress progress;
     private final StoreChecker stores;
     private LocalBrokerSet brokers;
     private LocalCqlNodeSet cqlNodes;
+    private SettlementPauseSampler sampler;
 
     MarketWorkload(
-        final Topology topology, final LocalExchange exchange, final Progress progress, final OutageRecorder failovers)
+        final Topology topology, final LocalExchange exchange, final Progress progress, final FaultJournal journal)
     {
         this.topology = topology;
         this.exchange = exchange;
-        this.failovers = failovers;
+        failovers = journal.outages("ms until settlement resumed without a replica");
+        pauses = journal.outages("ms of the longest pause of settlement in a replica fault");
         this.progress = progress;
         stores = new StoreChecker(topology, progress);
     }
@@ -53,6 +58,11 @@ final class MarketWorkload implements Workload
         cqlNodes = layout.isReplicated(Instance.CASSANDRA) ? new LocalCqlNodeSet(instance) : null;
         requireInSync(brokers, "brokers");
         requireInSync(cqlNodes, "CQL nodes");
+        sampler = new SettlementPauseSampler(topology::storedSeqs, pauses);
+        if (null != brokers || null != cqlNodes)
+        {
+            sampler.start();
+        }
     }
 
     private static void requireInSync(final ReplicaSet replicas, final String name)
@@ -66,7 +76,7 @@ final class MarketWorkload implements Workload
     /** The replicated stores of the current round. */
     ReplicatedStores replicas()
     {
-        return new ReplicatedStores(brokers, cqlNodes, failovers);
+        return new ReplicatedStores(brokers, cqlNodes, failovers, sampler);
     }
 
     /** The injectors of this workload watch the stores instead. */
@@ -97,7 +107,7 @@ final class MarketWorkload implements Workload
     @Override
     public void close()
     {
-        CloseHelper.closeAll(brokers, cqlNodes);
+        CloseHelper.closeAll(sampler, brokers, cqlNodes);
         brokers = null;
         cqlNodes = null;
     }

@@ -62,8 +62,7 @@ final class SettlementPreset extends Preset
     {
         final LocalTopology topology =
             new LocalTopology(instance, exchange, reasonNotIsolated, "", () -> start(instance, exchange));
-        final MarketWorkload market = new MarketWorkload(topology, exchange, progress,
-            journal.outages("ms until settlement resumed without a replica"));
+        final MarketWorkload market = new MarketWorkload(topology, exchange, progress, journal);
         final int rounds = options.isShort() ? 1 : CHECKS;
         return new Scenario(topology, Facility.PROCESSES, market,
             IntStream.range(0, rounds).<Supplier<FaultInjector>>mapToObj((round) -> () -> new FaultScheduler(topology,

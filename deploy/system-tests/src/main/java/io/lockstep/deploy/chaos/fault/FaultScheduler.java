@@ -30,16 +30,18 @@ public final class FaultScheduler implements FaultInjector
         final ExchangeControl exchange, final ReplicatedStores replication, final SettlementFaultPlan numbers,
         final Random random, final Consumer<ChaosFault> done)
     {
-        stored = new StoreProgressTracker(exchange);
+        stored = new StoreProgressTracker(exchange, replication.pauses());
         final boolean hasBrokers = null != replication.brokers();
         final boolean hasCqlNodes = null != replication.cqlNodes();
         final Consumer<ChaosFault> onReplica = done.andThen((fault) -> replicaDone++);
         // Each injector has its own random generator, so that its faults do not depend on the other injectors' timing.
         final StagedFaultInjector kafka = hasBrokers ?
-            new BrokerFaultInjector(replication, exchange, stored, next(random), onReplica) :
+            new BrokerFaultInjector(replication, exchange, stored, next(random),
+                onReplica.andThen((fault) -> replication.pauses().onRecovered(Store.KAFKA, fault))) :
             new StoreFaultInjector(Store.KAFKA, exchange, stored, next(random), done);
         final StagedFaultInjector database = hasCqlNodes ?
-            new CqlNodeFaultInjector(replication, exchange, stored, next(random), onReplica) :
+            new CqlNodeFaultInjector(replication, exchange, stored, next(random),
+                onReplica.andThen((fault) -> replication.pauses().onRecovered(Store.DATABASE, fault))) :
             new StoreFaultInjector(Store.DATABASE, exchange, stored, next(random), done);
         bridge = new BridgeFaultInjector(exchange, stored, List.of(kafka, database), next(random), done);
         final LeaderFaultInjector leader = new LeaderFaultInjector(exchange, next(random), done);

@@ -34,6 +34,8 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
      */
     private static final int BATCHES_AS_PROOF = 2;
     private static final int MAX_BRIEF_PAUSE_MS = 4_000;
+    /** Outlasts the clients' request and heartbeat timeouts, so that they give the replica up. */
+    private static final int MIN_LONG_PAUSE_MS = 15_000;
 
     final ExchangeControl exchange;
     final Random random;
@@ -130,7 +132,7 @@ abstract class ReplicaFaultInjector extends StagedFaultInjector
             return random.nextInt(MAX_BRIEF_PAUSE_MS);
         }
         awaitProof(victim);
-        return 0;
+        return MIN_LONG_PAUSE_MS;
     }
 
     private void stopNext()

@@ -13,19 +13,22 @@ final class StoreProgressTracker
     private static final long UNKNOWN = 0;
 
     private final ExchangeControl exchange;
+    private final SettlementPauseSampler pauses;
     private final long[] storedSeq = new long[Store.values().length];
     private final long[] highestSeq = new long[storedSeq.length];
     private final long[] batches = new long[storedSeq.length];
 
-    StoreProgressTracker(final ExchangeControl exchange)
+    StoreProgressTracker(final ExchangeControl exchange, final SettlementPauseSampler pauses)
     {
         this.exchange = exchange;
+        this.pauses = pauses;
     }
 
     /** Call it when the bridge restarts, so that the first positions it reports do not count as batches. */
     void forget()
     {
         Arrays.fill(storedSeq, UNKNOWN);
+        pauses.onBridgeRestart();
     }
 
     void poll()

@@ -24,7 +24,8 @@ class FaultSchedulerTest
 
     private FaultScheduler scheduler(final SettlementFaultPlan numbers, final long seed)
     {
-        return new FaultScheduler(exchange, new ReplicatedStores(null, null, new OutageRecorder()), numbers,
+        final SettlementPauseSampler pauses = new SettlementPauseSampler(null, new OutageRecorder());
+        return new FaultScheduler(exchange, new ReplicatedStores(null, null, new OutageRecorder(), pauses), numbers,
             new Random(seed), done::onRecovered);
     }
 

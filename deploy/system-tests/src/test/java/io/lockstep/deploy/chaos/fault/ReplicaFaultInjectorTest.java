@@ -14,6 +14,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReplicaFaultInjectorTest
@@ -28,6 +30,8 @@ class ReplicaFaultInjectorTest
     {
         final List<ChaosFault> done = new ArrayList<>();
         final OutageRecorder failovers = new OutageRecorder();
+        final OutageRecorder pauses = new OutageRecorder();
+        final SettlementPauseSampler sampler;
         final SimulatedExchange exchange;
         final SimulatedReplicas brokers;
         final SimulatedReplicas cqlNodes;
@@ -39,8 +43,10 @@ class ReplicaFaultInjectorTest
             exchange = new SimulatedExchange(stores);
             brokers = new SimulatedReplicas(stores.processes(Instance.KAFKA), exchange::answers);
             cqlNodes = new SimulatedReplicas(stores.processes(Instance.CASSANDRA), exchange::answers);
+            sampler = new SettlementPauseSampler(
+                (parts) -> new long[]{exchange.storedSeqs()[0], exchange.storedSeqs()[1], nowMs / STEP_MS + 2}, pauses);
             scheduler = new FaultScheduler(exchange, new ReplicatedStores(stores.brokers() > 1 ? brokers : null,
-                stores.cqlNodes() > 1 ? cqlNodes : null, failovers), numbers, new Random(seed), done::add);
+                stores.cqlNodes() > 1 ? cqlNodes : null, failovers, sampler), numbers, new Random(seed), done::add);
         }
 
         boolean step()
@@ -49,6 +55,7 @@ class ReplicaFaultInjectorTest
             brokers.step();
             cqlNodes.step();
             nowMs += STEP_MS;
+            sampler.sample(nowMs);
             return scheduler.step(nowMs);
         }
 
@@ -107,6 +114,14 @@ class ReplicaFaultInjectorTest
             ChaosFault.CQL_NODES_RESTARTED, ChaosFault.BRIDGE_DEAD_AT_POINT), EnumSet.copyOf(nodes.done));
         assertEquals(1 + 1 + 1 + 3, nodes.failovers.count(), "the slow node too");
         assertEquals(List.of(), nodes.brokers.lost);
+    }
+
+    @Test
+    void shouldReportTheLongestPauseOfEachKind()
+    {
+        final Run run = new Run(CQL_NODES, new SettlementFaultPlan(0, 0, 3, 0, 0), 1).toEnd();
+        assertEquals(Stream.of(ChaosFault.CQL_NODE_KILLED, ChaosFault.CQL_NODE_PAUSED, ChaosFault.CQL_NODE_SLOW)
+            .map((fault) -> fault.words() + " 150, 150, 150").collect(Collectors.joining("; ")), run.pauses.toString());
     }
 
     @Test
