@@ -82,6 +82,8 @@ bridge:
     cql.keyspace.replication: "{'class':'NetworkTopologyStrategy','datacenter1':3}"
     # Before ScyllaDB 2025.4 tablets have no lightweight transactions. The bridge omits this option if the store rejects it.
     cql.keyspace.options: "AND tablets={'enabled':false}"
-    cql.batch.partitions: 1
+    # Below the sizes of which Cassandra warns.
+    cql.batch.partitions: 10
+    cql.batch.bytes: 4500
     # The store's commitlog_sync_period, or longer.
     cql.sync.ms: 10000

@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongFunction;
+import java.util.function.Function;
 
 /**
  * The prepared INSERTs of one table. An unset column costs the driver and the store nearly as much as a value, so each
@@ -19,20 +19,30 @@ final class InsertCache
 
     private final Map<Long, Insert> byColumns = new ConcurrentHashMap<>();
     private final CqlSession session;
-    private final LongFunction<SimpleStatement> queries;
+    private final Table table;
+    private final Function<int[], SimpleStatement> queries;
     private final Insert whole;
 
-    /** @param columns a bit for each column of the table that the statement has. */
-    record Insert(PreparedStatement statement, long columns)
+    /** @param columns the table's column for each of the statement's markers. */
+    record Insert(PreparedStatement statement, int[] columns)
     {
     }
 
     InsertCache(final CqlSession session, final Table table, final String keyspace, final boolean expires)
     {
         this.session = session;
+        this.table = table;
         queries = (columns) ->
             SimpleStatement.newInstance(table.insert(keyspace, expires, columns)).setIdempotent(true);
-        whole = new Insert(session.prepare(queries.apply(ALL_COLUMNS)), ALL_COLUMNS);
+        final int[] all = byName(ALL_COLUMNS);
+        whole = new Insert(session.prepare(queries.apply(all)), all);
+    }
+
+    /** Cassandra sorts each row's cells by name, which is quickest if they are in that order already. */
+    private int[] byName(final long columns)
+    {
+        return table.columns().stream().sorted().mapToInt(table::indexOf)
+            .filter((column) -> 0 != (columns & 1L << column)).toArray();
     }
 
     /** Never waits for the store: the statement with all columns serves until a shorter one is prepared. */
@@ -42,8 +52,9 @@ final class InsertCache
         final Insert known = byColumns.get(columns);
         if (null == known && byColumns.size() < MAX_STATEMENTS && null == byColumns.putIfAbsent(columns, whole))
         {
-            session.prepareAsync(queries.apply(columns))
-                .thenAccept((statement) -> byColumns.put(columns, new Insert(statement, columns)));
+            final int[] ordered = byName(columns);
+            session.prepareAsync(queries.apply(ordered))
+                .thenAccept((statement) -> byColumns.put(columns, new Insert(statement, ordered)));
         }
         return null == known ? whole : known;
     }

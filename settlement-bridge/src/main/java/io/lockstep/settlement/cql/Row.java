@@ -1,6 +1,10 @@
 package io.lockstep.settlement.cql;
 
+import com.datastax.oss.driver.api.core.ProtocolVersion;
+import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
+
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 
@@ -30,6 +34,24 @@ public record Row(Table table, long timestampMicros, Object[] values)
     public Object get(final String column)
     {
         return values[table.indexOf(column)];
+    }
+
+    /** Encodes a value directly: the driver's typed setters would look up the codec each time. */
+    ByteBuffer encode(final int column)
+    {
+        final Object value = values[column];
+        final String type = table.types().get(column);
+        return switch (type)
+        {
+            case "bigint" -> TypeCodecs.BIGINT.encodePrimitive((Long)value, ProtocolVersion.DEFAULT);
+            case "int" -> TypeCodecs.INT.encodePrimitive((Integer)value, ProtocolVersion.DEFAULT);
+            case "varint" -> TypeCodecs.VARINT.encode(RowAggregator.big(value), ProtocolVersion.DEFAULT);
+            case "text" -> TypeCodecs.TEXT.encode((String)value, ProtocolVersion.DEFAULT);
+            case "timestamp" -> TypeCodecs.TIMESTAMP.encode((Instant)value, ProtocolVersion.DEFAULT);
+            case "blob" -> TypeCodecs.BLOB.encode((ByteBuffer)value, ProtocolVersion.DEFAULT);
+            case "boolean" -> TypeCodecs.BOOLEAN.encodePrimitive((Boolean)value, ProtocolVersion.DEFAULT);
+            default -> throw new IllegalArgumentException("no codec for " + type);
+        };
     }
 
     /** Returns the sharding key: the id of the row's account, market, order or trade. */

@@ -5,6 +5,7 @@ import io.lockstep.settlement.sink.RecordKind;
 import io.lockstep.settlement.sink.TableGroup;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +127,8 @@ public enum Table
         this.primaryKeyColumns = primaryKeyColumns;
         for (final String column : definition.split(" "))
         {
-            final String[] parts = column.split(":");
+            // Interned, so that each cell's look-up by a literal name and its switch on the type compare no characters.
+            final String[] parts = Arrays.stream(column.split(":")).map(String::intern).toArray(String[]::new);
             indexes.put(parts[0], columns.size());
             columns.add(parts[0]);
             types.add(parts[1]);
@@ -202,16 +204,10 @@ public enum Table
         return index;
     }
 
-    /** Returns the table's INSERT. Its parameters are the columns, the write timestamp and, if rows expire, the TTL. */
-    public String insert(final String keyspace, final boolean expires)
+    /** Returns an INSERT. Its parameters are the given columns, the write timestamp and, if rows expire, the TTL. */
+    String insert(final String keyspace, final boolean expires, final int[] wanted)
     {
-        return insert(keyspace, expires, -1);
-    }
-
-    /** @param wanted a bit for each column to include. */
-    String insert(final String keyspace, final boolean expires, final long wanted)
-    {
-        final List<String> names = columns.stream().filter((name) -> 0 != (wanted & 1L << indexOf(name))).toList();
+        final List<String> names = Arrays.stream(wanted).mapToObj(columns::get).toList();
         return "INSERT INTO " + keyspace + "." + cqlName() + " (" + String.join(", ", names) + ") VALUES (" +
             "?, ".repeat(names.size() - 1) + "?) USING TIMESTAMP ?" + (expires ? " AND TTL ?" : "");
     }

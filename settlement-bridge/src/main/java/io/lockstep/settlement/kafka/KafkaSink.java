@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.zip.Deflater;
 
 /**
  * Writes events to Kafka exactly once in effect.
@@ -61,7 +62,12 @@ public final class KafkaSink implements EventSink
     /** Events per chunk of a batch: small enough to pipeline chunks, large enough for efficient requests. */
     private static final int CHUNK_EVENTS = 500;
     /** Without a linger the first record is sent alone, and a chunk takes several requests instead of one. */
-    private static final int LINGER_MS = 1;
+    private static final long MIN_LINGER_MS = 1;
+    /** A batch interval makes chunks larger, and says that latency matters less. The linger is a tenth of it. */
+    private static final long LINGERS_PER_INTERVAL = 10;
+    private static final long MAX_LINGER_MS = 5;
+    /** After compression. Expanded, a batch still fits the 1 MiB that a broker allows if it stores it so. */
+    private static final int BATCH_BYTES = 64 * 1024;
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
     private static final long END_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
     private static final TopicPartition OUTPUTS = new TopicPartition(KafkaTopics.ENGINE_OUTPUTS, 0);
@@ -231,8 +237,11 @@ public final class KafkaSink implements EventSink
             ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 5,
             ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, Integer.MAX_VALUE,
             ProducerConfig.MAX_BLOCK_MS_CONFIG, MAX_BLOCK_MS,
-            ProducerConfig.LINGER_MS_CONFIG, LINGER_MS,
-            ProducerConfig.BATCH_SIZE_CONFIG, 256 * 1024,
+            ProducerConfig.LINGER_MS_CONFIG, Math.max(MIN_LINGER_MS,
+                Math.min(MAX_LINGER_MS, configuration.kafkaBatchIntervalMs() / LINGERS_PER_INTERVAL)),
+            ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES,
+            ProducerConfig.COMPRESSION_TYPE_CONFIG, configuration.kafkaCompression(),
+            ProducerConfig.COMPRESSION_GZIP_LEVEL_CONFIG, Deflater.BEST_SPEED,
             ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
             ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
     }

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -81,6 +82,9 @@ public final class SettlementConfiguration
     private static final Setting<Long> KAFKA_BATCH_INTERVAL_MS = KEYS.add(
         "kafka.batch.interval.ms", Rule.number(0, 10_000, "ms"), "0",
         "minimum interval between batches that are not full; a longer one trades latency for less load");
+    private static final Setting<KafkaCodec> KAFKA_COMPRESSION = KEYS.add(
+        "kafka.compression", Rule.choice(KafkaCodec.class), "gzip",
+        "codec of the records that are made from events; some clients need an extra library for any but gzip");
     private static final Setting<List<Endpoint>> CQL_CONTACT =
         KEYS.add("cql.contact", Rule.endpoints(), "127.0.0.1:9042", "contact points of the CQL store");
     private static final StoreCredentials.Keys CQL_ACCESS = new StoreCredentials.Keys(KEYS, "cql");
@@ -98,8 +102,11 @@ public final class SettlementConfiguration
         Pattern.compile("(?i:AND\\s(?:[^'\"#]|'[^']*')*+)?")),
         "", "further CREATE KEYSPACE options, such as AND tablets={'enabled':false}");
     private static final Setting<Long> CQL_BATCH_PARTITIONS = KEYS.add(
-        "cql.batch.partitions", Rule.number(1, 100, "partitions"), "8",
-        "partitions per unlogged batch; use 1 with token-aware routing");
+        "cql.batch.partitions", Rule.number(1, 1_000, "partitions"), "8",
+        "most partitions in an unlogged batch; only those with the same replicas share one");
+    private static final Setting<Long> CQL_BATCH_BYTES = KEYS.add(
+        "cql.batch.bytes", Rule.number(1_000, 1_000_000, "bytes"), "40000",
+        "largest batch of several partitions; must be below the store's batch_size_fail_threshold");
     private static final Setting<Long> CQL_RANGES = KEYS.add(
         "cql.ranges", Rule.number(1, 64, "shards"), "1",
         "number of shards of the rows, each with its own writer; must be equal on all bridges of a store");
@@ -135,6 +142,15 @@ public final class SettlementConfiguration
     private final SettingValues values;
     private final StoreCredentials kafkaAccess;
     private final StoreCredentials cqlAccess;
+
+    private enum KafkaCodec
+    {
+        GZIP,
+        LZ4,
+        SNAPPY,
+        ZSTD,
+        NONE
+    }
 
     private enum SaslMechanism
     {
@@ -300,6 +316,12 @@ public final class SettlementConfiguration
         return values.get(KAFKA_SASL_MECHANISM).name().replace('_', '-');
     }
 
+    /** Returns the codec as Kafka spells it. */
+    public String kafkaCompression()
+    {
+        return values.get(KAFKA_COMPRESSION).name().toLowerCase(Locale.ROOT);
+    }
+
     public StoreCredentials cqlAccess()
     {
         return cqlAccess;
@@ -362,6 +384,11 @@ public final class SettlementConfiguration
     public long cqlRetentionSeconds(final RecordKind kind)
     {
         return RecordKind.STATE == kind ? 0 : TimeUnit.DAYS.toSeconds(values.get(CQL_RETENTION.get(kind)));
+    }
+
+    public int cqlBatchBytes()
+    {
+        return values.get(CQL_BATCH_BYTES).intValue();
     }
 
     public int cqlBatchPartitions()

@@ -32,7 +32,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -268,6 +270,26 @@ class CqlSinkTest
         }
         assertEquals(new RowMapper().map(events).stream().filter((row) -> row.table() == Table.ORDERS).count(),
             count(configuration, "orders"));
+        assertTokensAreTheStores(configuration);
+    }
+
+    /** Rows are batched by the replicas of these tokens. */
+    private void assertTokensAreTheStores(final SettlementConfiguration configuration)
+    {
+        final Map<Table, Row> samples = new EnumMap<>(Table.class);
+        new RowMapper().map(events).forEach((row) -> samples.put(row.table(), row));
+        try (CqlSession session = CqlSessions.open(configuration))
+        {
+            samples.forEach((table, row) ->
+            {
+                final List<String> key = table.columns().subList(0, table.partitionKeyColumns());
+                final String query = "SELECT token(" + String.join(", ", key) + ") FROM " +
+                    configuration.cqlKeyspace() + "." + table.cqlName() + " WHERE " +
+                    String.join(" = ? AND ", key) + " = ? LIMIT 1";
+                assertEquals(session.execute(query, Arrays.copyOf(row.values(), key.size())).one().getToken(0),
+                    ReplicaLocator.tokenOf(row, session.getMetadata().getTokenMap().orElseThrow()), query);
+            });
+        }
     }
 
     @Test

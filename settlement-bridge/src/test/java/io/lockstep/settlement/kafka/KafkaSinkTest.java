@@ -131,6 +131,28 @@ class KafkaSinkTest
     }
 
     @Test
+    void shouldCompressByDefaultAndContinueTopicsOfAnotherCodec() throws Exception
+    {
+        final int half = events.size() / 2;
+        final long plainBytes;
+        try (KafkaSink sink = new KafkaSink(
+            TestConfiguration.with("kafka.bootstrap", kafka.bootstrap(), "kafka.compression", "none"), status, "test"))
+        {
+            writeFrom(sink, sink.open(), half);
+            plainBytes = sink.producerTotal("outgoing-byte-total");
+        }
+        try (KafkaSink sink = new KafkaSink(configuration(), status, "test"))
+        {
+            writeFrom(sink, sink.open(), events.size(), half);
+            final long bytes = sink.producerTotal("outgoing-byte-total");
+            assertTrue(2 * bytes < plainBytes, bytes + " of " + plainBytes + " bytes");
+        }
+        assertExactlyOnce();
+        assertEquals("gzip", KafkaSink.producerSettings(configuration()).get("compression.type"),
+            "the only codec that needs neither a native nor an optional library");
+    }
+
+    @Test
     void shouldKeepTheTopicForEverWhoseEndIsItsPosition() throws Exception
     {
         try (KafkaSink sink = new KafkaSink(configuration(), status, "test");

@@ -186,7 +186,9 @@ final class RoleSettings
             "{'class':'NetworkTopologyStrategy','" + datacenter + "':" + replication + "}");
         // Before ScyllaDB 2025.4 tablets have no lightweight transactions. Other stores reject the option, harmlessly.
         values.put("cql.keyspace.options", "AND tablets={'enabled':false}");
-        values.put("cql.batch.partitions", "1");
+        // Below the sizes of which Cassandra warns.
+        values.put("cql.batch.partitions", "10");
+        values.put("cql.batch.bytes", "4500");
     }
 
     private void feed()
