@@ -93,6 +93,8 @@ public final class CassandraSpecFactory
                 "-Dorg.apache.cassandra.disable_mbean_registration=true",
                 // Cassandra's coarse timeout clock. By default a thread wakes every 2 ms to advance it.
                 "-Dcassandra.approximate_time_precision_ms=50",
+                // Otherwise each step through a memtable's trie is checked.
+                "-Dagrona.disable.bounds.checks=true",
                 "-Dcassandra.ring_delay_ms=0",
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
                 "-Dcassandra.superuser_setup_delay_ms=0")
@@ -135,7 +137,10 @@ public final class CassandraSpecFactory
         UncheckedIo.run(() -> Files.createDirectories(data.resolve("triggers")));
     }
 
-    /** Uses few threads, because idle workers spin: on two cores, eight per pool halved the write throughput. */
+    /**
+     * Uses few threads, because idle workers spin: on two cores, eight per pool halved the write throughput. A
+     * compaction waits for twelve SSTables, not four, so that each row is rewritten less often.
+     */
     static String renderYaml(final InstanceSettings settings, final int node)
     {
         final int threads = settings.stores().isReplicated(Instance.CASSANDRA) ? CassandraRingSettings.THREADS :
@@ -159,6 +164,11 @@ public final class CassandraSpecFactory
             commitlog_sync: periodic
             commitlog_sync_period: 1000ms
             commitlog_segment_size: 8MiB
+            default_compaction:
+              class_name: SizeTieredCompactionStrategy
+              parameters:
+                min_threshold: 12
+                max_threshold: 32
             memtable:
               configurations:
                 default:
@@ -176,9 +186,9 @@ public final class CassandraSpecFactory
             native_transport_max_threads: %3$d
             concurrent_compactors: 1
             compaction_throughput: %6$dMiB/s
-            batch_size_warn_threshold: 128KiB
+            batch_size_warn_threshold: 512KiB
             batch_size_fail_threshold: 1MiB
-            unlogged_batch_across_partitions_warn_threshold: 200
+            unlogged_batch_across_partitions_warn_threshold: 1000
             """.formatted(settings.ports().cqlStorage(), settings.ports().cql(), threads, settings.storeHost(node),
             IntStream.rangeClosed(1, settings.stores().cqlNodes()).mapToObj(
                 (seed) -> settings.storeHost(seed) + ":" + settings.ports().cqlStorage()).collect(joining(",")),

@@ -424,6 +424,7 @@ public final class ExchangeParts
             instance.traderKeys(), settings.marketSeed().orElseThrow(), new EventArchiveLink(instance).setting());
     }
 
+    /** The batches are larger than a Cassandra with default thresholds accepts. */
     static String renderBridge(final Instance instance, final InstanceSettings settings)
     {
         return """
@@ -434,17 +435,18 @@ public final class ExchangeParts
             operations.key.file=%s
             kafka.bootstrap=%s:%d
             kafka.replication=1
-            kafka.batch.interval.ms=30
+            kafka.batch.interval.ms=60
             cql.contact=%s:%d
             cql.datacenter=datacenter1
             cql.keyspace=trading
             cql.keyspace.replication={'class':'SimpleStrategy','replication_factor':1}
             cql.keyspace.options=
-            cql.batch.partitions=50
+            cql.batch.partitions=500
+            cql.batch.bytes=200000
             cql.batch.interval.ms=150
             cql.trades.interval.ms=60
-            cql.max.in.flight=8
-            batch.max.events=3000
+            cql.max.in.flight=4
+            batch.max.events=6000
             cql.sync.ms=1000
             """.formatted(settings.ports().bridge(), cluster(instance, settings.ports(), "bridge"),
             instance.aeronDir(Instance.BRIDGE), instance.data("journal"), Credentials.operationsKeyFile(instance),

@@ -79,7 +79,7 @@ class ConfigurationTest
             "kafka.batch.interval.ms",
             "cql.contact", "cql.datacenter", "cql.keyspace", "cql.keyspace.replication", "cql.keyspace.options",
             "cql.batch.partitions", "cql.batch.interval.ms", "cql.trades.interval.ms", "cql.max.in.flight",
-            "batch.max.events", "cql.sync.ms"),
+            "cql.batch.bytes", "batch.max.events", "cql.sync.ms"),
             bridge.stringPropertyNames());
         assertEquals("127.0.0.1:9093", bridge.getProperty("kafka.bootstrap"));
         assertEquals("127.0.0.1:9042", bridge.getProperty("cql.contact"));
