@@ -16,8 +16,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 
 /**
  * The parts of {@code bench regression} that need a whole exchange. Both checkouts run one with their own defaults, and
@@ -27,6 +29,7 @@ import java.util.concurrent.Callable;
 public final class ExchangeComparison implements Callable<Integer>
 {
     private static final int ROUND_S = 4;
+    private static final int STEP_S = 30;
 
     @Option(names = "--part", required = true)
     private ExchangeScenario scenario;
@@ -42,6 +45,9 @@ public final class ExchangeComparison implements Callable<Integer>
 
     @Option(names = "--rate", required = true)
     private int ordersPerSecond;
+
+    @Option(names = "--find-max")
+    private boolean isFindingMax;
 
     @Option(names = "--work", required = true)
     private Path work;
@@ -91,9 +97,38 @@ public final class ExchangeComparison implements Callable<Integer>
                     (our == exchange ? ours : theirs).add(measure(exchange, ROUND_S));
                 }
             }
+            System.out.println("runs that failed and were repeated: " + repeatedCount + "\n");
+            final int exitCode = print(ours, theirs);
+            if (isFindingMax && ExchangeScenario.STORES == scenario)
+            {
+                final long theirRate = highestRate(their, 2L * ordersPerSecond);
+                final long ourRate = highestRate(our, theirRate);
+                System.out.printf(Locale.ROOT,
+                    "highest rate without a backlog: %,d orders/s, baseline %,d, ratio %.2f%n",
+                    ourRate, theirRate, (double)ourRate / theirRate);
+            }
+            return exitCode;
         }
-        System.out.println("runs that failed and were repeated: " + repeatedCount + "\n");
-        return print(ours, theirs);
+    }
+
+    /** Steps up from the first rate, or from half of it if that is too high already. */
+    private static long highestRate(final LaunchedExchange exchange, final long firstRate) throws IOException
+    {
+        final String search = "load --transport sbe --find-max --warm-up 0 --duration " + STEP_S + " --rate ";
+        System.err.println("searching the highest rate from " + firstRate);
+        String lines;
+        try
+        {
+            lines = exchange.run(search + firstRate);
+        }
+        catch (final IOException ex)
+        {
+            System.err.println(ex.getMessage() + "searching from half that rate");
+            lines = exchange.run(search + Math.max(1, firstRate / 2));
+        }
+        lines.lines().filter(Pattern.compile("^(target_rate|bridge_catch_up|not_sustained_reason=.)").asPredicate())
+            .forEach(System.err::println);
+        return (long)ExchangeScenario.value(lines, "highest_sustained_rate_per_s");
     }
 
     /** A stall of the machine can void a run, which should not cost the minutes of all the others. */

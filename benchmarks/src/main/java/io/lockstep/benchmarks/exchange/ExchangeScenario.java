@@ -19,13 +19,22 @@ enum ExchangeScenario
         Map<Figure, Double> measure(final LaunchedExchange exchange, final Path launcher, final Run run)
             throws IOException
         {
-            final String lines = exchange.run(
-                "load --transport sbe --rate " + run.ordersPerSecond + " --rows --warm-up 4 --duration " + run.seconds);
+            final LaunchedExchange.Load load =
+                exchange.load("--transport sbe --rows --rate " + run.ordersPerSecond, 4, run.seconds);
+            final String lines = load.lines();
+            final SettlementUsage usage = load.usage();
+            final double trades = value(lines, "trades");
             final String name = String.format(Locale.ROOT, "up with stores, %,d orders/s: ", run.ordersPerSecond);
             return Map.of(
                 new Figure(name + "report p50, µs", Bound.ABOVE), value(lines, "ack_p50_us"),
                 new Figure(name + "report p99, µs", Bound.ABOVE), value(lines, "ack_p99_us"),
-                new Figure(name + "rows p99, ms", Bound.ABOVE), value(lines, "row_p99_ms"));
+                new Figure(name + "rows p99, ms", Bound.ABOVE), value(lines, "row_p99_ms"),
+                new Figure("a trade: bridge, µs", Bound.NONE), usage.bridgeNs() / 1e3 / trades,
+                new Figure("a trade: Cassandra, µs", Bound.NONE), usage.cassandraNs() / 1e3 / trades,
+                new Figure("a trade: bridge and Cassandra, µs", Bound.ABOVE),
+                (usage.bridgeNs() + usage.cassandraNs()) / 1e3 / trades,
+                new Figure("a trade: Kafka, µs", Bound.NONE), usage.kafkaNs() / 1e3 / trades,
+                new Figure("a trade: Kafka, bytes", Bound.ABOVE), usage.kafkaBytes() / trades);
         }
     },
 
@@ -93,7 +102,7 @@ enum ExchangeScenario
     /** @param launcher this checkout's, whose clients drive both gateways. */
     abstract Map<Figure, Double> measure(LaunchedExchange exchange, Path launcher, Run run) throws IOException;
 
-    private static double value(final String lines, final String name) throws IOException
+    static double value(final String lines, final String name) throws IOException
     {
         return Double.parseDouble(find(lines, '^' + name + "=(.*)"));
     }

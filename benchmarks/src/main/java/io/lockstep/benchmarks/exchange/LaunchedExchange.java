@@ -1,18 +1,33 @@
 package io.lockstep.benchmarks.exchange;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** An exchange that a checkout's {@code up} runs on free ports. Closing it, or JVM shutdown, deletes it. */
 final class LaunchedExchange implements AutoCloseable
 {
+    private static final long POLL_MS = 20;
+
     private final Path launcher;
     private final Path dir;
     private boolean hasEnded;
+
+    /** @param lines the standard output. */
+    record Load(String lines, SettlementUsage usage)
+    {
+    }
+
+    private interface Observer
+    {
+        /** @param progress the file that receives the standard error. */
+        void observe(Process process, Path progress) throws IOException, InterruptedException;
+    }
 
     /** @param work the folder for the exchange's directory. */
     LaunchedExchange(final Path launcher, final Path work) throws IOException
@@ -35,6 +50,36 @@ final class LaunchedExchange implements AutoCloseable
      */
     String run(final Path script, final String arguments) throws IOException
     {
+        return run(script, arguments, (process, progress) ->
+        {
+        });
+    }
+
+    /**
+     * Runs a load, and samples the settlement's usage during its measured time. That leaves out the deposits that
+     * precede it.
+     */
+    Load load(final String options, final int warmUpS, final int durationS) throws IOException
+    {
+        final List<SettlementUsage> samples = new ArrayList<>();
+        final String lines = run(launcher, "load " + options + " --warm-up " + warmUpS + " --duration " + durationS,
+            (process, progress) ->
+            {
+                while (process.isAlive() && !Files.readString(progress).contains("running "))
+                {
+                    process.waitFor(POLL_MS, TimeUnit.MILLISECONDS);
+                }
+                for (final int seconds : List.of(warmUpS, durationS))
+                {
+                    process.waitFor(seconds, TimeUnit.SECONDS);
+                    samples.add(SettlementUsage.of(dir));
+                }
+            });
+        return new Load(lines, samples.get(1).minus(samples.get(0)));
+    }
+
+    private String run(final Path script, final String arguments, final Observer observer) throws IOException
+    {
         final List<String> command = new ArrayList<>(List.of(arguments.split(" ")));
         command.add(0, script.toString());
         command.add("--dir=" + dir);
@@ -44,12 +89,18 @@ final class LaunchedExchange implements AutoCloseable
             final ProcessBuilder builder = new ProcessBuilder(command).redirectError(progress.toFile());
             builder.environment().put("LOCKSTEP_SKIP_BUILD", "1");
             final Process process = builder.start();
+            observer.observe(process, progress);
             final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (0 != process.onExit().join().exitValue())
             {
                 throw new IOException(String.join(" ", command) + " failed:\n" + Files.readString(progress) + output);
             }
             return output;
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(String.join(" ", command));
         }
         finally
         {

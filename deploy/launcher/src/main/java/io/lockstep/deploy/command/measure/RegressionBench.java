@@ -28,7 +28,7 @@ import java.util.stream.Stream;
         "counts     instructions and bytes of one order; needs Linux on x86-64, and cc",
         "core       the core's time on each stream",
         "cluster    latency, rate and processor time of three durable nodes",
-        "stores     up with its stores, at --rate",
+        "stores     up with its stores, at --rate: latency, and the cost of a trade",
         "gateway    the rate over HTTP and over FIX",
         "isolation  another user's p99 beside the largest order",
         ""})
@@ -69,6 +69,11 @@ final class RegressionBench implements Callable<Integer>
         description = "Orders a second of the part stores. Lower it if the machine's stores fall behind " +
             "(default: ${DEFAULT-VALUE}).")
     private int ordersPerSecond;
+
+    @Option(names = "--find-max",
+        description = "After the part stores, search both exchanges' highest rate without a backlog. Takes about " +
+            "five minutes more, and does not change the exit code.")
+    private boolean isFindingMax;
 
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean isHelp;
@@ -111,7 +116,8 @@ final class RegressionBench implements Callable<Integer>
                 "--rounds=1", "--duration=" + CLUSTER_SECONDS_PER_ROUND * rounds));
             default -> ToolCommandFactory.exchanges(sources, arguments(
                 "--part=" + part, "--rounds=" + (Part.GATEWAY == part ? GATEWAY_ROUNDS_PER_ROUND : 1) * rounds,
-                "--rate=" + ordersPerSecond, "--launcher=" + LauncherScript.program(), work));
+                "--rate=" + ordersPerSecond, "--find-max=" + isFindingMax,
+                "--launcher=" + LauncherScript.program(), work));
         };
     }
 
