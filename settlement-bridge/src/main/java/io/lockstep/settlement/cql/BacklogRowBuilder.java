@@ -1,7 +1,6 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.cql.Statement;
-import io.lockstep.client.event.EventView;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
@@ -19,13 +18,15 @@ import java.util.Set;
  */
 final class BacklogRowBuilder
 {
-    private final EventView view = new EventView();
     private final Set<TableGroup> groups = EnumSet.complementOf(EnumSet.of(TableGroup.TRADES));
     private final List<CoverageTracker> coverages = new ArrayList<>();
     private final KeyRange range;
     private final RowStatementBinder statements;
     private final RowMapper mapper;
     private final CoverageTracker sums;
+    private final UnsyncedRowCache unsynced;
+    private volatile Instant sumsAfter;
+    private volatile List<Row> sentCoverage = List.of();
 
     BacklogRowBuilder(
         final SettlementConfiguration configuration,
@@ -36,7 +37,8 @@ final class BacklogRowBuilder
         groups.removeAll(configuration.cqlOmittedGroups());
         this.range = range;
         this.statements = statements;
-        this.mapper = new RowMapper(System::currentTimeMillis, store, range, groups);
+        this.unsynced = new UnsyncedRowCache(store);
+        this.mapper = new RowMapper(System::currentTimeMillis, unsynced, range, groups);
         this.sums = new CoverageTracker(CoverageTracker.SUMS, range);
     }
 
@@ -59,6 +61,7 @@ final class BacklogRowBuilder
         {
             open(new CoverageTracker(CoverageTracker.LEDGER, range), TableGroup.LEDGER, progress, eventSeq, records);
         }
+        updateSumsAfter();
         return records;
     }
 
@@ -105,12 +108,44 @@ final class BacklogRowBuilder
 
     void send(final List<SettlementEvent> batch, final StatementRunner runner) throws InterruptedException
     {
-        final SettlementEvent last = batch.get(batch.size() - 1);
+        final long lastSeq = batch.get(batch.size() - 1).eventSeq();
         coverages.forEach((coverage) -> coverage.begin(batch.get(0)));
-        final List<Row> rows = mapper.map(batch, coverages.contains(sums) ? sums.wholeAfter() : Instant.MAX);
-        coverages.forEach((coverage) -> rows.add(coverage.row(last.eventSeq())));
-        statements.send(
-            rows, RowBatch.timeOf(view.wrap(last.buffer(), 0).header().clusterTimeNs()), Instant.now(), runner::send);
+        updateSumsAfter();
+        final List<Row> rows = mapper.map(batch, sumsAfter);
+        sentCoverage = coverages.stream().map((coverage) -> coverage.row(lastSeq)).toList();
+        rows.addAll(sentCoverage);
+        send(rows, batch, runner);
+    }
+
+    private void updateSumsAfter()
+    {
+        sumsAfter = coverages.contains(sums) && null != sums.wholeAfter() ? sums.wholeAfter() : Instant.MAX;
+    }
+
+    private void send(final List<Row> rows, final List<SettlementEvent> batch, final StatementRunner runner)
+        throws InterruptedException
+    {
+        unsynced.onWrite(rows);
+        statements.send(rows, RowBatch.timeOfLast(batch), Instant.now(), runner::send);
+    }
+
+    /** Sends the rows of events that {@code first} has sent, under its coverage. It may be running meanwhile. */
+    void resend(final List<SettlementEvent> batch, final BacklogRowBuilder first, final StatementRunner runner)
+        throws InterruptedException
+    {
+        send(mapper.map(batch, first.sumsAfter), batch, runner);
+    }
+
+    /** Returns the coverage rows of the latest batch. Any thread may call this. */
+    List<Row> sentCoverage()
+    {
+        return sentCoverage;
+    }
+
+    /** Any thread may call this. */
+    void onSynced(final long eventSeq)
+    {
+        unsynced.onSynced(eventSeq);
     }
 
     /** Returns the statements that advance the coverage past a skipped event. */

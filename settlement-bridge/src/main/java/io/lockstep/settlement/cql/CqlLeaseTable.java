@@ -4,16 +4,23 @@ import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.metadata.Node;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
-/** Stores the writer leases in settlement_writer. Lightweight transactions let only one of two racing updates win. */
+/**
+ * Stores the writer leases in settlement_writer. Lightweight transactions let only one of two racing updates win. They
+ * have no speculative execution, so each goes to the node that has just answered a read.
+ */
 final class CqlLeaseTable implements LeaseTable
 {
     private static final Duration FREE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(2);
 
     private final CqlSession session;
     private final String table;
+    private volatile Node responsive;
 
     CqlLeaseTable(final CqlSession session, final String keyspace)
     {
@@ -24,15 +31,41 @@ final class CqlLeaseTable implements LeaseTable
     @Override
     public Writer read(final String id)
     {
-        final Row row = PagedRowReader.one(session, SimpleStatement.newInstance(
-            "SELECT epoch, owner FROM " + table + " WHERE id = ?", id)
-            .setIdempotent(true)
-            .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL));
+        return read(id, ConsistencyLevel.LOCAL_SERIAL);
+    }
+
+    @Override
+    public Writer peek(final String id)
+    {
+        return read(id, ConsistencyLevel.LOCAL_ONE);
+    }
+
+    private Writer read(final String id, final ConsistencyLevel level)
+    {
+        final Row row = PagedRowReader.one(session.executeAsync(SimpleStatement.newInstance(
+            "SELECT epoch, owner FROM " + table + " WHERE id = ?", id).setIdempotent(true).setConsistencyLevel(level))
+            .thenApply((page) ->
+            {
+                responsive = page.getExecutionInfo().getCoordinator();
+                return page;
+            }));
         return null == row ? NONE : new Writer(row.getLong("epoch"), row.getString("owner"));
     }
 
     @Override
     public boolean renew(final String id, final Writer before, final Writer after)
+    {
+        return session.execute(renewal(id, before, after)).one().getBoolean("[applied]");
+    }
+
+    @Override
+    public CompletableFuture<Boolean> renewAsync(final String id, final Writer before, final Writer after)
+    {
+        return session.executeAsync(renewal(id, before, after).setTimeout(RENEWAL_TIMEOUT))
+            .thenApply((result) -> result.one().getBoolean("[applied]")).toCompletableFuture();
+    }
+
+    private SimpleStatement renewal(final String id, final Writer before, final Writer after)
     {
         final SimpleStatement statement = NONE.equals(before) ?
             SimpleStatement.newInstance(
@@ -41,7 +74,7 @@ final class CqlLeaseTable implements LeaseTable
             SimpleStatement.newInstance(
             "UPDATE " + table + " SET epoch = ?, owner = ? WHERE id = ? IF epoch = ?",
             after.epoch(), after.owner(), id, before.epoch());
-        return session.execute(statement).one().getBoolean("[applied]");
+        return statement.setNode(responsive);
     }
 
     @Override

@@ -1,10 +1,11 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import com.datastax.oss.driver.api.core.cql.Statement;
 import io.lockstep.settlement.sink.SinkHaltedException;
 
 import java.math.BigInteger;
@@ -19,10 +20,12 @@ import java.util.concurrent.CompletableFuture;
 final class CqlRowReader implements RowReader
 {
     private static final int MAX_IN_FLIGHT = 256;
+    /** A read can time out on a replica that has just failed; its repetition then takes another. */
+    private static final int MAX_ATTEMPTS = 3;
 
     private final CqlSession session;
     private final String keyspace;
-    private final Map<String, PreparedStatement> queries = new HashMap<>();
+    private final Map<String, CompletableFuture<PreparedStatement>> queries = new HashMap<>();
 
     CqlRowReader(final CqlSession session, final String keyspace)
     {
@@ -44,31 +47,58 @@ final class CqlRowReader implements RowReader
 
     private void readTogether(final List<RowKey> keys, final List<Row> rows)
     {
-        final List<CompletableFuture<AsyncResultSet>> answers = keys.stream()
-            .map((key) -> session.executeAsync(query(key).bind(key.values().toArray())).toCompletableFuture()).toList();
-        for (int i = 0; i < keys.size(); i++)
+        for (int attempt = 1; true; attempt++)
         {
-            final Table table = keys.get(i).table();
             try
             {
-                PagedRowReader.forEach(answers.get(i), (stored) -> rows.add(row(table, stored)));
+                rows.addAll(readOnce(keys));
+                return;
             }
-            catch (final QueryValidationException ex)
+            catch (final DriverException ex)
             {
-                throw CqlSessions.isPermanent(ex) ?
-                    new SinkHaltedException("the CQL store rejected a query: " + ex.getMessage()) : ex;
+                if (CqlSessions.isPermanent(ex))
+                {
+                    throw new SinkHaltedException("the CQL store rejected a query: " + ex.getMessage());
+                }
+                if (MAX_ATTEMPTS == attempt)
+                {
+                    throw ex;
+                }
             }
         }
     }
 
-    private PreparedStatement query(final RowKey key)
+    private List<Row> readOnce(final List<RowKey> keys)
+    {
+        final List<CompletableFuture<AsyncResultSet>> answers =
+            keys.stream().map((key) -> session.executeAsync(query(key)).toCompletableFuture()).toList();
+        final List<Row> rows = new ArrayList<>();
+        for (int i = 0; i < keys.size(); i++)
+        {
+            final Table table = keys.get(i).table();
+            PagedRowReader.forEach(answers.get(i), (stored) -> rows.add(row(table, stored)));
+        }
+        return rows;
+    }
+
+    /** Never waits for a preparation, which has no speculative execution. The query's text serves until then. */
+    private Statement<?> query(final RowKey key)
     {
         final Table table = key.table();
         final String text = "SELECT " + String.join(", ", table.columns()) + " FROM " + keyspace + "." +
             table.cqlName() + " WHERE " + String.join(" = ? AND ", table.columns().subList(0, key.values().size())) +
             " = ?";
-        return queries.computeIfAbsent(text, (query) ->
-            session.prepare(SimpleStatement.newInstance(query).setIdempotent(true)));
+        final CompletableFuture<PreparedStatement> prepared = queries.computeIfAbsent(text, (query) ->
+            session.prepareAsync(SimpleStatement.newInstance(query).setIdempotent(true)).toCompletableFuture());
+        if (prepared.isDone() && !prepared.isCompletedExceptionally())
+        {
+            return prepared.join().bind(key.values().toArray());
+        }
+        if (prepared.isCompletedExceptionally())
+        {
+            queries.remove(text);
+        }
+        return SimpleStatement.newInstance(text, key.values().toArray()).setIdempotent(true);
     }
 
     private static Row row(final Table table, final com.datastax.oss.driver.api.core.cql.Row stored)

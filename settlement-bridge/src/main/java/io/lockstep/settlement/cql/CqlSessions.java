@@ -46,7 +46,9 @@ public final class CqlSessions
                 // down.
                 .withString(DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS, SPECULATIVE_POLICY)
                 .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 3)
-                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, Duration.ofMillis(500))
+                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, Duration.ofMillis(200))
+                // Preparing on all nodes waits for the slowest. A node that lacks a statement asks for it.
+                .withBoolean(DefaultDriverOption.PREPARE_ON_ALL_NODES, false)
                 .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, Duration.ofSeconds(3))
                 .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, REQUEST_TIMEOUT)
                 // The driver waits this long after each DDL statement. Its default of 1 s would make schema creation

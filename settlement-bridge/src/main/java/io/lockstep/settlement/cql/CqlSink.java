@@ -1,10 +1,11 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.lockstep.client.Checkpoint;
-import io.lockstep.client.event.EventView;
+import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.EventSink;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Writes events to the CQL store idempotently: each row's key, values and write timestamp derive from its event, so a
@@ -29,8 +31,9 @@ import java.util.function.Consumer;
  * unless the backlog is full.
  * <p>
  * A store node that crashes may lose writes that it acknowledged but had not fsynced. So the progress row {@link
- * #SYNCED} trails a few seconds behind, at the position that every node has fsynced. After a node outage the sink
- * reopens and resumes from that row. Called by one thread.
+ * #SYNCED} trails a few seconds behind, at the position that every node has fsynced. When a node leaves or returns,
+ * a third thread rewrites the events after that row. The sink reopens and resumes from that row only if no replica is
+ * left, or if the rewrite fails. Called by one thread.
  */
 public final class CqlSink implements EventSink
 {
@@ -65,20 +68,29 @@ public final class CqlSink implements EventSink
     private final SettlementConfiguration configuration;
     private final SinkStatus status;
     private final Consumer<FailPoint> failPoints;
+    private final Function<CqlSession, NodeWatcher> watchers;
     private final CqlWriterLease fence;
     private final KeyRange range;
     private final TradeRowBuilder trades;
-    private final EventView view = new EventView();
     private CqlSession session;
     private StatementRunner runner;
     private RowStatementBinder statements;
     private BacklogRowBuilder backlogRows;
     private EventBacklog backlog;
     private BacklogWriter writer;
-    private NodeRestartDetector nodes;
+    private NodeWatcher nodes;
     private String otherWriter;
     private boolean hasChain;
     private SyncedPositionTracker synced;
+    private EventJournal journal;
+    private UnsyncedEventRewriter rewriter;
+    private long openedSeq;
+    /** The last event whose trade and balances are acknowledged. */
+    private SinkPosition appended;
+    /** The count of node changes for which a rewrite has begun. */
+    private long noticedChangeCount;
+    /** The count of node changes for which the rewrite has ended. */
+    private volatile long repairedChangeCount;
     private volatile SinkPosition held;
     private volatile Listener listener;
 
@@ -103,6 +115,18 @@ public final class CqlSink implements EventSink
         final KeyRange range,
         final Consumer<FailPoint> failPoints)
     {
+        this(configuration, status, owner, range, failPoints, NodeRestartDetector::new);
+    }
+
+    CqlSink(
+        final SettlementConfiguration configuration,
+        final SinkStatus status,
+        final String owner,
+        final KeyRange range,
+        final Consumer<FailPoint> failPoints,
+        final Function<CqlSession, NodeWatcher> watchers)
+    {
+        this.watchers = watchers;
         this.range = range;
         this.trades = new TradeRowBuilder(System::currentTimeMillis, range);
         this.failPoints = failPoints;
@@ -116,6 +140,12 @@ public final class CqlSink implements EventSink
     public String name()
     {
         return 1 == range.number() ? "cql" : "cql-" + range.number();
+    }
+
+    @Override
+    public void rereadFrom(final EventJournal events)
+    {
+        journal = events;
     }
 
     @Override
@@ -154,13 +184,17 @@ public final class CqlSink implements EventSink
         closeWriter();
         // Start watching for node restarts before the position is read. Otherwise a crash between the two steps would
         // go undetected.
-        nodes = new NodeRestartDetector(session);
+        nodes = watchers.apply(session);
+        noticedChangeCount = 0;
+        repairedChangeCount = 0;
         otherWriter = fence.take(new CqlLeaseTable(session, configuration.cqlKeyspace()));
-        runner = new StatementRunner(session, status, MAX_TRADE_REQUESTS, nodes::isUnchanged);
+        runner = new StatementRunner(session, status, MAX_TRADE_REQUESTS, nodes::poll);
         final StoreProgress progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);
         synced = new SyncedPositionTracker(
             progress.onDisk(), SYNC_PERIODS * TimeUnit.MILLISECONDS.toNanos(configuration.cqlSyncPeriodMs()));
-        held = progress.acknowledged(nodes.name());
+        held = progress.acknowledged(nodes.current().name());
+        appended = held;
+        openedSeq = held.eventSeq();
         hasChain = 0 != held.chainId();
         status.trades(held.eventSeq());
         if (null == otherWriter)
@@ -178,18 +212,54 @@ public final class CqlSink implements EventSink
             TimeUnit.MILLISECONDS.toNanos(configuration.cqlBatchIntervalMs()));
         final BacklogWriter started = new BacklogWriter(
             "sink-" + name() + "-backlog", backlog,
-            new StatementRunner(session, status, configuration.cqlMaxInFlight(), nodes::isUnchanged), new Backlog());
+            new StatementRunner(session, status, configuration.cqlMaxInFlight(), nodes::poll), new Backlog());
+        final long inheritedSeq = progress.furthestSeq();
         backlogRows = new BacklogRowBuilder(configuration, range, statements.copy(), (keys) ->
         {
             if (!keys.isEmpty())
             {
                 started.awaitEarlierRows();
+                awaitRewrite(inheritedSeq);
             }
             return store.read(keys);
         });
         backlogRows.open(progress, held.eventSeq()).forEach(session::execute);
+        rewriter = new UnsyncedEventRewriter(
+            "sink-" + name() + "-rewrite", journal, configuration.batchMaxEvents(), this::newRewriteTarget);
+        rewriter.onStored(held.eventSeq());
+        rewriter.start();
         writer = started;
         writer.start();
+    }
+
+    /** No {@link UnsyncedRowCache} has the rows of an earlier writer, so they are read only after their rewrite. */
+    private void awaitRewrite(final long inheritedSeq)
+    {
+        try
+        {
+            rewriter.await(inheritedSeq);
+        }
+        catch (final InterruptedException ex)
+        {
+            throw new IllegalStateException("the sink is closed", ex);
+        }
+    }
+
+    private UnsyncedEventRewriter.Target newRewriteTarget()
+    {
+        final StatementRunner to =
+            new StatementRunner(session, status, Math.max(1, configuration.cqlMaxInFlight() / 2), nodes::poll);
+        final RowStatementBinder binder = statements.copy();
+        final TradeRowBuilder tradeRows = new TradeRowBuilder(System::currentTimeMillis, range);
+        final BacklogRowBuilder otherRows =
+            new BacklogRowBuilder(configuration, range, binder, new CqlRowReader(session, configuration.cqlKeyspace()));
+        return (batch) ->
+        {
+            fence.renew();
+            binder.send(tradeRows.map(batch), RowBatch.timeOfLast(batch), Instant.now(), to::send);
+            otherRows.resend(batch, backlogRows, to);
+            to.await();
+        };
     }
 
     /** Runs on the backlog's thread. */
@@ -215,6 +285,7 @@ public final class CqlSink implements EventSink
         {
             failPoints.accept(FailPoint.PROGRESS_DURABLE);
             held = SinkPosition.after(last);
+            rewriter.onStored(last.eventSeq());
             listener.onDurable(last, events);
         }
     }
@@ -247,14 +318,13 @@ public final class CqlSink implements EventSink
                 hasChain = true;
             }
             final SettlementEvent last = batch.get(batch.size() - 1);
-            statements.send(
-                trades.map(batch), RowBatch.timeOf(view.wrap(last.buffer(), 0).header().clusterTimeNs()),
-                Instant.now(), runner::send);
+            statements.send(trades.map(batch), RowBatch.timeOfLast(batch), Instant.now(), runner::send);
             runner.await();
+            appended = SinkPosition.after(last);
             status.trades(last.eventSeq());
             fence.renew();
             // This write is not awaited here: the next append() or check() awaits it.
-            runner.send(progressStatement(range.rowId(TRADES), SinkPosition.after(last)));
+            runner.send(progressStatement(range.rowId(TRADES), appended));
             backlog.put(batch);
         }
         catch (final SinkHaltedException ex)
@@ -295,7 +365,9 @@ public final class CqlSink implements EventSink
         writeProgress(range.rowId(TRADES), position);
         writeProgress(range.rowId(MAIN), position);
         status.trades(event.eventSeq());
+        appended = position;
         held = position;
+        rewriter.onStored(event.eventSeq());
     }
 
     @Override
@@ -314,7 +386,10 @@ public final class CqlSink implements EventSink
 
     private Statement<?> progressStatement(final String id, final SinkPosition position)
     {
-        return statements.bind(RowMapper.progress(id, position, nodes.name(), Instant.now()));
+        final NodeWatcher.Nodes now = nodes.current();
+        return statements.bind(RowMapper.progress(
+            id, position, repairedChangeCount == now.changeCount() ? now.name() : StoreProgress.REWRITING,
+            Instant.now()));
     }
 
     @Override
@@ -331,9 +406,11 @@ public final class CqlSink implements EventSink
             runner.await();
             final SinkPosition acknowledged = held;
             final long acknowledgedNs = System.nanoTime();
-            if (nodes.isUnchanged() && synced.advance(acknowledged, acknowledgedNs, nodes.unchangedUntilNs()))
+            final NodeWatcher.Nodes now = nodes.poll();
+            if (isRepaired(now.changeCount()) && synced.advance(acknowledged, acknowledgedNs, now.unchangedUntilNs()))
             {
                 writeProgress(range.rowId(SYNCED), synced.position());
+                backlogRows.onSynced(synced.position().eventSeq());
             }
             if (!range.isAll() && 1 == range.number())
             {
@@ -347,28 +424,74 @@ public final class CqlSink implements EventSink
         return synced.position();
     }
 
+    /** Starts a rewrite after each change of a node. Returns false while the store may lack acknowledged rows. */
+    private boolean isRepaired(final long changeCount) throws InterruptedException
+    {
+        if (changeCount != noticedChangeCount)
+        {
+            if (null == journal || appended.eventSeq() < openedSeq)
+            {
+                throw new IllegalStateException("a node of the CQL store left or returned during a reset");
+            }
+            LOG.info("sink {} rewrites the events after {} up to {}, because a node left or returned",
+                name(), synced.position().eventSeq(), appended.eventSeq());
+            noticedChangeCount = changeCount;
+            synced.onNodeChange();
+            rewriter.rewrite(synced.position().eventSeq(), appended);
+        }
+        if (changeCount != repairedChangeCount && rewriter.isDone())
+        {
+            repairedChangeCount = changeCount;
+            // An idle sink would never replace the progress rows that the node lost.
+            final SinkPosition acknowledged = held;
+            if (0 != acknowledged.eventSeq())
+            {
+                runner.run(backlogRows.sentCoverage().stream().map(statements::bind).toList());
+                writeProgress(range.rowId(TRADES), appended);
+                writeProgress(range.rowId(MAIN), acknowledged);
+            }
+            // The rewritten rows may be younger than the caller's time of acknowledgement.
+            return false;
+        }
+        return changeCount == repairedChangeCount;
+    }
+
     /** Writes the progress and coverage common to all shards. Readers use only these rows. */
     private void writeCommonProgress() throws InterruptedException
     {
-        final StoreProgress progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);
+        final StoreProgress progress;
+        try
+        {
+            progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);
+        }
+        catch (final DriverException ex)
+        {
+            if (CqlSessions.isPermanent(ex))
+            {
+                throw ex;
+            }
+            LOG.debug("common progress waits for the next check: {}", ex.toString());
+            return;
+        }
         final List<Row> coverage = backlogRows.commonCoverage(progress);
         if (null != coverage)
         {
             runner.run(coverage.stream().map(statements::bind).toList());
             for (final String id : List.of(TRADES, MAIN, SYNCED))
             {
-                final SinkPosition common = progress.common(id, nodes.name());
+                final Row common = progress.common(id, nodes.current().name(), Instant.now());
                 if (null != common)
                 {
-                    writeProgress(id, common);
+                    runner.send(statements.bind(common));
                 }
             }
+            runner.await();
         }
     }
 
     private void closeWriter()
     {
-        CloseHelper.close(writer);
+        CloseHelper.closeAll(writer, rewriter);
         writer = null;
     }
 

@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.lockstep.settlement.cql.LeaseTable.Writer;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -14,7 +15,8 @@ import java.util.function.LongSupplier;
  * A bridge prefers the shards in {@code cql.ranges.own}. It takes any other shard only while that shard has no writer.
  * The preferred bridge requests such a shard by updating a separate row, and the holder then hands the shard back.
  * <p>
- * Late writes of a former holder are harmless, because every bridge writes identical rows. Thread-safe.
+ * Late writes of a former holder are harmless, because every bridge writes identical rows. So the holder does not wait
+ * for a renewal, which a slow replica can delay for seconds. It only reads the row. Thread-safe.
  */
 final class CqlWriterLease
 {
@@ -26,6 +28,7 @@ final class CqlWriterLease
      * that are gone.
      */
     private static final long SHARED_RENEWED_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long REJECTED = -1;
     private static final String NOBODY = "nobody";
     /** Key suffix of the row in which a shard's preferred bridge requests it back. */
     private static final String ASKED = " asked";
@@ -42,6 +45,8 @@ final class CqlWriterLease
     private long seenEpoch = -1;
     private long seenSinceNs;
     private long askedAtTake;
+    /** The latest renewal: the epoch that it has set, or {@link #REJECTED}, or 0 if its outcome is unknown. */
+    private CompletableFuture<Long> renewal = CompletableFuture.completedFuture(0L);
 
     /**
      * @param owner this bridge's name; stable across restarts.
@@ -64,6 +69,7 @@ final class CqlWriterLease
      */
     synchronized String take(final LeaseTable newRows)
     {
+        endRenewal();
         rows = newRows;
         isHeld = false;
         askedAtTake = asked();
@@ -136,18 +142,33 @@ final class CqlWriterLease
         }
         try
         {
-            final Writer current = rows.read(id);
+            final boolean isRenewing = !renewal.isDone();
+            final boolean wasRejected = !isRenewing && !endRenewal();
+            Writer current = rows.peek(id);
+            if (wasRejected || current.epoch() < epoch || !owner.equals(current.owner()))
+            {
+                current = rows.read(id);
+            }
             if (current.epoch() < epoch)
             {
                 throw new IllegalStateException("writer epoch went backwards: the CQL store lost acknowledged writes");
             }
-            if (!owner.equals(current.owner()) || !claim(current))
+            if (!owner.equals(current.owner()))
             {
                 isHeld = false;
                 throw new IllegalStateException("another bridge has become the writer");
             }
-            if (asked() != askedAtTake)
+            epoch = current.epoch();
+            renewedNs = nanoClock.getAsLong();
+            if (!isRenewing)
             {
+                final Writer next = new Writer(epoch + 1, owner);
+                renewal = rows.renewAsync(id, current, next)
+                    .handle((isApplied, failure) -> null != failure ? 0 : isApplied ? next.epoch() : REJECTED);
+            }
+            if (isShared && !isOwn && rows.peek(id + ASKED).epoch() > askedAtTake)
+            {
+                endRenewal();
                 // Release here rather than on close: if the store does not respond, the next renewal retries.
                 rows.free(id, epoch);
                 isHeld = false;
@@ -170,12 +191,22 @@ final class CqlWriterLease
         }
     }
 
+    /** Awaits the latest renewal, which would undo a release. Returns false if the store has rejected it. */
+    private boolean endRenewal()
+    {
+        final long outcome = renewal.join();
+        renewal = CompletableFuture.completedFuture(0L);
+        epoch = Math.max(epoch, outcome);
+        return REJECTED != outcome;
+    }
+
     /** Releases the lease, so that another bridge need not wait for it to expire. */
     synchronized void release()
     {
         if (isHeld)
         {
             isHeld = false;
+            endRenewal();
             rows.free(id, epoch);
         }
     }

@@ -1,5 +1,7 @@
 package io.lockstep.settlement.cql;
 
+import java.util.concurrent.CompletableFuture;
+
 /** Storage of the writer leases, with compare-and-set updates. */
 interface LeaseTable
 {
@@ -23,8 +25,14 @@ interface LeaseTable
     /** Returns the row's value, or {@link #NONE}. */
     Writer read(String id);
 
+    /** Returns the value in whichever replica responds first, which may be outdated. */
+    Writer peek(String id);
+
     /** Replaces {@code before} with {@code after}, which has a higher epoch. Returns false if the epoch has changed. */
     boolean renew(String id, Writer before, Writer after);
+
+    /** As {@link #renew}, without waiting. Uses a short timeout. */
+    CompletableFuture<Boolean> renewAsync(String id, Writer before, Writer after);
 
     /** Clears the holder, if the row still has this epoch. Uses a short timeout. */
     void free(String id, long epoch);

@@ -2,7 +2,6 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
@@ -10,117 +9,134 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Detects that a store node has restarted, however briefly and whether or not anything was being written. A node with
- * periodic commit log sync loses its last acknowledged writes in a crash, and only the restart reveals this. Each start
- * has a new gossip generation, so this compares the live nodes and their generations. Thread-safe.
+ * Detects that a store node has left, returned or restarted, however briefly and whether or not anything was being
+ * written. A node with periodic commit log sync loses its last acknowledged writes in a crash, and only the restart
+ * reveals this. Each start has a new gossip generation, so this compares the live nodes and their generations. A node
+ * that fails a probe has left. Only the constructor waits for a node. Thread-safe.
  */
-final class NodeRestartDetector
+final class NodeRestartDetector implements NodeWatcher
 {
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final long FIRST_PROBE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final CqlSession session;
-    private final Map<UUID, Integer> atOpen;
-    private final String name;
-    private Map<UUID, CompletableFuture<AsyncResultSet>> probe;
-    private long probeNs;
-    private boolean isSlow;
-    private long unchangedUntilNs;
+    private final Map<UUID, Integer> generations = new TreeMap<>();
+    private final Map<UUID, Long> confirmedNs = new HashMap<>();
+    private final Set<UUID> probed = new HashSet<>();
+    private String name;
+    private long changeCount;
 
     /**
      * Records the current generations. Call this before reading any position that a node crash could invalidate.
      *
-     * @throws DriverException when a node does not respond.
+     * @throws IllegalStateException when no node responds.
      */
     NodeRestartDetector(final CqlSession session)
     {
         this.session = session;
-        this.atOpen = generations(ask());
-        this.name = UUID.nameUUIDFromBytes(atOpen.toString().getBytes(StandardCharsets.US_ASCII)).toString();
+        probe().completeOnTimeout(null, FIRST_PROBE_TIMEOUT_NS, TimeUnit.NANOSECONDS).join();
+        synchronized (this)
+        {
+            if (generations.isEmpty())
+            {
+                throw new IllegalStateException("no node of the CQL store responds");
+            }
+            changeCount = 0;
+        }
     }
 
-    /** Returns a fingerprint of the live nodes and their generations at construction. Any restart changes it. */
-    String name()
+    @Override
+    public synchronized Nodes current()
     {
-        return name;
+        final long nowNs = System.nanoTime();
+        final long ageNs = confirmedNs.values().stream().mapToLong((timeNs) -> nowNs - timeNs).max().orElse(0);
+        return new Nodes(name, changeCount, nowNs - ageNs);
     }
 
-    /**
-     * Returns true if no node has changed, or false if that is unknown because a node does not respond.
-     *
-     * @throws IllegalStateException when a node has gone down, come up or restarted since construction.
-     */
-    synchronized boolean isUnchanged()
+    @Override
+    public synchronized Nodes poll()
     {
-        if (null == probe)
+        probe();
+        if (0 != changeCount && generations.size() < 2)
         {
-            probeNs = System.nanoTime();
-            probe = ask();
+            throw new IllegalStateException(
+                "a node of the CQL store went down or restarted; nodes that are up: " + generations.size());
         }
-        // The other replicas still accept writes, so the writer waits for a slow node only once. Later calls return at
-        // once while the probe is unanswered.
-        if (isSlow && !probe.values().stream().allMatch(CompletableFuture::isDone))
-        {
-            return false;
-        }
-        final Map<UUID, Integer> now;
-        try
-        {
-            now = generations(probe);
-            isSlow = false;
-        }
-        catch (final DriverException ex)
-        {
-            isSlow = true;
-            return false;
-        }
-        finally
-        {
-            probe = null;
-        }
-        if (!now.equals(atOpen))
-        {
-            throw new IllegalStateException("a node of the CQL store went down, came up or restarted; " +
-                now.size() + " are up, " + atOpen.size() + " were");
-        }
-        unchangedUntilNs = probeNs;
-        return true;
+        return current();
     }
 
-    /** Returns the {@link System#nanoTime()} at which the last probe that all nodes answered was sent. */
-    synchronized long unchangedUntilNs()
+    private synchronized CompletableFuture<Void> probe()
     {
-        return unchangedUntilNs;
-    }
-
-    private Map<UUID, CompletableFuture<AsyncResultSet>> ask()
-    {
-        final Map<UUID, CompletableFuture<AsyncResultSet>> answers = new HashMap<>();
+        final Map<UUID, Node> live = new HashMap<>();
         for (final Node node : session.getMetadata().getNodes().values())
         {
             if (NodeDistance.LOCAL == node.getDistance() && NodeState.UP == node.getState())
             {
-                answers.put(node.getHostId(), session.executeAsync(SimpleStatement.newInstance(
-                    "SELECT gossip_generation FROM system.local WHERE key = 'local'")
-                    .setNode(node).setTimeout(TIMEOUT).setIdempotent(true)
-                    .setConsistencyLevel(ConsistencyLevel.ONE)).toCompletableFuture());
+                live.put(node.getHostId(), node);
             }
         }
-        return answers;
+        Set.copyOf(generations.keySet()).stream().filter((host) -> !live.containsKey(host)).forEach(this::onLeft);
+        return CompletableFuture.allOf(live.values().stream().filter((node) -> probed.add(node.getHostId()))
+            .map(this::probe).toArray(CompletableFuture<?>[]::new));
     }
 
-    private static Map<UUID, Integer> generations(final Map<UUID, CompletableFuture<AsyncResultSet>> answers)
+    private CompletableFuture<Void> probe(final Node node)
     {
-        final Map<UUID, Integer> generations = new TreeMap<>();
-        answers.forEach(
-            (host, answer) -> PagedRowReader.forEach(answer, (row) -> generations.put(host, row.getInt(0))));
-        return generations;
+        final UUID host = node.getHostId();
+        final long sentNs = System.nanoTime();
+        return session.executeAsync(SimpleStatement.newInstance(
+            "SELECT gossip_generation FROM system.local WHERE key = 'local'")
+            .setNode(node).setIdempotent(true).setConsistencyLevel(ConsistencyLevel.ONE))
+            .thenCompose(NodeRestartDetector::generation).exceptionally((failure) -> null)
+            .thenAccept((generation) -> onResponse(host, generation, sentNs)).toCompletableFuture();
+    }
+
+    /** ScyllaDB may send empty pages first. */
+    private static CompletionStage<Integer> generation(final AsyncResultSet page)
+    {
+        return 0 == page.remaining() && page.hasMorePages() ?
+            page.fetchNextPage().thenCompose(NodeRestartDetector::generation) :
+            CompletableFuture.completedFuture(page.one().getInt(0));
+    }
+
+    /** @param generation null if the probe failed. */
+    private synchronized void onResponse(final UUID host, final Integer generation, final long sentNs)
+    {
+        probed.remove(host);
+        if (null == generation)
+        {
+            onLeft(host);
+            return;
+        }
+        confirmedNs.put(host, sentNs);
+        if (!generation.equals(generations.put(host, generation)))
+        {
+            onChange();
+        }
+    }
+
+    private void onLeft(final UUID host)
+    {
+        confirmedNs.remove(host);
+        if (null != generations.remove(host))
+        {
+            onChange();
+        }
+    }
+
+    private void onChange()
+    {
+        changeCount++;
+        name = UUID.nameUUIDFromBytes(generations.toString().getBytes(StandardCharsets.US_ASCII)).toString();
     }
 }

@@ -26,7 +26,12 @@ public final class PagedRowReader
     /** Returns the first row, or null if every page is empty. */
     public static Row one(final CqlSession session, final Statement<?> query)
     {
-        AsyncResultSet page = await(session.executeAsync(query));
+        return one(session.executeAsync(query));
+    }
+
+    static Row one(final CompletionStage<AsyncResultSet> firstPage)
+    {
+        AsyncResultSet page = await(firstPage);
         while (0 == page.remaining() && page.hasMorePages())
         {
             page = await(page.fetchNextPage());

@@ -1,7 +1,9 @@
 package io.lockstep.settlement.cql;
 
+import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.event.EventHeaderDecoder;
 import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.settlement.source.SettlementEvent;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,6 +79,11 @@ final class RowBatch
     static Instant timeOf(final long timeNs)
     {
         return Instant.ofEpochSecond(0, timeNs);
+    }
+
+    static Instant timeOfLast(final List<SettlementEvent> batch)
+    {
+        return timeOf(new EventView().wrap(batch.get(batch.size() - 1).buffer(), 0).header().clusterTimeNs());
     }
 
     /** Adds an immutable row, which no other event writes. */

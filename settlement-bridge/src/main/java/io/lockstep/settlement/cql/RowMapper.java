@@ -157,8 +157,8 @@ public final class RowMapper
      * Returns a settlement_progress row.
      *
      * @param position up to which all rows are written.
-     * @param nodes the fingerprint of the store's nodes, {@link NodeRestartDetector#name()}, when the rows were
-     *     written.
+     * @param nodes the fingerprint of the store's nodes, {@link NodeWatcher.Nodes#name()}, when the rows
+     *     were written.
      * @param now the value of updated_at, which only operators read.
      */
     public static Row progress(final String id, final SinkPosition position, final String nodes, final Instant now)

@@ -20,8 +20,9 @@ import java.util.concurrent.locks.LockSupport;
  * Executes idempotent statements, with a bounded number in flight, until the store has acknowledged all of them.
  * <p>
  * After a timeout a write may or may not be applied, or may be applied late. That is harmless, because values and
- * timestamps derive from the event. So failed statements are retried with exponential backoff while the store's nodes
- * stay up. A permanent rejection halts the sink. One thread calls this; completions run on the driver's thread.
+ * timestamps derive from the event. So failed statements are retried with exponential backoff while the store has
+ * replicas left. A permanent rejection halts the sink. One thread calls this; completions run on the driver's
+ * thread.
  */
 final class StatementRunner
 {
@@ -45,8 +46,7 @@ final class StatementRunner
 
     /**
      * @param status updated when the store is slow.
-     * @param beforeRepeat called before each retry. It throws if a store node has changed: acknowledged writes may then
-     *     be lost too, so retrying only the failed statements would not be enough.
+     * @param beforeRepeat called before each retry. It throws if the sink must reopen instead.
      */
     StatementRunner(
         final CqlSession session, final SinkStatus status, final int maxInFlight, final Runnable beforeRepeat)

@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.settlement.sink.SinkPosition;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +21,12 @@ import java.util.Objects;
  */
 final class StoreProgress
 {
+    /**
+     * Replaces the nodes' fingerprint in progress rows while events are being rewritten, so that no writer resumes from
+     * such a row. It sorts before every fingerprint, which therefore wins among rows of the same event.
+     */
+    static final String REWRITING = "(rewriting)";
+
     private final KeyRange range;
     private final Map<String, Row> progress;
     private final Map<String, Row> coverage;
@@ -53,6 +60,12 @@ final class StoreProgress
         }
     }
 
+    /** Returns the highest eventSeq of any shard and any table. */
+    long furthestSeq()
+    {
+        return progress.values().stream().mapToLong((row) -> position(row).eventSeq()).max().orElse(0);
+    }
+
     private static Map<String, Row> rows(final CqlSession session, final String table)
     {
         final Map<String, Row> rows = new HashMap<>();
@@ -74,7 +87,7 @@ final class StoreProgress
      * node has restarted since the row was written, this is the acknowledged position. Otherwise it is the fsynced
      * position.
      *
-     * @param nodes the current {@link NodeRestartDetector#name()}.
+     * @param nodes the current {@link NodeWatcher.Nodes#name()}.
      */
     SinkPosition acknowledged(final String nodes)
     {
@@ -120,16 +133,19 @@ final class StoreProgress
     }
 
     /**
-     * Returns the lowest position of all shards. Returns null if that position is not ahead of the common row, or if a
-     * shard wrote its row under a {@link NodeRestartDetector#name()} other than the current one.
+     * Returns the common row with the lowest position of all shards. Returns null if that position is not ahead of the
+     * stored one, or if a shard's writer has not noticed the current nodes.
      */
-    SinkPosition common(final String id, final String nodes)
+    io.lockstep.settlement.cql.Row common(final String id, final String nodes, final Instant now)
     {
         final List<Row> parts = parts(progress, id);
         final SinkPosition common = parts.stream().map(StoreProgress::position)
             .min(Comparator.comparingLong(SinkPosition::eventSeq)).orElse(SinkPosition.EMPTY);
+        final List<String> others =
+            parts.stream().map((row) -> row.getString("nodes")).filter((name) -> !nodes.equals(name)).toList();
         return common.eventSeq() > position(progress.get(id)).eventSeq() &&
-            parts.stream().allMatch((row) -> nodes.equals(row.getString("nodes"))) ? common : null;
+            others.stream().allMatch(REWRITING::equals) ?
+            RowMapper.progress(id, common, others.isEmpty() ? nodes : REWRITING, now) : null;
     }
 
     /** Returns the coverage common to all shards, or null while that of a shard is unknown. */

@@ -34,6 +34,12 @@ final class SyncedPositionTracker
         return position;
     }
 
+    /** Forgets what was acknowledged beyond the fsynced position, because a node may have lost it. */
+    void onNodeChange()
+    {
+        waiting.clear();
+    }
+
     /**
      * Records an acknowledged position, and returns whether the fsynced position has advanced.
      *

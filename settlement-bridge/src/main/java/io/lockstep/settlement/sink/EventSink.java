@@ -1,5 +1,6 @@
 package io.lockstep.settlement.sink;
 
+import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.List;
@@ -26,6 +27,11 @@ public interface EventSink extends AutoCloseable
 
     /** Returns the sink's name in the status page and in metrics. */
     String name();
+
+    /** Offers the journal, before the sink first opens, to a sink that rewrites events in the background. */
+    default void rereadFrom(final EventJournal journal)
+    {
+    }
 
     /**
      * Connects, creates missing topics or tables, and acquires the writer lease unless another bridge holds it.

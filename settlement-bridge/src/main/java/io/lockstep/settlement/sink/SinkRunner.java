@@ -135,6 +135,7 @@ public final class SinkRunner extends StoppableLoop
         this.sink = sink;
         this.status = status;
         this.journal = journal;
+        sink.rereadFrom(journal);
         newEvents = journal.newSleeper();
         this.recording = recording;
         this.commands = commands;

@@ -9,6 +9,7 @@ import io.lockstep.gateway.model.history.HistoryQuery;
 import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.TestConfiguration;
+import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
@@ -40,6 +41,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -307,6 +309,110 @@ class CqlSinkTest
         {
             assertEquals(1_000, sink.open().eventSeq(), "no node was down, so nothing is lost");
             assertEquals(0, sink.check().eventSeq());
+        }
+    }
+
+    /** A sink for a store whose replicas change when the test says so, and which syncs nothing meanwhile. */
+    private final class ReplicatedStore implements NodeWatcher, AutoCloseable
+    {
+        private final SettlementConfiguration configuration;
+        private final EventJournal journal;
+        private final CqlSink sink;
+        private volatile long changeCount;
+
+        private ReplicatedStore(final String keyspace, final List<SettlementEvent> journaled)
+        {
+            configuration = TestConfiguration.with(
+                "cql.contact", cassandra.contact(), "cql.keyspace", keyspace, "cql.sync.ms", "600000");
+            journal = EventJournal.open(directory.resolve(keyspace));
+            journaled.forEach((event) -> journal.append(event.buffer(), 0, event.bytes().length, event.eventSeq(),
+                event.position(), event.chainHash(), event.chainId()));
+            sink = new CqlSink(configuration, status, "test", KeyRange.ALL, (point) -> {}, (session) -> this);
+            sink.rereadFrom(journal);
+            sink.open();
+        }
+
+        @Override
+        public Nodes current()
+        {
+            return new Nodes("nodes", changeCount, System.nanoTime());
+        }
+
+        @Override
+        public Nodes poll()
+        {
+            return current();
+        }
+
+        private long reopen()
+        {
+            sink.close();
+            changeCount = 0;
+            return sink.open().eventSeq();
+        }
+
+        private void crashAReplica()
+        {
+            try (CqlSession session = CqlSessions.open(configuration))
+            {
+                Stream.of(Table.SETTLED_TRADES, Table.BALANCES, Table.ORDERS, Table.CANDLES, Table.ACCOUNT_STATISTICS,
+                    Table.WITHDRAWAL_HOLDS).forEach((table) -> session.execute(SimpleStatement.newInstance(
+                    "TRUNCATE " + configuration.cqlKeyspace() + '.' + table.cqlName())
+                    .setTimeout(CqlSessions.DDL_TIMEOUT)));
+            }
+            changeCount++;
+        }
+
+        private void awaitRewrite()
+        {
+            try (CqlSession session = CqlSessions.open(configuration))
+            {
+                await().atMost(120, TimeUnit.SECONDS).pollInSameThread().until(() -> 0 == sink.check().eventSeq() &&
+                    "nodes".equals(PagedRowReader.one(session, SimpleStatement.newInstance("SELECT nodes FROM " +
+                    configuration.cqlKeyspace() + ".settlement_progress WHERE id = 'main'")).getString(0)));
+            }
+        }
+
+        @Override
+        public void close()
+        {
+            sink.close();
+            journal.close();
+        }
+    }
+
+    /** The aggregates of the first 1,000 events come from an earlier writer, so the sink must read them. */
+    @Test
+    void shouldRewriteWhatAReplicaLostWithoutReopening() throws Exception
+    {
+        try (ReplicatedStore store = new ReplicatedStore("replica_lost", events))
+        {
+            write(store.sink, 0, 1_000);
+            assertEquals(1_000, store.reopen());
+            store.crashAReplica();
+            store.sink.check();
+            write(store.sink, 1_000, 2_000);
+            store.crashAReplica();
+            store.sink.check();
+            write(store.sink, 2_000, events.size());
+            store.awaitRewrite();
+            assertEquals(List.of(), broken(store.configuration));
+            assertEquals(events.size(), store.reopen(), "nothing is left to rewrite");
+        }
+    }
+
+    @Test
+    void shouldResumeFromTheSyncedPositionWhenTheJournalHasAnotherHistory() throws Exception
+    {
+        try (ReplicatedStore store = new ReplicatedStore("replica_fork", EventStreamFixture.random(6, 1_000).events()))
+        {
+            write(store.sink, 0, 500);
+            store.changeCount++;
+            write(store.sink, 500, 600);
+            await().atMost(60, TimeUnit.SECONDS).pollInSameThread().untilAsserted(() -> assertEquals(
+                "the latest events cannot be rewritten: the journal lacks events from 1 to 600",
+                assertThrows(IllegalStateException.class, store.sink::check).getMessage()));
+            assertEquals(0, store.reopen());
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -30,11 +31,29 @@ class CqlWriterLeaseTest
     {
         private final Map<String, Writer> writers = new HashMap<>();
         private boolean isAway;
+        /** What an outdated replica holds, or null. */
+        private Writer outdated;
+        /** The outcome of every asynchronous renewal, or null if they work. */
+        private CompletableFuture<Boolean> stuck;
+        private int serialReadCount;
 
         @Override
         public Writer read(final String id)
         {
+            serialReadCount++;
             return writers.getOrDefault(id, NONE);
+        }
+
+        @Override
+        public Writer peek(final String id)
+        {
+            return null == outdated ? writers.getOrDefault(id, NONE) : outdated;
+        }
+
+        @Override
+        public CompletableFuture<Boolean> renewAsync(final String id, final Writer before, final Writer after)
+        {
+            return null == stuck ? CompletableFuture.completedFuture(renew(id, before, after)) : stuck;
         }
 
         @Override
@@ -166,6 +185,41 @@ class CqlWriterLeaseTest
         assertEquals("second", writer(), "the first does not take it back");
         second.fence.release();
         assertNull(first.fence.take(rows), "at once after a clean stop");
+    }
+
+    @Test
+    void shouldWaitForNoLightweightTransactionWhileItWrites()
+    {
+        final Bridge own = new Bridge("own", true);
+        run(3, own);
+        rows.stuck = new CompletableFuture<>();
+        rows.serialReadCount = 0;
+        run(5, own);
+        assertTrue(own.isWriter);
+        assertEquals(0, rows.serialReadCount);
+
+        final long epoch = rows.read("main 1/2").epoch();
+        rows.stuck.completeExceptionally(new DriverTimeoutException("slow"));
+        rows.stuck = null;
+        run(1, own);
+        assertEquals(epoch + 1, rows.read("main 1/2").epoch());
+    }
+
+    @Test
+    void shouldNotTrustAnOutdatedReplica()
+    {
+        final Bridge first = new Bridge("first", true);
+        run(3, first);
+        rows.outdated = LeaseTable.NONE;
+        run(3, first);
+        assertTrue(first.isWriter, "the lease is not lost");
+
+        rows.outdated = rows.read("main 1/2");
+        final Bridge second = new Bridge("second", true);
+        run(12, second);
+        assertTrue(second.isWriter);
+        run(2, first);
+        assertFalse(first.isWriter, "its rejected renewal tells it");
     }
 
     /** Bridges sleep and wake at random. Whoever renews has been the only writer since it last did. */

@@ -113,8 +113,9 @@ final class StoreSession implements AutoCloseable
                     // Heartbeats detect a paused or vanished node, whose connections stay open.
                     .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, TIMEOUT)
                     .withString(DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS, SPECULATIVE_POLICY)
-                    .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 2)
-                    .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, Duration.ofMillis(500))
+                    .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 3)
+                    // A request runs several queries in turn, and each that meets a slow node waits this long.
+                    .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, Duration.ofMillis(100))
                     .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, TIMEOUT)
                     .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
                     .withInt(DefaultDriverOption.NETTY_IO_SIZE, 1)

@@ -1,0 +1,57 @@
+package io.lockstep.settlement.cql;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Keeps the rows that a {@link RowMapper} reads back, until the store has fsynced them. After a replica's crash a
+ * quorum read can miss such a row. An aggregate that continued from an older version would stay wrong for ever, and a
+ * withdrawal would never end. Thread-safe.
+ */
+final class UnsyncedRowCache implements RowReader
+{
+    private static final Set<Table> READ_BACK =
+        EnumSet.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS, Table.WITHDRAWAL_HOLDS);
+
+    private final Map<RowKey, Row> unsynced = new ConcurrentHashMap<>();
+    private final RowReader store;
+
+    UnsyncedRowCache(final RowReader store)
+    {
+        this.store = store;
+    }
+
+    void onWrite(final List<Row> rows)
+    {
+        for (final Row row : rows)
+        {
+            if (READ_BACK.contains(row.table()))
+            {
+                // Holds are looked up by transfer, and only the latest matters.
+                unsynced.put(Table.WITHDRAWAL_HOLDS == row.table() ?
+                    RowKey.of(row.table(), row.get("user_id"), row.get("transfer_id")) : row.key(), row);
+            }
+        }
+    }
+
+    void onSynced(final long eventSeq)
+    {
+        unsynced.values().removeIf((row) -> (Long)row.get("event_seq") <= eventSeq);
+    }
+
+    /** A kept row comes after the store's version of it, and so overrides that. */
+    @Override
+    public List<Row> read(final Collection<RowKey> keys)
+    {
+        final List<Row> kept = keys.stream().map(unsynced::get).filter(Objects::nonNull).toList();
+        final List<Row> rows = new ArrayList<>(store.read(keys));
+        rows.addAll(kept);
+        return rows;
+    }
+}
