@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Detects that a store node has left, returned or restarted, however briefly and whether or not anything was being
@@ -33,6 +34,7 @@ final class NodeRestartDetector implements NodeWatcher
     private final Map<UUID, Integer> generations = new TreeMap<>();
     private final Map<UUID, Long> confirmedNs = new HashMap<>();
     private final Set<UUID> probed = new HashSet<>();
+    private final long createdNs = System.nanoTime();
     private String name;
     private long changeCount;
 
@@ -59,7 +61,8 @@ final class NodeRestartDetector implements NodeWatcher
     public synchronized Nodes current()
     {
         final long nowNs = System.nanoTime();
-        final long ageNs = confirmedNs.values().stream().mapToLong((timeNs) -> nowNs - timeNs).max().orElse(0);
+        final long ageNs = confirmedNs.values().stream().mapToLong((timeNs) -> nowNs - timeNs).max()
+            .orElse(nowNs - createdNs);
         return new Nodes(name, changeCount, nowNs - ageNs);
     }
 
@@ -67,24 +70,29 @@ final class NodeRestartDetector implements NodeWatcher
     public synchronized Nodes poll()
     {
         probe();
-        if (0 != changeCount && generations.size() < 2)
+        // One reachable node is enough: it may coordinate for replicas to which the driver has not reconnected yet.
+        if (0 != changeCount && (localNodes().count() < 2 || liveNodes().findAny().isEmpty()))
         {
-            throw new IllegalStateException(
-                "a node of the CQL store went down or restarted; nodes that are up: " + generations.size());
+            throw new IllegalStateException("the CQL store went down or restarted");
         }
         return current();
+    }
+
+    private Stream<Node> localNodes()
+    {
+        return session.getMetadata().getNodes().values().stream()
+            .filter((node) -> NodeDistance.LOCAL == node.getDistance());
+    }
+
+    private Stream<Node> liveNodes()
+    {
+        return localNodes().filter((node) -> NodeState.UP == node.getState());
     }
 
     private synchronized CompletableFuture<Void> probe()
     {
         final Map<UUID, Node> live = new HashMap<>();
-        for (final Node node : session.getMetadata().getNodes().values())
-        {
-            if (NodeDistance.LOCAL == node.getDistance() && NodeState.UP == node.getState())
-            {
-                live.put(node.getHostId(), node);
-            }
-        }
+        liveNodes().forEach((node) -> live.put(node.getHostId(), node));
         Set.copyOf(generations.keySet()).stream().filter((host) -> !live.containsKey(host)).forEach(this::onLeft);
         return CompletableFuture.allOf(live.values().stream().filter((node) -> probed.add(node.getHostId()))
             .map(this::probe).toArray(CompletableFuture<?>[]::new));

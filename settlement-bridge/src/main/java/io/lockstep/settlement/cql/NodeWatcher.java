@@ -20,8 +20,8 @@ interface NodeWatcher
     /**
      * Probes the nodes again, and returns {@link #current()}.
      *
-     * @throws IllegalStateException when a node has changed and fewer than two are up. No other replica then has what
-     *     a node lost, and the nodes may have new addresses.
+     * @throws IllegalStateException when the store's only node has restarted, or no node is up. The store may then have
+     *     lost its schema, or have new addresses.
      */
     Nodes poll();
 }

@@ -79,7 +79,7 @@ class NodeRestartDetectorTest
     }
 
     @Test
-    void shouldReportEachChangeUntilNoReplicaIsLeft()
+    void shouldReportEachChangeUntilNoNodeIsLeft()
     {
         final Nodes first = awaitAllConfirmed();
         store.node(1).prime(PrimeDsl.when(PROBE).then(generation(2)));
@@ -92,6 +92,9 @@ class NodeRestartDetectorTest
         awaitNodes((nodes) -> nodes.unchangedUntilNs() - leftNs > 0);
 
         store.node(1).stop();
+        awaitNodes((nodes) -> first.changeCount() + 3 == nodes.changeCount());
+
+        store.node(0).stop();
         await().atMost(60, TimeUnit.SECONDS)
             .untilAsserted(() -> assertThrows(IllegalStateException.class, detector::poll));
     }
