@@ -8,6 +8,7 @@ import io.lockstep.settlement.sink.SinkStatus;
 
 import java.io.IOException;
 import java.io.StringWriter;
+import java.util.Comparator;
 import java.util.List;
 
 /** The bridge's readiness and {@code /status}. The status server's thread reads only volatile fields. */
@@ -43,7 +44,9 @@ final class BridgeStatusPages
         {
             return "tail ended";
         }
-        for (final SinkRunner sink : sinks)
+        // A halt comes first: it needs an operator, whereas the other sink's store may only be starting.
+        for (final SinkRunner sink : sinks.stream()
+            .sorted(Comparator.comparing((each) -> SinkStatus.State.HALTED != each.status().state())).toList())
         {
             final SinkStatus status = sink.status();
             if (SinkStatus.State.RUNNING != status.state() && SinkStatus.State.STANDBY != status.state())

@@ -3,6 +3,7 @@ package io.lockstep.settlement;
 import io.lockstep.settlement.loss.LossRecords;
 import io.lockstep.settlement.operations.BalanceOperationsConsumer;
 import io.lockstep.settlement.operations.OperationCounts;
+import io.lockstep.settlement.sink.RefusalTracker;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.util.StoppableLoop;
@@ -22,6 +23,7 @@ final class OperationsAgent extends StoppableLoop
     private final SettlementConfiguration configuration;
     private final LossRecords losses;
     private final SinkStatus status = new SinkStatus();
+    private final RefusalTracker refusals = new RefusalTracker();
     private final OperationCounts counts = new OperationCounts();
     private final Consumer<BalanceOperationsConsumer.FailPoint> failPoints = FailPoints.fromProperty();
     private volatile long workedNs = System.nanoTime();
@@ -96,12 +98,21 @@ final class OperationsAgent extends StoppableLoop
     {
         if (!isStopped())
         {
-            final String reason = (ex instanceof ExecutionException ? ex.getCause() : ex).toString();
+            final String refusal = refusals.onFailure(ex, workedNs);
+            final String reason =
+                null != refusal ? refusal : (ex instanceof ExecutionException ? ex.getCause() : ex).toString();
             if (!reason.equals(status.error()))
             {
                 LOG.warn("balance.operations consumer failed; reopening: {}", reason);
             }
-            status.retrying(reason);
+            if (null == refusal)
+            {
+                status.retrying(reason);
+            }
+            else
+            {
+                status.halted(reason);
+            }
             pause(RETRY_NS);
         }
     }

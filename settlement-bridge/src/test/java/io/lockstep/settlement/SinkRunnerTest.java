@@ -16,6 +16,7 @@ import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,6 +70,7 @@ class SinkRunnerTest
         private volatile SinkPosition furthest = SinkPosition.EMPTY;
         private volatile String otherWriter;
         private volatile boolean away;
+        private volatile RuntimeException refusal;
         private volatile long poison = -1;
         private volatile long batchIntervalNs;
         private volatile int lastBatchLength;
@@ -156,6 +158,10 @@ class SinkRunnerTest
 
         private void failWhenAway() throws IOException
         {
+            if (null != refusal)
+            {
+                throw refusal;
+            }
             if (away)
             {
                 throw new IOException("store is away");
@@ -321,6 +327,36 @@ class SinkRunnerTest
         await().atMost(10, TimeUnit.SECONDS).until(() -> SinkStatus.State.HALTED == second.status.state());
         assertTrue(second.status.error().contains("chain 99"), second.status.error());
         assertTrue(second.held.isEmpty());
+    }
+
+    /** Neither sink would come to write, which is where the hash chain is checked. */
+    @Test
+    void shouldHaltASinkOfAnotherChainThatIsAheadOrOnStandby()
+    {
+        cluster.addAll(new EventStreamFixture(77).begin().events());
+        final List<SettlementEvent> other = EventStreamFixture.random(4, 300).events();
+        first.start = SinkPosition.after(other.get(299));
+        second.start = SinkPosition.after(other.get(0));
+        second.otherWriter = "the other exchange's bridge";
+        start();
+        for (final MemorySink sink : List.of(first, second))
+        {
+            await().atMost(10, TimeUnit.SECONDS).until(() -> SinkStatus.State.HALTED == sink.status.state());
+            assertTrue(sink.status.error().contains("set another cql.keyspace"), sink.status.error());
+        }
+    }
+
+    @Test
+    void shouldHaltWhileTheStoreRefusesAndResumeByItself()
+    {
+        cluster.addAll(EventStreamFixture.random(4, 100).events());
+        second.refusal = new TopicAuthorizationException("denied");
+        start();
+        await().atMost(20, TimeUnit.SECONDS).until(() -> SinkStatus.State.HALTED == second.status.state());
+        assertTrue(second.status.error().startsWith("denied; give the user of kafka.key.file"), second.status.error());
+        second.refusal = null;
+        await().atMost(60, TimeUnit.SECONDS).until(() -> SinkStatus.State.RUNNING == second.status.state());
+        awaitEvent(second, 100);
     }
 
     @Test
@@ -625,7 +661,7 @@ class SinkRunnerTest
         second.poison = 77;
         start();
         awaitState(second, SinkStatus.State.HALTED);
-        assertEquals("event 77: poison", second.status.error());
+        assertEquals("event 77: poison; remove the cause and resume, or skip it", second.status.error());
         assertEquals(76, second.eventSeq());
         orders(second).issue(SinkCommands.Command.SKIP, "77 as the store's makers say");
         awaitEvent(second, 200);

@@ -15,7 +15,9 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
@@ -133,6 +135,38 @@ public final class StoreCredentials
     public String certificateKey()
     {
         return text(keys.certificateKeyFile);
+    }
+
+    /** Returns the security settings of a Kafka client, given the SASL mechanism as Kafka spells it. */
+    public Map<String, Object> kafkaSettings(final String mechanism)
+    {
+        final Map<String, Object> settings = new HashMap<>();
+        final KeyLine login = login();
+        settings.put("security.protocol", (null == login ? "" : "SASL_") + (isEncrypted() ? "SSL" : "PLAINTEXT"));
+        if (null != login)
+        {
+            final String module = "PLAIN".equals(mechanism) ? "plain.Plain" : "scram.Scram";
+            settings.put("sasl.mechanism", mechanism);
+            settings.put("sasl.jaas.config", "org.apache.kafka.common.security." + module +
+                "LoginModule required username=" + quoted(login.name()) + " password=" + quoted(login.secret()) + ';');
+        }
+        if (isEncrypted() && null != authorities())
+        {
+            settings.put("ssl.truststore.type", "PEM");
+            settings.put("ssl.truststore.certificates", authorities());
+        }
+        if (isEncrypted() && null != certificates())
+        {
+            settings.put("ssl.keystore.type", "PEM");
+            settings.put("ssl.keystore.certificate.chain", certificates());
+            settings.put("ssl.keystore.key", certificateKey());
+        }
+        return settings;
+    }
+
+    private static String quoted(final String text)
+    {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     private String text(final Setting<Path> setting)

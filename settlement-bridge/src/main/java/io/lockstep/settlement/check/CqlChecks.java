@@ -209,14 +209,20 @@ final class CqlChecks
         {
             report.check("cql tablets", () -> keyspaces.requireLightweightTransactions(keyspace)
                 .orElse("keyspace " + keyspace + " can hold the writer lease"));
+            report.check("cql table names", () ->
+            {
+                keyspaces.requireNoForeignTables(keyspace);
+                return "no other program uses them in keyspace " + keyspace;
+            });
         }
         if (exists && changes.columns(changes.liveNodes().get(0), keyspace).containsKey("schema_version"))
         {
             report.check("cql permissions", () ->
             {
-                // Neither statement changes a row.
+                // Neither statement changes a row. The serial read is what the lease needs of this very keyspace.
                 final String row = keyspace + ".schema_version WHERE id = 'check'";
-                PagedRowReader.one(session, SimpleStatement.newInstance("SELECT version FROM " + row));
+                PagedRowReader.one(session, SimpleStatement.newInstance("SELECT version FROM " + row)
+                    .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL));
                 session.execute("DELETE FROM " + row);
                 return "this user may read and write keyspace " + keyspace;
             });

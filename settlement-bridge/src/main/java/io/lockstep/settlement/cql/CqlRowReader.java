@@ -58,7 +58,8 @@ final class CqlRowReader implements RowReader
             {
                 if (CqlSessions.isPermanent(ex))
                 {
-                    throw new SinkHaltedException("the CQL store rejected a query: " + ex.getMessage());
+                    throw new SinkHaltedException("the CQL store rejected a query: " + ex.getMessage() +
+                        "; run check-stores");
                 }
                 if (MAX_ATTEMPTS == attempt)
                 {

@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.settlement.sink.StoreUnfitException;
 import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,8 +33,9 @@ public final class CqlSchema
     /** The schema version that this code writes. Adding tables or columns does not change it. */
     public static final int VERSION = 4;
 
+    static final String VERSION_TABLE = "schema_version";
+
     private static final Logger LOG = LoggerFactory.getLogger(CqlSchema.class);
-    private static final String VERSION_TABLE = "schema_version";
     /** Key of the schema_version row that locks other bridges out while a rebuild drops the tables. */
     private static final String DROPPING = "dropping";
     /**
@@ -134,8 +136,12 @@ public final class CqlSchema
             }
             catch (final UnauthorizedException ex)
             {
-                throw new IllegalStateException("keyspace " + keyspace + " does not exist, and this user may not " +
-                    "create it: create it, and GRANT ALL PERMISSIONS ON KEYSPACE " + keyspace + " to the user", ex);
+                if (!CqlSessions.isPermanent(ex))
+                {
+                    throw ex;
+                }
+                throw new StoreUnfitException("keyspace " + keyspace + " does not exist, and this user may not " +
+                    "create it: create it, and GRANT ALL PERMISSIONS ON KEYSPACE " + keyspace + " to the user");
             }
             catch (final SyntaxError | InvalidConfigurationInQueryException ex)
             {
@@ -143,7 +149,8 @@ public final class CqlSchema
                     "cql.keyspace.replication or cql.keyspace.options, and restart the bridge: " + ex.getMessage());
             }
         }
-        keyspaces.requireConfiguredDurability(keyspace);
+        keyspaces.requireNoForeignTables(keyspace);
+        keyspaces.requireQuorum(keyspace, keyspaces.requireConfiguredDurability(keyspace));
         keyspaces.requireLightweightTransactions(keyspace).ifPresent(LOG::warn);
         complete(session, changes, keyspace, tables(configuration).subList(0, 1));
         return keyspace + '.' + VERSION_TABLE;
@@ -239,10 +246,12 @@ public final class CqlSchema
         final String keyspace = configuration.cqlKeyspace();
         try (DdlRunner changes = new DdlRunner(session))
         {
-            if (!new KeyspaceProvisioner(session, changes, configuration).exists(keyspace))
+            final KeyspaceProvisioner keyspaces = new KeyspaceProvisioner(session, changes, configuration);
+            if (!keyspaces.exists(keyspace))
             {
                 return;
             }
+            keyspaces.requireNoForeignTables(keyspace);
             final List<TableDefinition> tables = tables(configuration);
             complete(session, changes, keyspace, tables.subList(0, 1));
             // trading.cql lists the writer lease and the progress tables first.

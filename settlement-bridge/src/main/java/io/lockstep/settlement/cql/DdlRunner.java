@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
+import io.lockstep.settlement.sink.StoreUnfitException;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,11 +40,23 @@ public final class DdlRunner implements AutoCloseable
         final List<Node> nodes = session.getMetadata().getNodes().values().stream()
             .filter((node) -> NodeDistance.LOCAL == node.getDistance() && NodeState.UP == node.getState())
             .sorted(Comparator.comparing(Node::getHostId)).toList();
+        if (0 == localNodeCount())
+        {
+            throw new StoreUnfitException("cql.datacenter: must be one of " + session.getMetadata().getNodes().values()
+                .stream().map(Node::getDatacenter).distinct().toList() + "; correct it, and restart the bridge");
+        }
         if (nodes.isEmpty())
         {
             throw new IllegalStateException("no node of the data centre named by cql.datacenter is up");
         }
         return nodes;
+    }
+
+    /** Counts the nodes of the local data centre, up or down. */
+    long localNodeCount()
+    {
+        return session.getMetadata().getNodes().values().stream()
+            .filter((node) -> NodeDistance.LOCAL == node.getDistance()).count();
     }
 
     /** Inspects the node that coordinates DDL. */

@@ -7,11 +7,15 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.settlement.sink.StoreUnfitException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -94,6 +98,42 @@ public final class KeyspaceProvisioner
                 }
                 LOG.info("retrying in another form, as the store rejected {}: {}", statement, ex.getMessage());
             }
+        }
+    }
+
+    /** Returns the keyspace's tables that have the name of one of the bridge's. */
+    List<String> bridgeTables(final Set<String> tables)
+    {
+        return CqlSchema.tables(configuration).stream().map(TableDefinition::name).filter(tables::contains).toList();
+    }
+
+    /**
+     * The bridge creates schema_version first and drops it last. Without it, a table of the same name as one of the
+     * bridge's is another program's, and must be neither altered nor dropped.
+     *
+     * @throws SinkHaltedException when there is such a table.
+     */
+    public void requireNoForeignTables(final String keyspace)
+    {
+        final Map<String, Set<String>> columns = changes.columns(changes.liveNodes().get(0), keyspace);
+        final List<String> namesakes = bridgeTables(columns.keySet());
+        if (!namesakes.isEmpty() &&
+            !columns.getOrDefault(CqlSchema.VERSION_TABLE, Set.of()).containsAll(List.of("id", "version")))
+        {
+            throw new SinkHaltedException("keyspace " + keyspace + " has the tables " + namesakes + ", which no " +
+                "bridge has created: set another cql.keyspace");
+        }
+    }
+
+    /** @throws StoreUnfitException when the data centre could not form a quorum even with all its nodes up. */
+    void requireQuorum(final String keyspace, final int replicas)
+    {
+        final long nodes = changes.localNodeCount();
+        if (nodes <= replicas / 2)
+        {
+            throw new StoreUnfitException("keyspace " + keyspace + " has replication factor " + replicas + ", but " +
+                configuration.cqlDatacenter() + " has " + nodes + (1 == nodes ? " node" : " nodes") +
+                ": add nodes, or lower the factor with ALTER KEYSPACE and in cql.keyspace.replication");
         }
     }
 

@@ -127,7 +127,7 @@ final class StatementRunner
         uncompleted = 0;
         if (null != fatal.get())
         {
-            throw new SinkHaltedException("the CQL store rejected a statement: " + fatal.get());
+            throw new SinkHaltedException("the CQL store rejected a statement: " + fatal.get() + "; run check-stores");
         }
         return failed.isEmpty();
     }

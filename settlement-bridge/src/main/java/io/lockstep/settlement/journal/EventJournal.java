@@ -85,7 +85,7 @@ public final class EventJournal implements AutoCloseable
     private volatile Content content;
     private volatile long firstEventSeq;
     private volatile long lastEventSeq;
-    private long lastChainId;
+    private volatile long lastChainId;
     private Checkpoint last = Checkpoint.START;
 
     /** One generation of the queue. It is reference-counted, so that its files are never deleted under a reader. */

@@ -123,14 +123,15 @@ public final class BrokerProbes implements AutoCloseable
     {
         final Map<String, TopicDescription> existing = new TreeMap<>();
         for (final Map.Entry<String, KafkaFuture<TopicDescription>> topic : new TreeMap<>(admin.describeTopics(
-            KafkaTopics.ALL, new DescribeTopicsOptions().includeAuthorizedOperations(true)).topicNameValues())
-            .entrySet())
+            KafkaTopics.ALL.stream().map(configuration::kafkaTopic).toList(),
+            new DescribeTopicsOptions().includeAuthorizedOperations(true)).topicNameValues()).entrySet())
         {
             try
             {
                 if (!failsWith(UnknownTopicOrPartitionException.class, topic.getValue()))
                 {
-                    existing.put(topic.getKey(), topic.getValue().get());
+                    existing.put(
+                        topic.getKey().substring(configuration.kafkaTopic("").length()), topic.getValue().get());
                 }
             }
             catch (final ExecutionException ex)
@@ -142,7 +143,7 @@ public final class BrokerProbes implements AutoCloseable
         {
             final Set<AclOperation> missing = EnumSet.copyOf(TOPIC_RIGHTS);
             missing.removeAll(null == topic.authorizedOperations() ? TOPIC_RIGHTS : topic.authorizedOperations());
-            require(missing.isEmpty(), "the user lacks " + missing + " on " + name);
+            require(missing.isEmpty(), "the user lacks " + missing + " on " + topic.name());
         });
         new TopicProvisioner(admin, configuration).requireLayout(existing);
         return existing.size() + " of " + KafkaTopics.ALL.size() + " exist";
@@ -245,8 +246,7 @@ public final class BrokerProbes implements AutoCloseable
      */
     public String writeAndResume() throws Exception
     {
-        final List<TopicPartition> partitions =
-            TopicResumeState.PARTITIONS.stream().map((it) -> partition(it.topic(), it.partition())).toList();
+        final List<TopicPartition> partitions = TopicResumeState.partitions(prefix);
         final AckTrackingProducer sends = new AckTrackingProducer(producer, new SinkStatus());
         final long firstMs = clock.nowMs();
         for (final TopicPartition partition : partitions)

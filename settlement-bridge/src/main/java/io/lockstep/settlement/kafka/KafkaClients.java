@@ -1,13 +1,9 @@
 package io.lockstep.settlement.kafka;
 
-import io.lockstep.settings.KeyLine;
-import io.lockstep.settings.StoreCredentials;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.common.config.SaslConfigs;
-import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 import java.util.HashMap;
@@ -38,7 +34,7 @@ public final class KafkaClients
         {
             all.put((String)settings[i], settings[i + 1]);
         }
-        secure(all, configuration.kafkaAccess(), configuration.kafkaSaslMechanism());
+        all.putAll(configuration.kafkaAccess().kafkaSettings(configuration.kafkaSaslMechanism()));
         return all;
     }
 
@@ -61,36 +57,5 @@ public final class KafkaClients
             ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, GROUP_TIMEOUT_MS,
             ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class,
             ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-    }
-
-    private static void secure(
-        final Map<String, Object> settings, final StoreCredentials access, final String mechanism)
-    {
-        final KeyLine login = access.login();
-        settings.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG,
-            (null == login ? "" : "SASL_") + (access.isEncrypted() ? "SSL" : "PLAINTEXT"));
-        if (null != login)
-        {
-            final String module = "PLAIN".equals(mechanism) ? "plain.Plain" : "scram.Scram";
-            settings.put(SaslConfigs.SASL_MECHANISM, mechanism);
-            settings.put(SaslConfigs.SASL_JAAS_CONFIG, "org.apache.kafka.common.security." + module +
-                "LoginModule required username=" + quoted(login.name()) + " password=" + quoted(login.secret()) + ';');
-        }
-        if (access.isEncrypted() && null != access.authorities())
-        {
-            settings.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, "PEM");
-            settings.put(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG, access.authorities());
-        }
-        if (access.isEncrypted() && null != access.certificates())
-        {
-            settings.put(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, "PEM");
-            settings.put(SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG, access.certificates());
-            settings.put(SslConfigs.SSL_KEYSTORE_KEY_CONFIG, access.certificateKey());
-        }
-    }
-
-    private static String quoted(final String text)
-    {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -70,12 +70,14 @@ public final class KafkaSink implements EventSink
     private static final int BATCH_BYTES = 64 * 1024;
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
     private static final long END_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
-    private static final TopicPartition OUTPUTS = new TopicPartition(KafkaTopics.ENGINE_OUTPUTS, 0);
 
     private final SettlementConfiguration configuration;
     private final SinkStatus status;
     private final Consumer<FailPoint> failPoints;
     private final String owner;
+    private final TopicPartition outputs;
+    private final String referenceTopic;
+    private final String balanceTopic;
     private final EventView view = new EventView();
     private final ReferenceData referenceData = new ReferenceData();
     private final BalanceEventEncoder json = new BalanceEventEncoder();
@@ -116,6 +118,9 @@ public final class KafkaSink implements EventSink
         this.configuration = configuration;
         this.status = status;
         this.failPoints = failPoints;
+        outputs = new TopicPartition(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS), 0);
+        referenceTopic = configuration.kafkaTopic(KafkaTopics.REFERENCE_DATA);
+        balanceTopic = configuration.kafkaTopic(KafkaTopics.BALANCE_EVENTS);
     }
 
     @Override
@@ -135,8 +140,8 @@ public final class KafkaSink implements EventSink
     {
         if (null == lease)
         {
-            lease = new WriterLease(
-                new TopicPartition(KafkaTopics.WRITER, 0), owner, InFlightMarker.open(configuration.journalDir()));
+            lease = new WriterLease(new TopicPartition(configuration.kafkaTopic(KafkaTopics.WRITER), 0),
+                owner, InFlightMarker.open(configuration.journalDir()));
         }
         try (Admin admin = KafkaClients.admin(configuration))
         {
@@ -169,7 +174,7 @@ public final class KafkaSink implements EventSink
         }
         try (TopicTailReader reader = new TopicTailReader(configuration))
         {
-            return reader.exists(OUTPUTS) ? reader.position(OUTPUTS, reader.endOffset(OUTPUTS)) : SinkPosition.EMPTY;
+            return reader.exists(outputs) ? reader.position(outputs, reader.endOffset(outputs)) : SinkPosition.EMPTY;
         }
         catch (final SinkHaltedException | IllegalArgumentException | IndexOutOfBoundsException ex)
         {
@@ -196,16 +201,17 @@ public final class KafkaSink implements EventSink
         otherWriter = lease.take(tails, sends.producer());
         if (null != otherWriter)
         {
-            held = tails.position(OUTPUTS, tails.endOffset(OUTPUTS));
+            held = tails.position(outputs, tails.endOffset(outputs));
             return held;
         }
         lease.awaitFence(this::onWait);
         final Map<TopicPartition, Long> ends;
         try (Admin admin = KafkaClients.admin(configuration))
         {
-            ends = new EndOffsetResolver(admin, tails, lease.clock()).await(TopicResumeState.PARTITIONS, this::onWait);
+            ends = new EndOffsetResolver(admin, tails, lease.clock())
+                .await(TopicResumeState.partitions(configuration.kafkaTopic("")), this::onWait);
         }
-        written = new TopicResumeState(tails, ends, referenceData);
+        written = new TopicResumeState(configuration, tails, ends, referenceData);
         ends.forEach(sends::expect);
         endSeenNs = System.nanoTime();
         held = written.start();
@@ -303,7 +309,7 @@ public final class KafkaSink implements EventSink
             begin(event);
             if (referenceData.learn(view) && !written.hasReference(event.eventSeq()))
             {
-                records.add(outputRecord(KafkaTopics.REFERENCE_DATA, referenceKey(), event));
+                records.add(outputRecord(referenceTopic, referenceKey(), event));
             }
             LedgerLegs.forEach(view, this::addBalanceRecord);
         }
@@ -327,7 +333,7 @@ public final class KafkaSink implements EventSink
             if (!written.hasOutput(event.eventSeq()))
             {
                 begin(event);
-                records.add(outputRecord(KafkaTopics.ENGINE_OUTPUTS, eventSeqText, event));
+                records.add(outputRecord(outputs.topic(), eventSeqText, event));
             }
         }
         sends.send(records);
@@ -362,10 +368,10 @@ public final class KafkaSink implements EventSink
         endSeenNs = System.nanoTime();
         try (TopicTailReader reader = new TopicTailReader(configuration))
         {
-            final long end = reader.endOffset(OUTPUTS);
-            if (end < sends.expected(OUTPUTS))
+            final long end = reader.endOffset(outputs);
+            if (end < sends.expected(outputs))
             {
-                throw new KafkaException(OUTPUTS + " ends at offset " + end + " although " + sends.expected(OUTPUTS) +
+                throw new KafkaException(outputs + " ends at offset " + end + " although " + sends.expected(outputs) +
                     " records were acknowledged: it was truncated");
             }
         }
@@ -413,7 +419,7 @@ public final class KafkaSink implements EventSink
             return;
         }
         final ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
-            KafkaTopics.BALANCE_EVENTS, partition, timestampMs, key,
+            balanceTopic, partition, timestampMs, key,
             json.encode(leg, referenceData.asset(leg.assetId()), BalanceEventEncoder.siteEpochOf(view)));
         record.headers()
             .add(RecordHeaders.EVENT_SEQ, eventSeqText)
@@ -434,7 +440,7 @@ public final class KafkaSink implements EventSink
         timestampMs = lease.stamp();
         chainIdText = RecordHeaders.unsignedText(event.chainId());
         begin(event);
-        final ProducerRecord<byte[], byte[]> record = outputRecord(KafkaTopics.ENGINE_OUTPUTS, eventSeqText, event);
+        final ProducerRecord<byte[], byte[]> record = outputRecord(outputs.topic(), eventSeqText, event);
         record.headers().add(RecordHeaders.SKIPPED, reason.getBytes(StandardCharsets.UTF_8));
         sends.send(List.of(record));
         awaitAll();

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.kafka;
 
+import io.lockstep.settlement.sink.ForeignRecordException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
@@ -50,17 +51,29 @@ public final class RecordHeaders
     /**
      * Parses a numeric header. Unsigned values are returned in two's complement.
      *
-     * @throws IllegalArgumentException when the header is missing or not a number.
+     * @throws ForeignRecordException when the header is missing or not a number.
      */
     public static long get(final ConsumerRecord<?, ?> record, final String name)
     {
         final Header header = record.headers().lastHeader(name);
         if (null == header || null == header.value())
         {
-            throw new IllegalArgumentException(
-                record.topic() + "-" + record.partition() + "@" + record.offset() + " has no header " + name);
+            throw foreign(record, "no header " + name);
         }
         final String text = new String(header.value(), StandardCharsets.US_ASCII);
-        return text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
+        try
+        {
+            return text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
+        }
+        catch (final NumberFormatException ex)
+        {
+            throw foreign(record, "no number in header " + name);
+        }
+    }
+
+    private static ForeignRecordException foreign(final ConsumerRecord<?, ?> record, final String lack)
+    {
+        return new ForeignRecordException(
+            record.topic() + "-" + record.partition() + "@" + record.offset() + " has " + lack);
     }
 }

@@ -52,7 +52,7 @@ public final class TopicProvisioner
 
     public TopicProvisioner(final Admin admin, final SettlementConfiguration configuration)
     {
-        this(admin, configuration, "");
+        this(admin, configuration, configuration.kafkaTopic(""));
     }
 
     /** The prefix is prepended to each topic name, in requests and in messages. */
@@ -79,8 +79,13 @@ public final class TopicProvisioner
 
     void createMissing() throws Exception
     {
+        createMissing(KafkaTopics.ALL);
+    }
+
+    void createMissing(final List<String> topics) throws Exception
+    {
         final Set<String> existing = admin.listTopics().names().get();
-        final List<NewTopic> missing = KafkaTopics.ALL.stream().filter((topic) -> !existing.contains(prefix + topic))
+        final List<NewTopic> missing = topics.stream().filter((topic) -> !existing.contains(prefix + topic))
             .map(this::newTopic).toList();
         if (missing.isEmpty())
         {
@@ -96,7 +101,7 @@ public final class TopicProvisioner
             catch (final ExecutionException ex)
             {
                 // Halt only for this exact class. Its subclasses, such as the errors for too few brokers or a missing
-                // permission, may be transient and are retried.
+                // permission, may be transient: the runner halts only if they last.
                 if (InvalidConfigurationException.class == ex.getCause().getClass())
                 {
                     throw new SinkHaltedException("Kafka rejects the settings of " + topic.getKey() + ": " +
@@ -133,7 +138,8 @@ public final class TopicProvisioner
             if (topic.partitions().size() != KafkaTopics.partitions(name) && !KafkaTopics.ANY_PARTITIONS.contains(name))
             {
                 throw new SinkHaltedException("topic " + topic.name() + " has " + topic.partitions().size() +
-                    " partitions instead of " + KafkaTopics.partitions(name));
+                    " partitions instead of " + KafkaTopics.partitions(name) + "; delete it, then: settlement resume " +
+                    "kafka; or set kafka.prefix if the topic is not the bridge's");
             }
             if (replicas(topic) < configuration.kafkaReplication())
             {
@@ -179,7 +185,8 @@ public final class TopicProvisioner
                 throw ex;
             }
             throw new SinkHaltedException(
-                "Kafka rejects these settings, which the topics need: " + changes + ": " + ex.getCause().getMessage());
+                "Kafka rejects these settings, which the topics need: " + changes + ": " + ex.getCause().getMessage() +
+                "; set them as an administrator, then: settlement resume kafka");
         }
         final long deadlineNs = System.nanoTime() + VISIBLE_WITHIN_NS;
         for (Map<String, Map<String, String>> left = deviations(topics); !left.isEmpty(); left = deviations(topics))
@@ -268,7 +275,7 @@ public final class TopicProvisioner
                     {
                         throw new SinkHaltedException(rule + "the broker ignores that setting: " + VERSIONS);
                     }
-                    return rule + "it has " + found;
+                    return rule + "it has " + found + "; set it, then: settlement resume kafka";
                 }
             }
         }

@@ -3,6 +3,7 @@ package io.lockstep.settlement.kafka;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLegs;
 import io.lockstep.client.event.ReferenceData;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,14 +25,7 @@ import java.util.stream.IntStream;
  */
 final class TopicResumeState
 {
-    /** All partitions that the sink writes events to. */
-    static final List<TopicPartition> PARTITIONS = KafkaTopics.MADE_FROM_EVENTS.stream()
-        .flatMap((topic) -> IntStream.range(0, KafkaTopics.partitions(topic))
-        .mapToObj((partition) -> new TopicPartition(topic, partition))).toList();
-
     private static final Logger LOG = LoggerFactory.getLogger(TopicResumeState.class);
-    private static final TopicPartition OUTPUTS = new TopicPartition(KafkaTopics.ENGINE_OUTPUTS, 0);
-    private static final TopicPartition REFERENCE = new TopicPartition(KafkaTopics.REFERENCE_DATA, 0);
     private static final long NO_LEG = -1;
     private static final int LEGS_PER_EVENT = 16;
     /** Number of trailing events of engine.outputs whose legs are compared with balance.events. */
@@ -40,6 +34,7 @@ final class TopicResumeState
     private static final int MAX_BATCH = 10_000;
 
     private final TopicTailReader tails;
+    private final TopicPartition outputs;
     private final long outputsEnd;
     private final SinkPosition newest;
     private final long lastReferenceSeq;
@@ -48,43 +43,54 @@ final class TopicResumeState
     private long chainId;
 
     /**
-     * @param ends the settled end offsets of all {@link #PARTITIONS}.
+     * @param ends the settled end offsets of all {@link #partitions}.
      * @param referenceData reloaded from reference.data.
      */
     TopicResumeState(
-        final TopicTailReader tails, final Map<TopicPartition, Long> ends, final ReferenceData referenceData)
-        throws Exception
+        final SettlementConfiguration configuration, final TopicTailReader tails, final Map<TopicPartition, Long> ends,
+        final ReferenceData referenceData) throws Exception
     {
         this.tails = tails;
-        outputsEnd = ends.get(OUTPUTS);
-        newest = tails.position(OUTPUTS, outputsEnd);
+        outputs = new TopicPartition(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS), 0);
+        final TopicPartition reference = new TopicPartition(configuration.kafkaTopic(KafkaTopics.REFERENCE_DATA), 0);
+        outputsEnd = ends.get(outputs);
+        newest = tails.position(outputs, outputsEnd);
         if (outputsEnd < newest.eventSeq())
         {
-            throw new SinkHaltedException(OUTPUTS.topic() + " ends with event " + newest.eventSeq() +
+            throw new SinkHaltedException(outputs.topic() + " ends with event " + newest.eventSeq() +
                 ", but only " + outputsEnd + " records were ever written to it: it lacks the first events; " +
-                "rebuild it: settlement rebuild-topic " + OUTPUTS.topic());
+                "rebuild it: settlement rebuild-topic " + KafkaTopics.ENGINE_OUTPUTS);
         }
         chainId = newest.chainId();
         referenceData.clear();
-        lastReferenceSeq = tails.referenceData(REFERENCE, ends.get(REFERENCE), referenceData);
+        lastReferenceSeq = tails.referenceData(reference, ends.get(reference), referenceData);
         boolean hadLegs = false;
         for (int partition = 0; partition < lastLeg.length; partition++)
         {
-            final TopicPartition balances = new TopicPartition(KafkaTopics.BALANCE_EVENTS, partition);
+            final TopicPartition balances =
+                new TopicPartition(configuration.kafkaTopic(KafkaTopics.BALANCE_EVENTS), partition);
             hadLegs |= ends.get(balances) > 0;
             lastLeg[partition] = lastLeg(balances, ends.get(balances));
         }
-        final boolean hadReference = ends.get(REFERENCE) > 0;
+        final boolean hadReference = ends.get(reference) > 0;
         final long complete = hadReference && hadLegs ? completeUntil() : 0;
         // With new topics, the first batch's legs may be stored while engine.outputs is still empty. So use the chain
         // id that was read from the legs, too.
         start = complete == newest.eventSeq() ? new SinkPosition(chainId, newest.checkpoint()) :
-            tails.positionAfter(OUTPUTS, outputsEnd, newest, complete);
+            tails.positionAfter(outputs, outputsEnd, newest, complete);
         if (start.eventSeq() < newest.eventSeq())
         {
             LOG.warn("a topic is behind engine.outputs; rewriting its missing records after event {}",
                 start.eventSeq());
         }
+    }
+
+    /** Returns all partitions that the sink writes events to. */
+    static List<TopicPartition> partitions(final String topicPrefix)
+    {
+        return KafkaTopics.MADE_FROM_EVENTS.stream()
+            .flatMap((topic) -> IntStream.range(0, KafkaTopics.partitions(topic))
+            .mapToObj((partition) -> new TopicPartition(topicPrefix + topic, partition))).toList();
     }
 
     private long lastLeg(final TopicPartition balances, final long end) throws Exception
@@ -100,7 +106,7 @@ final class TopicResumeState
         if (0 != chainId && itsChainId != chainId)
         {
             throw new SinkHaltedException(balances + " holds chain " + Long.toUnsignedString(itsChainId) +
-                ", other topics " + Long.toUnsignedString(chainId));
+                ", other topics " + Long.toUnsignedString(chainId) + "; " + SinkHaltedException.FOREIGN_CURE);
         }
         chainId = itsChainId;
         return legKey(
@@ -112,7 +118,7 @@ final class TopicResumeState
         final long[] expected = new long[lastLeg.length];
         Arrays.fill(expected, NO_LEG);
         final EventView view = new EventView();
-        tails.read(OUTPUTS, EVENTS_COMPARED, outputsEnd, (record) ->
+        tails.read(outputs, EVENTS_COMPARED, outputsEnd, (record) ->
         {
             if (view.wrap(new UnsafeBuffer(record.value()), 0).isKnown() &&
                 null == record.headers().lastHeader(RecordHeaders.SKIPPED))

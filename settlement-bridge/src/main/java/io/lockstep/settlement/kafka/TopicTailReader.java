@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 public final class TopicTailReader implements AutoCloseable
 {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final String REBUILD = "rebuild it: settlement rebuild-topic " + KafkaTopics.ENGINE_OUTPUTS;
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration LOG_END_TIMEOUT = Duration.ofSeconds(1);
     /**
@@ -101,7 +102,8 @@ public final class TopicTailReader implements AutoCloseable
             if (end > 0)
             {
                 throw new SinkHaltedException(
-                    "all " + end + " records of " + partition + " were deleted, so the sink's position is lost");
+                    "all " + end + " records of " + partition + " were deleted, so the sink's position is lost; " +
+                    REBUILD);
             }
             return SinkPosition.EMPTY;
         }
@@ -111,7 +113,7 @@ public final class TopicTailReader implements AutoCloseable
         if (event.header().eventSeq() != eventSeq)
         {
             throw new SinkHaltedException("record " + last.offset() + " of " + partition + " has header eventSeq " +
-                eventSeq + " but contains event " + event.header().eventSeq());
+                eventSeq + " but contains event " + event.header().eventSeq() + "; " + REBUILD);
         }
         return new SinkPosition(RecordHeaders.get(last, RecordHeaders.CHAIN_ID),
             new Checkpoint(eventSeq, RecordHeaders.get(last, RecordHeaders.POSITION), chainHash));

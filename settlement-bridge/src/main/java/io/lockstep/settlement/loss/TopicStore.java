@@ -25,11 +25,12 @@ import java.util.function.Predicate;
 /** The events in {@code engine.outputs}, and the answers in {@code balance.operations.results}. Single-threaded. */
 final class TopicStore implements EventStore, AutoCloseable
 {
-    private static final TopicPartition OUTPUTS = new TopicPartition(KafkaTopics.ENGINE_OUTPUTS, 0);
     private static final int TIMEOUT_MS = 15_000;
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final KafkaConsumer<byte[], byte[]> consumer;
+    private final TopicPartition outputs;
+    private final String resultsTopic;
     private long beginOffset;
     private long endOffset;
     private SinkPosition last = SinkPosition.EMPTY;
@@ -37,6 +38,8 @@ final class TopicStore implements EventStore, AutoCloseable
     /** @throws KafkaException when the brokers do not answer. */
     TopicStore(final SettlementConfiguration configuration)
     {
+        outputs = new TopicPartition(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS), 0);
+        resultsTopic = configuration.kafkaTopic(KafkaTopics.BALANCE_RESULTS);
         consumer = new KafkaConsumer<>(KafkaClients.settings(configuration,
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false,
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
@@ -57,11 +60,11 @@ final class TopicStore implements EventStore, AutoCloseable
 
     private void findEnds()
     {
-        if (!consumer.partitionsFor(OUTPUTS.topic()).isEmpty())
+        if (!consumer.partitionsFor(outputs.topic()).isEmpty())
         {
-            beginOffset = consumer.beginningOffsets(List.of(OUTPUTS)).get(OUTPUTS);
-            endOffset = consumer.endOffsets(List.of(OUTPUTS)).get(OUTPUTS);
-            scan(OUTPUTS, Math.max(beginOffset, endOffset - 1), endOffset, (record) ->
+            beginOffset = consumer.beginningOffsets(List.of(outputs)).get(outputs);
+            endOffset = consumer.endOffsets(List.of(outputs)).get(outputs);
+            scan(outputs, Math.max(beginOffset, endOffset - 1), endOffset, (record) ->
             {
                 last = SinkPosition.after(event(record));
                 return true;
@@ -85,7 +88,7 @@ final class TopicStore implements EventStore, AutoCloseable
     @Override
     public void read(final long fromSeq, final Predicate<SettlementEvent> handler)
     {
-        scan(OUTPUTS, Math.max(beginOffset, endOffset - 1 - (last.eventSeq() - fromSeq)), endOffset,
+        scan(outputs, Math.max(beginOffset, endOffset - 1 - (last.eventSeq() - fromSeq)), endOffset,
             (record) -> handler.test(event(record)));
     }
 
@@ -99,7 +102,7 @@ final class TopicStore implements EventStore, AutoCloseable
     /** Passes on the answers to {@code balance.operations} that were written since a time. */
     void answersSince(final long timeMs, final Consumer<ConsumerRecord<byte[], byte[]>> handler)
     {
-        final List<TopicPartition> partitions = consumer.partitionsFor(KafkaTopics.BALANCE_RESULTS).stream()
+        final List<TopicPartition> partitions = consumer.partitionsFor(resultsTopic).stream()
             .map((partition) -> new TopicPartition(partition.topic(), partition.partition())).toList();
         consumer.endOffsets(partitions).forEach((partition, end) ->
         {

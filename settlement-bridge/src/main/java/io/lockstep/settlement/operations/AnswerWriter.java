@@ -48,7 +48,6 @@ final class AnswerWriter implements AutoCloseable
 {
     /** Partition and offset of the answered record, as in {@code 0@17}. */
     private static final String SOURCE_HEADER = "source";
-    private static final TopicPartition LEASE = new TopicPartition(KafkaTopics.WRITER, 0);
     private static final int BUFFER_BYTES = 4 << 20;
     private static final int MAX_BLOCK_MS = 10_000;
     private static final int DELIVERY_TIMEOUT_MS = 15_000;
@@ -58,6 +57,7 @@ final class AnswerWriter implements AutoCloseable
 
     private final SettlementConfiguration configuration;
     private final KafkaConsumer<byte[], byte[]> group;
+    private final String resultsTopic;
     private final WaitListener listener;
     private final Consumer<FailPoint> failPoints;
     private final KafkaProducer<byte[], byte[]> producer;
@@ -96,6 +96,7 @@ final class AnswerWriter implements AutoCloseable
     {
         this.configuration = configuration;
         this.group = group;
+        resultsTopic = configuration.kafkaTopic(KafkaTopics.BALANCE_RESULTS);
         this.listener = listener;
         this.failPoints = failPoints;
         producer = new KafkaProducer<>(KafkaClients.settings(configuration,
@@ -122,7 +123,7 @@ final class AnswerWriter implements AutoCloseable
         {
             try (TopicTailReader tails = new TopicTailReader(configuration))
             {
-                clock.synchronise(LEASE, tails, producer);
+                clock.synchronise(new TopicPartition(configuration.kafkaTopic(KafkaTopics.WRITER), 0), tails, producer);
             }
         }
     }
@@ -147,7 +148,7 @@ final class AnswerWriter implements AutoCloseable
 
     private NavigableSet<Long> readAnswered(final TopicPartition source, final Unfinished earlier) throws Exception
     {
-        final List<TopicPartition> partitions = producer.partitionsFor(KafkaTopics.BALANCE_RESULTS).stream()
+        final List<TopicPartition> partitions = producer.partitionsFor(resultsTopic).stream()
             .map((info) -> new TopicPartition(info.topic(), info.partition())).toList();
         final String prefix = source.partition() + "@";
         final NavigableSet<Long> answered = new TreeSet<>();
@@ -217,7 +218,7 @@ final class AnswerWriter implements AutoCloseable
         for (final Answer answer : answers)
         {
             final ProducerRecord<byte[], byte[]> record =
-                new ProducerRecord<>(KafkaTopics.BALANCE_RESULTS, null, timestampMs, answer.key(), answer.value());
+                new ProducerRecord<>(resultsTopic, null, timestampMs, answer.key(), answer.value());
             record.headers().add(SOURCE_HEADER,
                 (answer.source().partition() + "@" + answer.source().offset()).getBytes(StandardCharsets.US_ASCII));
             acks.add(producer.send(record, (metadata, failure) ->

@@ -49,7 +49,6 @@ public final class BalanceOperationsConsumer implements AutoCloseable
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(BalanceOperationsConsumer.class);
-    private static final String GROUP = "lockstep-balance-operations";
     /** A poll returns early when records arrive, so this only bounds the delay of keep-alives and of a stop. */
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration CLOSE = Duration.ofSeconds(2);
@@ -98,14 +97,14 @@ public final class BalanceOperationsConsumer implements AutoCloseable
         {
             final List<String> topics =
                 List.of(KafkaTopics.BALANCE_OPERATIONS, KafkaTopics.BALANCE_RESULTS, KafkaTopics.WRITER);
-            admin.describeTopics(topics).allTopicNames().get();
+            admin.describeTopics(topics.stream().map(configuration::kafkaTopic).toList()).allTopicNames().get();
             new TopicProvisioner(admin, configuration).requireFence(topics);
         }
         cashier = new CashierClient(configuration, isStopped, onWithheld);
         KafkaConsumer<byte[], byte[]> member = null;
         try
         {
-            member = new KafkaConsumer<>(KafkaClients.groupSettings(configuration, GROUP));
+            member = new KafkaConsumer<>(KafkaClients.groupSettings(configuration, configuration.kafkaGroup()));
             answers = new AnswerWriter(configuration, member, this::onWait, failPoints);
         }
         catch (final RuntimeException ex)
@@ -114,7 +113,7 @@ public final class BalanceOperationsConsumer implements AutoCloseable
             throw ex;
         }
         consumer = member;
-        consumer.subscribe(List.of(KafkaTopics.BALANCE_OPERATIONS), new Partitions());
+        consumer.subscribe(List.of(configuration.kafkaTopic(KafkaTopics.BALANCE_OPERATIONS)), new Partitions());
     }
 
     private void onWait(final String reason)

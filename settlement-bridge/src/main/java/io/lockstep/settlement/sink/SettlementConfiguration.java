@@ -20,6 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +74,9 @@ public final class SettlementConfiguration
     private static final Setting<SaslMechanism> KAFKA_SASL_MECHANISM = KEYS.add(
         "kafka.sasl.mechanism", Rule.choice(SaslMechanism.class), "scram_sha_512",
         "SASL mechanism for the credentials in kafka.key.file");
+    private static final Setting<String> KAFKA_PREFIX = KEYS.addOptional(
+        "kafka.prefix", Rule.matching("at most 100 letters, digits, dots, - and _", Pattern.compile("[\\w.-]{1,100}")),
+        "none", "prefix of every topic name, such as staging., so that exchanges can share brokers");
     private static final Setting<Long> KAFKA_REPLICATION =
         KEYS.add("kafka.replication", Rule.number(1, 9, ""), "1", "replication factor of each topic");
     private static final Setting<Long> KAFKA_RETENTION_BALANCES_MS = KEYS.add(
@@ -305,6 +309,18 @@ public final class SettlementConfiguration
         return list(KAFKA_BOOTSTRAP);
     }
 
+    /** Returns the name that a topic has on the brokers. */
+    public String kafkaTopic(final String topic)
+    {
+        return Objects.toString(values.get(KAFKA_PREFIX), "") + topic;
+    }
+
+    /** Returns the consumer group of balance.operations. The documented ACL covers it under any prefix. */
+    public String kafkaGroup()
+    {
+        return "lockstep-" + kafkaTopic("balance-operations");
+    }
+
     public StoreCredentials kafkaAccess()
     {
         return kafkaAccess;
@@ -337,6 +353,12 @@ public final class SettlementConfiguration
     {
         final long retentionMs = values.get(KAFKA_RETENTION_BALANCES_MS);
         return 0 == retentionMs ? KAFKA_RETENTION_DEFAULT_MS : retentionMs;
+    }
+
+    /** Returns the contact points as {@code host:port,...}. */
+    public String cqlContact()
+    {
+        return list(CQL_CONTACT);
     }
 
     public InetSocketAddress[] cqlContacts()

@@ -48,7 +48,9 @@ public final class SinkRunner extends StoppableLoop
         /** Paused by an operator. */
         PAUSED,
         /** Halted until an operator intervenes. */
-        HALTED
+        HALTED,
+        /** Halted, because the store keeps refusing the bridge. The runner tries again now and then. */
+        REFUSED
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkRunner.class);
@@ -59,6 +61,7 @@ public final class SinkRunner extends StoppableLoop
      */
     private static final long MAX_FIRST_BACKOFF_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long STANDBY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REFUSED_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_GATHERING_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -85,6 +88,7 @@ public final class SinkRunner extends StoppableLoop
     private final EventView view = new EventView();
     /** For {@link #onDurable}, which the sink may call on another thread. */
     private final EventView durableView = new EventView();
+    private final RefusalTracker refusals = new RefusalTracker();
     private Stage stage = Stage.CLOSED;
     /** The last event passed to the sink. The last durable event is in {@link #status}. */
     private SinkPosition position;
@@ -217,6 +221,11 @@ public final class SinkRunner extends StoppableLoop
                 pause(CHECK_INTERVAL_NS);
                 yield stage;
             }
+            case REFUSED ->
+            {
+                pause(CHECK_INTERVAL_NS);
+                yield System.nanoTime() - openedNs > REFUSED_INTERVAL_NS ? Stage.CLOSED : stage;
+            }
         };
     }
 
@@ -297,6 +306,7 @@ public final class SinkRunner extends StoppableLoop
 
     private Stage begin(final SinkPosition held) throws Exception
     {
+        requireChain(held, journal.chainId());
         position = afterReset(held);
         skipCommand = commands.read(SinkCommands.Command.SKIP);
         status.position(position);
@@ -349,6 +359,17 @@ public final class SinkRunner extends StoppableLoop
         stage = Stage.CLOSED;
         if (isStopped())
         {
+            return;
+        }
+        final String refusal = refusals.onFailure(ex, status.batches());
+        if (null != refusal)
+        {
+            if (SinkStatus.State.HALTED != status.state())
+            {
+                halt(refusal);
+            }
+            status.halted(refusal);
+            stage = Stage.REFUSED;
             return;
         }
         final String reason = describe(ex);
@@ -458,6 +479,7 @@ public final class SinkRunner extends StoppableLoop
     {
         checkSink();
         final long journaled = journal.lastEventSeq();
+        requireChain(position, journal.chainId());
         final long stored = (null == unproven ? position : unproven).eventSeq();
         if (null != unproven && journaled >= stored)
         {
@@ -501,7 +523,7 @@ public final class SinkRunner extends StoppableLoop
                 final SettlementEvent event = once.seek(unproven.eventSeq()) ? once.next() : null;
                 if (null != event)
                 {
-                    requireChain(unproven, event);
+                    requireChain(unproven, event.chainId());
                     if (event.chainHash() != unproven.checkpoint().chainHash())
                     {
                         throw forked("the cluster's event " + event.eventSeq() + " differs from the store's");
@@ -622,7 +644,8 @@ public final class SinkRunner extends StoppableLoop
             requireNothingInFlight(last.eventSeq(), ex);
             if (1 == batch.size())
             {
-                throw new SinkHaltedException("event " + last.eventSeq() + ": " + ex.getMessage());
+                throw new SinkHaltedException(
+                    "event " + last.eventSeq() + ": " + ex.getMessage() + "; remove the cause and resume, or skip it");
             }
             oneByOneUntil = last.eventSeq();
             throw new IllegalStateException("a batch was rejected; retrying its events singly: " +
@@ -730,7 +753,7 @@ public final class SinkRunner extends StoppableLoop
      */
     private void proveChain(final SettlementEvent first)
     {
-        requireChain(position, first);
+        requireChain(position, first.chainId());
         final long previousHash = 0 == position.eventSeq() ? first.chainId() : position.checkpoint().chainHash();
         if (first.chainHash() != EventChain.next(previousHash, first.buffer(), 0, first.bytes().length))
         {
@@ -740,12 +763,13 @@ public final class SinkRunner extends StoppableLoop
         isChainProven = true;
     }
 
-    private static void requireChain(final SinkPosition stored, final SettlementEvent event)
+    /** A chain id is 0 until the first event. */
+    private static void requireChain(final SinkPosition stored, final long chainId)
     {
-        if (0 != stored.chainId() && stored.chainId() != event.chainId())
+        if (0 != stored.chainId() && 0 != chainId && stored.chainId() != chainId)
         {
             throw new SinkHaltedException("store holds chain " + Long.toUnsignedString(stored.chainId()) +
-                ", the cluster's chain is " + Long.toUnsignedString(event.chainId()));
+                ", the cluster's chain is " + Long.toUnsignedString(chainId) + "; " + SinkHaltedException.FOREIGN_CURE);
         }
     }
 

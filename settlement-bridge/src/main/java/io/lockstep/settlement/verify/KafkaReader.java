@@ -26,7 +26,6 @@ import java.util.function.Supplier;
 /** Scans whole Kafka topics, and retries failed requests. Single-threaded. */
 public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
 {
-    private static final String OPERATIONS_GROUP = "lockstep-balance-operations";
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int TIMEOUT_MS = 15_000;
     private static final int FETCH_WAIT_MS = 20;
@@ -37,6 +36,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
      */
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(30);
 
+    private final SettlementConfiguration configuration;
     private final ReadRetrier retrier;
     private final Admin admin;
     /** Uses read_uncommitted, to see the topics as a consumer with Kafka's defaults does. */
@@ -55,6 +55,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
 
     KafkaReader(final SettlementConfiguration configuration, final int timeoutMs)
     {
+        this.configuration = configuration;
         timeout = Duration.ofMillis(timeoutMs);
         retrier = new ReadRetrier(configuration.verifyWaitMs());
         admin = retrier.call("connect", () -> Admin.create(KafkaClients.settings(configuration)));
@@ -109,8 +110,8 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
 
     private List<TopicPartition> partitions(final String topic)
     {
-        return consumer.partitionsFor(topic, timeout).stream()
-            .map((partition) -> new TopicPartition(topic, partition.partition())).toList();
+        return consumer.partitionsFor(configuration.kafkaTopic(topic), timeout).stream()
+            .map((partition) -> new TopicPartition(partition.topic(), partition.partition())).toList();
     }
 
     /**
@@ -135,11 +136,12 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     public Map<Integer, Long> answeredOffsets()
     {
         final Map<Integer, Long> offsets = new HashMap<>();
-        retrier.call("read the offsets of group " + OPERATIONS_GROUP, () ->
-            admin.listConsumerGroupOffsets(OPERATIONS_GROUP).partitionsToOffsetAndMetadata()
+        retrier.call("read the offsets of group " + configuration.kafkaGroup(), () ->
+            admin.listConsumerGroupOffsets(configuration.kafkaGroup()).partitionsToOffsetAndMetadata()
             .get(timeout.toMillis(), TimeUnit.MILLISECONDS)).forEach((partition, committed) ->
             {
-                if (null != committed && KafkaTopics.BALANCE_OPERATIONS.equals(partition.topic()))
+                if (null != committed &&
+                    configuration.kafkaTopic(KafkaTopics.BALANCE_OPERATIONS).equals(partition.topic()))
                 {
                     offsets.put(partition.partition(), committed.offset());
                 }

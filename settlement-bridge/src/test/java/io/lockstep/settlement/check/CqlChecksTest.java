@@ -76,7 +76,7 @@ class CqlChecksTest
             assertRun(store.through(proxy, BRIDGE, KEYSPACE), 0);
         }
         assertLine("ok +cql scratch keyspace: .* checked.lockstep_check_0123abcd_\\*");
-        assertLine("ok +all: 18 passed, 1 skipped");
+        assertLine("ok +all: 19 passed, 1 skipped");
     }
 
     @Test

@@ -3,12 +3,16 @@ package io.lockstep.settlement.kafka;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.TestCertificate;
 import io.lockstep.settlement.TestConfiguration;
+import io.lockstep.settlement.sink.FailureDiagnoser;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.settlement.source.SettlementEvent;
-import org.apache.kafka.common.errors.SaslAuthenticationException;
-import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -19,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Uses a real broker that requires SASL authentication over TLS. */
 @Tag("system")
@@ -50,12 +54,13 @@ class SecuredKafkaTest
         kafka.close();
     }
 
-    private static SettlementConfiguration configuration(final String password, final TestCertificate trusted)
-        throws Exception
+    private static SettlementConfiguration configuration(
+        final String password, final TestCertificate trusted, final String... keysAndValues) throws Exception
     {
         final Path keyFile = Files.writeString(directory.resolve("kafka.key"), "bridge:" + password + "\n");
-        return TestConfiguration.with("kafka.bootstrap", kafka.bootstrap(), "kafka.key.file", keyFile.toString(),
-            "kafka.tls", "on", "kafka.tls.ca.file", trusted.pemFile().toString());
+        return TestConfiguration.with(Stream.concat(Stream.of(keysAndValues), Stream.of(
+            "kafka.bootstrap", kafka.bootstrap(), "kafka.key.file", keyFile.toString(),
+            "kafka.tls", "on", "kafka.tls.ca.file", trusted.pemFile().toString())).toArray(String[]::new));
     }
 
     private static SinkPosition open(final SettlementConfiguration configuration) throws Exception
@@ -78,9 +83,28 @@ class SecuredKafkaTest
         }
         assertEquals(SinkPosition.after(events.get(events.size() - 1)), open(good));
 
-        assertInstanceOf(SaslAuthenticationException.class, assertThrows(
-            ExecutionException.class, () -> open(configuration("guess", certificate))).getCause());
-        assertInstanceOf(SslAuthenticationException.class, assertThrows(ExecutionException.class, () ->
-            open(configuration(PASSWORD, TestCertificate.create(directory, "stranger")))).getCause());
+        assertCure("correct kafka.key.file", configuration("guess", certificate));
+        assertCure("correct the kafka.tls keys",
+            configuration(PASSWORD, TestCertificate.create(directory, "stranger")));
+        assertCure("kafka.sasl.mechanism", configuration(PASSWORD, certificate, "kafka.sasl.mechanism", "plain"));
+        assertCure("all operations on the bridge's topics", configuration(PASSWORD, certificate, "kafka.prefix", "a."));
+
+        kafka.setRights("bridge", List.of(new ResourcePattern(ResourceType.TOPIC, "b.", PatternType.PREFIXED)));
+        assertCure("lower kafka.replication",
+            configuration(PASSWORD, certificate, "kafka.prefix", "b.", "kafka.replication", "3"));
+        final SettlementConfiguration shared = configuration(PASSWORD, certificate, "kafka.prefix", "b.");
+        open(shared);
+        try (KafkaProducer<byte[], byte[]> other = new KafkaProducer<>(KafkaSink.producerSettings(shared)))
+        {
+            other.send(new ProducerRecord<>("b.engine.outputs", new byte[1])).get();
+        }
+        assertCure("another program writes this topic", shared);
+    }
+
+    private static void assertCure(final String cure, final SettlementConfiguration configuration)
+    {
+        final Exception failure = assertThrows(Exception.class, () -> open(configuration));
+        final String diagnosis = FailureDiagnoser.diagnose(failure);
+        assertTrue(null != diagnosis && diagnosis.contains(cure), failure + " is diagnosed as " + diagnosis);
     }
 }
