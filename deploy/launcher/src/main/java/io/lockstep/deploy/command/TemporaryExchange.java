@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.StoreClaimer;
 import io.lockstep.deploy.process.CleanUpShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
@@ -140,6 +141,7 @@ public final class TemporaryExchange
      */
     private void delete()
     {
+        new StoreClaimer(sources, instance).release().forEach(System.out::println);
         instance.forget();
         DirectoryTree.delete(instance.dir());
     }

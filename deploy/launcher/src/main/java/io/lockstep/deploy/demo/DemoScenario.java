@@ -3,6 +3,7 @@ package io.lockstep.deploy.demo;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.tools.ApiKey;
@@ -26,11 +27,14 @@ public final class DemoScenario
     }
 
     /** Runs all steps. The exchange stays up, so that the caller can keep or stop it. */
-    public void run(final InstanceSettings settings)
+    public void run(final InstanceSettings settings, final OwnStores own)
     {
-        checks.step("Start the CQL store, Kafka, three nodes, bridge and gateway", () ->
+        checks.step("Start " + (own.has(Instance.CASSANDRA) ? "" : "the CQL store, ") +
+            (own.has(Instance.KAFKA) ? "" : "Kafka, ") + "three nodes, bridge and gateway", () ->
         {
             exchange.setUp(settings);
+            exchange.useStores(own);
+            own.describe().forEach((store) -> checks.note("uses " + store));
             exchange.up(new TreeSet<>(instance.processNames()));
             checks.eventually("everything is ready", () ->
                 new SystemStatus(instance, exchange.supervisor()).notReady());
@@ -74,7 +78,8 @@ public final class DemoScenario
         checks.step("Nothing was lost or duplicated in Kafka or the database",
             () -> stores.check(2 + OrderSteps.DEPOSITS + KafkaSteps.DEPOSITS, 2 + OrderSteps.TRADES));
         checks.step("Verify the nodes, Kafka and the database against each other", failure::verify);
-        checks.step("Stop everything, start everything", failure::stopAndStartEverything);
+        checks.step("Stop everything, start everything" + (own.isAny() ? ", but leave your servers running" : ""),
+            failure::stopAndStartEverything);
         checks.step("Verify again", failure::verify);
     }
 }

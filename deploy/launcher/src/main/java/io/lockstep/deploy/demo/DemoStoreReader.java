@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.cql.ColumnDefinition;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.CqlSessions;
+import io.lockstep.deploy.parts.StoreConnector;
 import io.lockstep.deploy.parts.TopicReader;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
@@ -22,7 +23,7 @@ final class DemoStoreReader implements AutoCloseable
 {
     private static final int ALL = Integer.MAX_VALUE;
 
-    private final Instance instance;
+    private final StoreConnector connector;
     private final CqlSession session;
 
     /** One Kafka record, with its headers decoded as text. */
@@ -36,8 +37,13 @@ final class DemoStoreReader implements AutoCloseable
 
     DemoStoreReader(final Instance instance)
     {
-        this.instance = instance;
-        this.session = CqlSessions.open(instance.settings().ports().cql());
+        connector = new StoreConnector(instance);
+        session = connector.openCql();
+    }
+
+    String keyspace()
+    {
+        return connector.keyspace();
     }
 
     List<Map<String, Object>> rows(final String statement)
@@ -59,9 +65,9 @@ final class DemoStoreReader implements AutoCloseable
     List<Event> topic(final String name)
     {
         final List<Event> events = new ArrayList<>();
-        try (TopicReader reader = new TopicReader(instance.settings().ports().kafka()))
+        try (TopicReader reader = new TopicReader(connector.kafkaSettings()))
         {
-            reader.read(name, 0, ALL, (record) -> events.add(event(record)));
+            reader.read(connector.topic(name), 0, ALL, (record) -> events.add(event(record)));
         }
         return events;
     }

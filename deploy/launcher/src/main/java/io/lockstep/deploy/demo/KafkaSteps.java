@@ -1,5 +1,6 @@
 package io.lockstep.deploy.demo;
 
+import io.lockstep.deploy.parts.StoreConnector;
 import io.lockstep.deploy.parts.TopicReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,11 +23,13 @@ final class KafkaSteps
 
     private final DemoContext world;
     private final CheckReporter checks;
+    private final StoreConnector stores;
 
     KafkaSteps(final DemoContext world)
     {
         this.world = world;
         this.checks = world.checks();
+        this.stores = new StoreConnector(world.instance());
     }
 
     /** Leaves the balance of account 1001 unchanged. */
@@ -54,15 +57,13 @@ final class KafkaSteps
 
     private void ask(final String... operations) throws Exception
     {
-        final Map<String, Object> settings =
-            Map.of("bootstrap.servers", "127.0.0.1:" + world.instance().settings().ports().kafka());
         try (KafkaProducer<String, String> producer =
-            new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer()))
+            new KafkaProducer<>(stores.kafkaSettings(), new StringSerializer(), new StringSerializer()))
         {
             for (final String operation : operations)
             {
-                producer.send(
-                    new ProducerRecord<>("balance.operations", Long.toString(DemoClient.SELLER), operation)).get();
+                producer.send(new ProducerRecord<>(
+                    stores.topic("balance.operations"), Long.toString(DemoClient.SELLER), operation)).get();
             }
         }
     }
@@ -71,9 +72,9 @@ final class KafkaSteps
     private List<String> codes()
     {
         final Map<Long, String> codes = new TreeMap<>();
-        try (TopicReader reader = new TopicReader(world.instance().settings().ports().kafka()))
+        try (TopicReader reader = new TopicReader(stores.kafkaSettings()))
         {
-            reader.read("balance.operations.results", 0, Integer.MAX_VALUE, (record) ->
+            reader.read(stores.topic("balance.operations.results"), 0, Integer.MAX_VALUE, (record) ->
             {
                 final Map<String, Object> answer =
                     Json.asObject(Json.parse(new String(record.value(), StandardCharsets.UTF_8)));

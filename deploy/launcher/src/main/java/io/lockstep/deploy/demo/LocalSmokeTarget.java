@@ -14,8 +14,6 @@ import java.util.Map;
 /** The smoke test's view of an instance on this machine. Single-threaded. */
 public record LocalSmokeTarget(Instance instance, LocalExchange exchange) implements SmokeTarget
 {
-    private static final String KEYSPACE = "trading";
-
     @Override
     public GatewayJsonClient http()
     {
@@ -67,7 +65,7 @@ public record LocalSmokeTarget(Instance instance, LocalExchange exchange) implem
         try (DemoStoreReader stores = new DemoStoreReader(instance))
         {
             final List<Map<String, Object>> rows = stores.rows("SELECT buyer_user_id, seller_user_id FROM " +
-                KEYSPACE + ".settled_trades WHERE trade_id = " + trade.id());
+                stores.keyspace() + ".settled_trades WHERE trade_id = " + trade.id());
             checks.equal("trade " + trade.id() + " in the database",
                 List.of(Map.of("buyer_user_id", trade.buyer(), "seller_user_id", trade.seller())), rows);
         }

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 /** Demo steps that compare Kafka and the CQL tables with the engine's events. Single-threaded. */
 final class StoreSteps
 {
-    private static final String KEYSPACE = "trading";
 
     private final DemoContext world;
     private final CheckReporter checks;
@@ -60,7 +59,7 @@ final class StoreSteps
     private void checkTrades(final DemoStoreReader stores, final List<TradeDecoder> trades, final int tradeCount)
     {
         checks.equal("trades among the engine's events", tradeCount, trades.size());
-        final List<Map<String, Object>> rows = stores.rows("SELECT * FROM " + KEYSPACE + ".settled_trades");
+        final List<Map<String, Object>> rows = stores.rows("SELECT * FROM " + stores.keyspace() + ".settled_trades");
         checks.equal("rows in settled_trades", tradeCount, rows.size());
         for (final TradeDecoder trade : trades)
         {
@@ -80,13 +79,13 @@ final class StoreSteps
                 " fields", different.isEmpty(), different.toString());
         }
         checks.equal("rows in user_trades", 2 * tradeCount,
-            stores.rows("SELECT trade_id FROM " + KEYSPACE + ".user_trades").size());
+            stores.rows("SELECT trade_id FROM " + stores.keyspace() + ".user_trades").size());
     }
 
     private void checkOrders(final DemoStoreReader stores)
     {
         final Map<Object, Object> statusById = new TreeMap<>();
-        stores.rows("SELECT order_id, client_order_id, status FROM " + KEYSPACE + ".orders")
+        stores.rows("SELECT order_id, client_order_id, status FROM " + stores.keyspace() + ".orders")
             .forEach((row) -> statusById.put(row.get("client_order_id"), row.get("status")));
         checks.equal("sell-1 in orders", "FILLED", statusById.get("sell-1"));
         checks.equal("buy-1 in orders", "FILLED", statusById.get("buy-1"));
@@ -95,7 +94,7 @@ final class StoreSteps
     private void checkLedger(final DemoStoreReader stores, final int depositCount)
     {
         final Map<String, TreeMap<Long, Map<String, Object>>> ledgers = new TreeMap<>();
-        for (final Map<String, Object> row : stores.rows("SELECT * FROM " + KEYSPACE + ".balance_ledger"))
+        for (final Map<String, Object> row : stores.rows("SELECT * FROM " + stores.keyspace() + ".balance_ledger"))
         {
             final String ledger = row.get("user_id") + "/" + row.get("asset_id");
             ledgers.computeIfAbsent(ledger, (key) -> new TreeMap<>()).put((Long)row.get("version"), row);
@@ -125,7 +124,7 @@ final class StoreSteps
         checks.equal("deposits in the ledgers", depositCount, ledgers.values().stream()
             .flatMap((ledger) -> ledger.values().stream())
             .filter((row) -> "deposit".equals(row.get("event_type"))).count());
-        for (final Map<String, Object> row : stores.rows("SELECT * FROM " + KEYSPACE + ".balances"))
+        for (final Map<String, Object> row : stores.rows("SELECT * FROM " + stores.keyspace() + ".balances"))
         {
             final TreeMap<Long, Map<String, Object>> ledger =
                 ledgers.getOrDefault(row.get("user_id") + "/" + row.get("asset_id"), new TreeMap<>());
@@ -150,7 +149,7 @@ final class StoreSteps
                 doubled++;
             }
         }
-        final int rows = stores.rows("SELECT version FROM " + KEYSPACE + ".balance_ledger").size();
+        final int rows = stores.rows("SELECT version FROM " + stores.keyspace() + ".balance_ledger").size();
         checks.equal("duplicate records in balance.events", 0, doubled);
         checks.equal("records in balance.events, against ledger rows", rows, seen.size());
     }

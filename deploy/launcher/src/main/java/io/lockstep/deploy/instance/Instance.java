@@ -56,7 +56,7 @@ public final class Instance
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
-        "settings", "shm", EventArchiveLink.FILE, ScyllaLink.FILE,
+        "settings", "shm", EventArchiveLink.FILE, ScyllaLink.FILE, OwnStores.FILE, OwnStores.MADE_FILE,
         FEED, FIX_MARKER, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
         DEFAULTS_MARKER, "unfinished");
 
@@ -159,6 +159,7 @@ public final class Instance
     public List<String> processNames()
     {
         final List<String> names = new ArrayList<>(settings().stores().processes());
+        names.removeIf(OwnStores.of(this)::has);
         for (int i = 0; i < settings().ports().nodes().size(); i++)
         {
             names.add(node(i));

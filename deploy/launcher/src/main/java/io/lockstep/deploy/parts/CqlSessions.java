@@ -6,6 +6,10 @@ import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
+import io.lockstep.settings.Endpoint;
+import io.lockstep.settings.KeyLine;
+import io.lockstep.settings.StoreCredentials;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,13 +40,36 @@ public final class CqlSessions
         return builder(port).withAuthCredentials(user, password).build();
     }
 
+    /** Reads from a quorum, because a single replica may lack a row that the bridge has written. */
+    static CqlSession open(final List<Endpoint> contacts, final String datacenter, final StoreCredentials access)
+    {
+        final CqlSessionBuilder builder =
+            builder(contacts.stream().flatMap((contact) -> contact.resolve().stream()).toList(), datacenter,
+            "LOCAL_QUORUM");
+        final KeyLine login = access.login();
+        if (null != login)
+        {
+            builder.withAuthCredentials(login.name(), login.secret());
+        }
+        return builder.withSslEngineFactory(
+            access.isEncrypted() ? new ProgrammaticSslEngineFactory(access.sslContext(), null, true, false) : null)
+            .build();
+    }
+
     private static CqlSessionBuilder builder(final int port)
+    {
+        return builder(List.of(new InetSocketAddress("127.0.0.1", port)), "datacenter1", "LOCAL_ONE");
+    }
+
+    private static CqlSessionBuilder builder(
+        final List<InetSocketAddress> contacts, final String datacenter, final String consistency)
     {
         final DriverConfigLoader config = DriverConfigLoader.programmaticBuilder()
             .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, TIMEOUT)
             .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, TIMEOUT)
             .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(1))
             .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
+            .withString(DefaultDriverOption.REQUEST_CONSISTENCY, consistency)
             .withString(DefaultDriverOption.PROTOCOL_VERSION, "V4")
             .withInt(DefaultDriverOption.NETTY_IO_SIZE, 1)
             .withInt(DefaultDriverOption.NETTY_ADMIN_SIZE, 1)
@@ -50,8 +77,8 @@ public final class CqlSessions
             .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
             .build();
         return CqlSession.builder()
-            .addContactPoint(new InetSocketAddress("127.0.0.1", port))
-            .withLocalDatacenter("datacenter1")
+            .addContactPoints(contacts)
+            .withLocalDatacenter(datacenter)
             .withConfigLoader(config);
     }
 

@@ -5,6 +5,7 @@ import io.lockstep.deploy.instance.EventArchiveLink;
 import io.lockstep.deploy.instance.FixCertificates;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
@@ -180,8 +181,9 @@ public final class ExchangeParts
     /** Writes the bridge's configuration, which its tools share, and returns its path. */
     public Path writeBridgeConfig()
     {
-        TextFile.writeProperties(
-            bridgeConfig(), renderBridge(instance, instance.settings()), instance.ownSettings(Instance.BRIDGE));
+        TextFile.writeProperties(bridgeConfig(),
+            OwnStores.of(instance).replaceIn(renderBridge(instance, instance.settings()), (key) -> true),
+            instance.ownSettings(Instance.BRIDGE));
         return bridgeConfig();
     }
 
@@ -292,7 +294,9 @@ public final class ExchangeParts
         return spec(name, command, LOOPBACK, settings.ports().gateway(number), () ->
             TextFile.writeProperties(
                 config,
-                renderGateway(instance, settings, number) + (instance.isForTesting() ? "testing=true\n" : "") +
+                OwnStores.of(instance)
+                .replaceIn(renderGateway(instance, settings, number), StoreConnector::isGatewayKey) +
+                (instance.isForTesting() ? "testing=true\n" : "") +
                 renderFeedLookup(instance, settings.ports()) + instance.gatewaySettings() +
                 (instance.hasFix() ? renderFix(settings.ports(), number) : ""),
                 instance.ownSettings(Instance.GATEWAY)));

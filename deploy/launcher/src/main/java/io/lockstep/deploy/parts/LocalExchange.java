@@ -4,6 +4,7 @@ import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.instance.ScyllaLink;
@@ -133,6 +134,17 @@ public final class LocalExchange
         {
             new Credentials().addCashierIfMissing(instance);
         }
+    }
+
+    /** Sets the user's servers that the instance uses from now on. A store that is not among them is embedded. */
+    public void useStores(final OwnStores stores)
+    {
+        if (!stores.equals(OwnStores.of(instance)) && !runningNames().isEmpty())
+        {
+            throw new CommandFailure("--stores: the exchange in " + instance.dir() + " is running on other stores; " +
+                "first stop it with: " + instance.command("down"));
+        }
+        stores.saveIn(instance);
     }
 
     /** Turns FIX on or off. Running gateways restart if that is a change. */
@@ -277,6 +289,10 @@ public final class LocalExchange
         final List<ProcessSpec> standby = specs(missing, Instance.STANDBY::equals);
         final List<ProcessSpec> feeds = specs(missing, Instance.FEEDS::contains);
         requireFreePorts(missing);
+        if (!bridge.isEmpty())
+        {
+            new StoreClaimer(sources, instance).claim();
+        }
         ScrapeConfigRenderer.write(instance, sources.monitoring());
         try
         {

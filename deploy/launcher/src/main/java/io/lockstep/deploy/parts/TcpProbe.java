@@ -7,6 +7,8 @@ import java.net.Socket;
 /** Checks whether a TCP port accepts connections. Stateless. */
 public final class TcpProbe
 {
+    static final int REMOTE_TIMEOUT_MS = 5_000;
+
     private static final int TIMEOUT_MS = 500;
 
     private TcpProbe()
@@ -15,9 +17,14 @@ public final class TcpProbe
 
     public static boolean accepts(final String host, final int port)
     {
+        return accepts(host, port, TIMEOUT_MS);
+    }
+
+    static boolean accepts(final String host, final int port, final int timeoutMs)
+    {
         try (Socket socket = new Socket())
         {
-            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
+            socket.connect(new InetSocketAddress(host, port), timeoutMs);
             return true;
         }
         catch (final IOException ex)

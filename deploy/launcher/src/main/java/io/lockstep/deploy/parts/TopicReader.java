@@ -28,8 +28,13 @@ public final class TopicReader implements AutoCloseable
     /** Connects to the broker on 127.0.0.1. */
     public TopicReader(final int port)
     {
-        final Map<String, Object> config = new HashMap<>();
-        config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, "127.0.0.1:" + port);
+        this(Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, "127.0.0.1:" + port));
+    }
+
+    /** @param connection see {@link StoreConnector#kafkaSettings}. */
+    public TopicReader(final Map<String, Object> connection)
+    {
+        final Map<String, Object> config = new HashMap<>(connection);
         config.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
         config.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MS / 2);
         config.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);

@@ -69,6 +69,9 @@ public final class ChaosRunner implements IntSupplier
             {
                 mark.write(ProcessHandle.current().pid());
             }
+            exchange.useStores(options.stores());
+            options.stores().describe().forEach(
+                (store) -> progress.say("uses " + store + "; left out: faults of these servers"));
             try
             {
                 return preset.scenario(instance, exchange, reason)

@@ -92,7 +92,9 @@ final class SettlementPreset extends Preset
         final SettlementFaultPlan defaults = defaultFaults();
         return new SettlementFaultPlan(
             Objects.requireNonNullElse(settlement.bridgeKills(), defaults.bridgeKills()),
+            options.stores().has(Instance.KAFKA) ? 0 :
             Objects.requireNonNullElse(settlement.kafkaFaults(), defaults.kafkaFaults()),
+            options.stores().has(Instance.CASSANDRA) ? 0 :
             Objects.requireNonNullElse(settlement.databaseFaults(), defaults.databaseFaults()),
             defaults.leaderKills(), defaults.wipes());
     }

@@ -10,6 +10,7 @@ import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.TextTable;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.CqlSessions;
+import io.lockstep.deploy.parts.StoreConnector;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,15 +39,15 @@ public final class CqlCommand extends InstanceCommand
     public Integer call()
     {
         final Instance instance = instance();
-        final int port = instance.settings().ports().cql();
-        try (CqlSession session = CqlSessions.open(port))
+        final StoreConnector stores = new StoreConnector(instance);
+        try (CqlSession session = stores.openCql())
         {
             print(CqlSessions.await(session.executeAsync(statement)), out());
             return 0;
         }
         catch (final AllNodesFailedException ex)
         {
-            throw new CommandFailure("no CQL store responds on port " + port +
+            throw new CommandFailure("no CQL store responds at " + stores.address(Instance.CASSANDRA) +
                 "; is it running? " + instance.command("status"), ex);
         }
         catch (final DriverException ex)

@@ -2,6 +2,7 @@ package io.lockstep.deploy.command.audit;
 
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.StoreConnector;
 import io.lockstep.deploy.parts.TopicReader;
 import io.lockstep.deploy.process.CommandFailure;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.PrintWriter;
+import java.util.regex.Pattern;
 
 /** The {@code topic} command: prints the records of a Kafka topic. */
 @Command(
@@ -22,7 +24,8 @@ import java.io.PrintWriter;
     footer = {"", "Example: deploy/lockstep topic balance.events --count 5"})
 public final class TopicCommand extends InstanceCommand
 {
-    @Parameters(paramLabel = "NAME", description = "Topic, such as engine.outputs or balance.events.")
+    @Parameters(paramLabel = "NAME", description = "Topic, such as engine.outputs or balance.events. The " +
+        "instance's kafka.prefix is added.")
     private String topic;
 
     @Option(names = "--from", paramLabel = "OFFSET", defaultValue = "0",
@@ -38,11 +41,12 @@ public final class TopicCommand extends InstanceCommand
     public Integer call()
     {
         final Instance instance = instance();
-        final int port = instance.settings().ports().kafka();
+        final StoreConnector stores = new StoreConnector(instance);
+        final String name = topic.matches(Pattern.quote(stores.topic("")) + "\\w+\\..+") ? topic : stores.topic(topic);
         final PrintWriter out = out();
-        try (TopicReader reader = new TopicReader(port))
+        try (TopicReader reader = new TopicReader(stores.kafkaSettings()))
         {
-            final int printed = reader.read(topic, fromOffset, count, (record) -> print(record, out));
+            final int printed = reader.read(name, fromOffset, count, (record) -> print(record, out));
             out.println("(" + printed + (1 == printed ? " record" : " records") +
                 (printed == count ? "; see --count)" : ")"));
             out.flush();
@@ -50,8 +54,8 @@ public final class TopicCommand extends InstanceCommand
         }
         catch (final KafkaException ex)
         {
-            throw new CommandFailure("cannot read " + topic + " from Kafka on port " + port + ": " + ex.getMessage() +
-                "; is it running? " + instance.command("status"), ex);
+            throw new CommandFailure("cannot read " + name + " from Kafka at " + stores.address(Instance.KAFKA) + ": " +
+                ex.getMessage() + "; is it running? " + instance.command("status"), ex);
         }
     }
 

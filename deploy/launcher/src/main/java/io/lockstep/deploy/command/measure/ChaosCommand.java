@@ -2,6 +2,8 @@ package io.lockstep.deploy.command.measure;
 
 import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.PortOptions;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.StoreLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,6 +30,8 @@ public final class ChaosCommand extends BaseCommand
     private static final String MINUTES = "Start no new fault after N minutes.";
     private static final String SEED = "Random seed that determines the faults. Default: any";
     private static final String ONLY = "Inject only this fault, N times, such as leader-killed=5. Repeatable.";
+    private static final String STORES = "Use servers that already run, as up does, with a keyspace and topics of " +
+        "this run's own. Those servers get no faults.";
     private static final long NO_DEADLINE_MINUTES = 525_600;
     private static final String DIR = "Instance directory; must be new or empty. Default: deploy/target/";
 
@@ -57,6 +61,7 @@ public final class ChaosCommand extends BaseCommand
         @Option(names = "--minutes", paramLabel = "N", defaultValue = "600", description = MINUTES) final long minutes,
         @Option(names = "--seed", paramLabel = "N", description = SEED) final Long seed,
         @Option(names = "--dir", paramLabel = "DIR", description = DIR + "chaos") final Path dir,
+        @Option(names = "--stores", paramLabel = "FILE", description = STORES) final Path storesFile,
         @Mixin final PortOptions ports)
     {
         final StoreLayout stores = new StoreLayout(servers("--brokers", brokers), servers("--cql-nodes", cqlNodes));
@@ -67,8 +72,14 @@ public final class ChaosCommand extends BaseCommand
         requireAtLeast(0, "--bridge-kills", bridgeKills);
         requireAtLeast(0, "--kafka-faults", kafkaFaults);
         requireAtLeast(0, "--database-faults", databaseFaults);
+        final OwnStores own = OwnStores.read(storesFile).forOneRun("chaos");
+        require(!own.isAny() || !stores.isSecured(), "--stores: cannot be combined with --brokers or --cql-nodes");
+        require(!own.has(Instance.KAFKA) || null == kafkaFaults || 0 == kafkaFaults,
+            "--kafka-faults: must be 0 on the brokers of --stores, not " + kafkaFaults);
+        require(!own.has(Instance.CASSANDRA) || null == databaseFaults || 0 == databaseFaults,
+            "--database-faults: must be 0 on the CQL store of --stores, not " + databaseFaults);
         return run(new ChaosOptions(new ChaosOptions.Settlement(stores, rounds, bridgeKills, kafkaFaults,
-            databaseFaults), isShort, null, minutes, orRandom(seed), dir, false, ports));
+            databaseFaults), isShort, null, minutes, orRandom(seed), dir, false, ports, own));
     }
 
     @Command(name = "cluster", mixinStandardHelpOptions = true, sortOptions = false,
@@ -137,6 +148,7 @@ public final class ChaosCommand extends BaseCommand
             description = "With --payouts: the lockstep script of another built release, which then runs the sites.")
         final Path launcher,
         @Option(names = "--dir", paramLabel = "DIR", description = DIR + "chaos-site") final Path dir,
+        @Option(names = "--stores", paramLabel = "FILE", description = STORES) final Path storesFile,
         @Mixin final PortOptions ports)
     {
         requireAtLeast(1, "--rounds", rounds);
@@ -146,7 +158,10 @@ public final class ChaosCommand extends BaseCommand
         final ChaosOptions.Site site = isShort ?
             new ChaosOptions.Site(1, rate, SHORT_BLIND_MS, false, hasPayouts, launcher) :
             new ChaosOptions.Site(rounds, rate, blindMs, !withoutStores, hasPayouts, launcher);
-        return run(new ChaosOptions(site, isShort, null, NO_DEADLINE_MINUTES, 1, dir, false, ports));
+        require(null == storesFile || site.hasStores() && !hasPayouts,
+            "--stores: cannot be combined with --short, --no-stores or --payouts");
+        return run(new ChaosOptions(site, isShort, null, NO_DEADLINE_MINUTES, 1, dir, false, ports,
+            OwnStores.read(storesFile).forOneRun("chaos")));
     }
 
     @Command(name = "installed", mixinStandardHelpOptions = true, sortOptions = false,

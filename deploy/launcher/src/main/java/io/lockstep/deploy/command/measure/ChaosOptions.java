@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.measure;
 
 import io.lockstep.deploy.command.PortOptions;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.StoreLayout;
 
 import java.nio.file.Path;
@@ -14,11 +15,20 @@ import java.util.Map;
  * @param dir null for the preset's default.
  * @param isIsolated whether this process already runs in private Linux namespaces.
  * @param ports null for {@link Installed}, which uses the ports of the manual.
+ * @param stores the user's servers, which get no faults.
  */
 public record ChaosOptions(
     Preset preset, boolean isShort, Map<String, Integer> only, long minutes, long seed, Path dir, boolean isIsolated,
-    PortOptions ports)
+    PortOptions ports, OwnStores stores)
 {
+    /** A run on embedded stores. */
+    public ChaosOptions(
+        final Preset preset, final boolean isShort, final Map<String, Integer> only, final long minutes,
+        final long seed, final Path dir, final boolean isIsolated, final PortOptions ports)
+    {
+        this(preset, isShort, only, minutes, seed, dir, isIsolated, ports, OwnStores.NONE);
+    }
+
     /** The options that only one subcommand has. */
     public sealed interface Preset
     {

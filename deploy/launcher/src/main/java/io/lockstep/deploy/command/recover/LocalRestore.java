@@ -4,6 +4,7 @@ import io.lockstep.deploy.cluster.SbeGenesis;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.parts.BridgeStatus;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
@@ -99,7 +100,8 @@ public final class LocalRestore
         exchange.setUp(null);
         final Set<String> nodes = processes((name) -> name.startsWith(Instance.NODE));
         final Set<String> stores = processes(instance.settings().stores().processes()::contains);
-        final boolean hasStores = stores.stream().map(instance::data).anyMatch(Files::exists);
+        final boolean hasStores = stores.stream().map(instance::data).anyMatch(Files::exists) ||
+            OwnStores.of(instance).isAny() && Files.exists(instance.data("journal"));
 
         exchange.stop(processes((name) -> name.equals(Instance.MARKET) || name.startsWith(Instance.GATEWAY)));
         exchange.stop(processes(Instance.FEEDS::contains));

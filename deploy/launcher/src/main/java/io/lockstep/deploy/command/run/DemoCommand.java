@@ -10,14 +10,17 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.StoreClaimer;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -40,6 +43,10 @@ public final class DemoCommand extends BaseCommand implements Callable<Integer>
     @Mixin
     private PortOptions ports;
 
+    @Option(names = "--stores", paramLabel = "FILE",
+        description = "Use servers that already run, as up does, with a keyspace and topics of the demo's own.")
+    private Path storesFile;
+
     @Option(names = "--keep", description = "Leave the exchange running afterwards.")
     private boolean keep;
 
@@ -52,6 +59,7 @@ public final class DemoCommand extends BaseCommand implements Callable<Integer>
         {
             TemporaryExchange.requireEmpty(spec, dir);
         }
+        final OwnStores stores = OwnStores.read(storesFile).forOneRun("demo");
         final CheckReporter checks = new CheckReporter(System.out);
         InstanceLock.whileHeld(instance, () ->
         {
@@ -64,7 +72,7 @@ public final class DemoCommand extends BaseCommand implements Callable<Integer>
             };
             AbortShutdownHook.during(undo, () ->
             {
-                demonstrate(checks, instance, exchange);
+                demonstrate(checks, instance, exchange, stores);
                 return 0;
             });
             return 0;
@@ -73,9 +81,15 @@ public final class DemoCommand extends BaseCommand implements Callable<Integer>
         if (!passed)
         {
             System.out.println("logs: " + instance.log(Instance.GATEWAY).getParent());
+            if (Files.exists(OwnStores.madeFile(instance)))
+            {
+                System.out.println("the keyspace and topics are kept; delete them with: " +
+                    instance.command("down --purge"));
+            }
         }
         else if (!keep)
         {
+            new StoreClaimer(sources, instance).release().forEach(System.out::println);
             DirectoryTree.delete(instance.dir());
         }
         return passed ? 0 : 1;
@@ -99,16 +113,18 @@ public final class DemoCommand extends BaseCommand implements Callable<Integer>
         }
         // Remove the leftovers of a failed demo.
         exchange.down();
+        new StoreClaimer(SourceTree.find(), instance).release().forEach(System.out::println);
         DirectoryTree.delete(instance.data("").getParent());
         DirectoryTree.delete(instance.principalsFile().getParent());
         DirectoryTree.delete(instance.log(Instance.GATEWAY).getParent());
         instance.forget();
     }
 
-    private void demonstrate(final CheckReporter checks, final Instance instance, final LocalExchange exchange)
+    private void demonstrate(
+        final CheckReporter checks, final Instance instance, final LocalExchange exchange, final OwnStores stores)
     {
         final InstanceSettings settings = InstanceSettings.create(ports.givenOrFree(), profile);
-        new DemoScenario(checks, instance, exchange).run(settings);
+        new DemoScenario(checks, instance, exchange).run(settings, stores);
         if (!keep && instance.exists())
         {
             checks.step("Stop all processes", () ->

@@ -4,6 +4,8 @@ import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.StoreClaimer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -18,7 +20,8 @@ import java.io.PrintWriter;
     description = "Stop all processes of an instance: gateway, bridge, followers, leader, Kafka, Cassandra.")
 public final class DownCommand extends InstanceCommand
 {
-    @Option(names = "--purge", description = "Also delete the instance's data, keys and logs.")
+    @Option(names = "--purge", description = "Also delete the instance's data, keys and logs. On the servers of " +
+        "up --stores, delete the keyspace and topics that the instance has created.")
     private boolean purge;
 
     @Override
@@ -43,6 +46,7 @@ public final class DownCommand extends InstanceCommand
         });
         if (purge)
         {
+            new StoreClaimer(SourceTree.find(), instance).release().forEach(out::println);
             out.println(instance.delete() ? "deleted " + instance.dir() :
                 "deleted the instance, but kept unrelated files in " + instance.dir());
         }

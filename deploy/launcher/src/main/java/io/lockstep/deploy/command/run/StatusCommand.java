@@ -6,6 +6,7 @@ import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.InstalledHost;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.json.Json;
 import picocli.CommandLine.Command;
@@ -42,6 +43,10 @@ public final class StatusCommand extends InstanceCommand
             final Map<String, Object> all = new LinkedHashMap<>();
             all.put("dir", (null == host ? instance.dir() : host.settingsDir()).toString());
             all.putAll(status.toMap());
+            if (OwnStores.of(instance).isAny())
+            {
+                all.put("stores", OwnStores.of(instance).settings());
+            }
             out.println(Json.write(all));
         }
         else
@@ -49,6 +54,7 @@ public final class StatusCommand extends InstanceCommand
             printProcesses(status, !cluster.isEmpty(), out);
             printHops(status, out);
             status.cqlStore().ifPresent((store) -> out.printf("%nCQL store: %s%n", store));
+            OwnStores.of(instance).describe().forEach((store) -> out.println("uses " + store));
             printFeeds(status, out);
             printStandby(status, out);
             if (null != host && !host.isDescribed())

@@ -9,6 +9,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.instance.ScyllaLink;
@@ -96,6 +97,11 @@ public final class UpCommand extends InstanceCommand
             "The setting persists across restarts.")
     private Boolean hasFeed;
 
+    @Option(names = "--stores", paramLabel = "FILE",
+        description = "Use servers that already run: FILE has the bridge's cql.* keys, its kafka.* keys, or both. " +
+            "The setting persists across restarts.")
+    private Path storesFile;
+
     @Option(names = "--no-stores",
         description = "Do not start Cassandra, Kafka and the bridge. A later up starts them, and they catch up from " +
             "the first event.")
@@ -119,6 +125,7 @@ public final class UpCommand extends InstanceCommand
     {
         require(null == gateways || gateways >= 1 && gateways <= PortLayout.MAX_GATEWAYS,
             "--gateways must be 1 to " + PortLayout.MAX_GATEWAYS + ", not " + gateways);
+        final OwnStores stores = OwnStores.read(storesFile);
         final Instance instance = instance();
         final Progress progress = new Progress(System.out);
         final LocalExchange exchange = new LocalExchange(SourceTree.find(), instance, progress, new SbeGenesis());
@@ -132,6 +139,10 @@ public final class UpCommand extends InstanceCommand
             final boolean changesTesting = changesTesting(instance, exchange);
             final Path newArchive = newEventArchive(instance, exchange);
             exchange.setUp(wanted(instance, exchange));
+            if (stores.isAny())
+            {
+                exchange.useStores(stores);
+            }
             if (null != newArchive)
             {
                 new EventArchiveLink(instance).set(newArchive);
@@ -294,6 +305,7 @@ public final class UpCommand extends InstanceCommand
         }
         Instance.FEEDS.stream().filter(exchange.runningNames()::contains).forEach((name) -> out.printf(
             "%-8s 127.0.0.1:%s (Aeron UDP), ws://127.0.0.1:%<s/feed%n", name, at.feed(Instance.FEEDS.indexOf(name))));
+        OwnStores.of(instance).describe().forEach((store) -> out.println("store    " + store));
         if (exchange.runningNames().contains(Instance.MARKET))
         {
             out.println("traders  " + instance.traderKeys() + "  (API keys of funded accounts)");

@@ -1,0 +1,105 @@
+package io.lockstep.deploy.parts;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.OwnStores;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.settings.Endpoint;
+import io.lockstep.settings.Rule;
+import io.lockstep.settings.Setting;
+import io.lockstep.settings.SettingValues;
+import io.lockstep.settings.Settings;
+import io.lockstep.settings.SettingsException;
+import io.lockstep.settings.StoreCredentials;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+
+/** Connects the launcher's own clients to an instance's stores, whether embedded or the user's. Immutable. */
+public final class StoreConnector
+{
+    /** The keys with which a client reaches a store. */
+    private static final String CLIENT_KEYS =
+        "(cql|kafka)\\.(contact|bootstrap|datacenter|key\\.file|sasl\\.mechanism|tls(\\.(ca|certificate|key)\\.file)?)";
+    private static final Settings KEYS = new Settings();
+    private static final Setting<List<Endpoint>> CONTACT = KEYS.addRequired("cql.contact", Rule.endpoints(), "");
+    private static final Setting<String> DATACENTER = KEYS.add("cql.datacenter", Rule.name(), "datacenter1", "");
+    private static final StoreCredentials.Keys CQL_ACCESS = new StoreCredentials.Keys(KEYS, "cql");
+    private static final Setting<List<Endpoint>> BOOTSTRAP = KEYS.addRequired("kafka.bootstrap", Rule.endpoints(), "");
+    private static final Setting<String> MECHANISM = KEYS.add("kafka.sasl.mechanism", Rule.name(), "scram_sha_512", "");
+    private static final StoreCredentials.Keys KAFKA_ACCESS = new StoreCredentials.Keys(KEYS, "kafka");
+
+    private final OwnStores own;
+    private final SettingValues values;
+    private final StoreCredentials cqlAccess;
+    private final StoreCredentials kafkaAccess;
+
+    /** @throws CommandFailure if a setting is invalid, or names a file that cannot be read. */
+    public StoreConnector(final Instance instance)
+    {
+        final InstanceSettings settings = instance.settings();
+        own = OwnStores.of(instance);
+        final Properties properties = new Properties();
+        properties.setProperty(CONTACT.name(), settings.storeHost(1) + ":" + settings.ports().cql());
+        properties.setProperty(BOOTSTRAP.name(), settings.storeHost(1) + ":" + settings.ports().kafka());
+        properties.putAll(own.settings());
+        properties.keySet().removeIf((key) -> !key.toString().matches(CLIENT_KEYS));
+        try
+        {
+            values = KEYS.of(properties);
+            cqlAccess = CQL_ACCESS.of(values);
+            kafkaAccess = KAFKA_ACCESS.of(values);
+        }
+        catch (final SettingsException ex)
+        {
+            throw new CommandFailure("--stores: " + ex.getMessage(), ex);
+        }
+    }
+
+    /** Whether the gateway has this key of the bridge too. */
+    static boolean isGatewayKey(final String key)
+    {
+        return key.startsWith("cql.") && key.matches(CLIENT_KEYS) || "cql.keyspace".equals(key);
+    }
+
+    List<Endpoint> servers(final String store)
+    {
+        return values.get(Instance.KAFKA.equals(store) ? BOOTSTRAP : CONTACT);
+    }
+
+    /** A store's servers as {@code host:port,host:port}. */
+    public String address(final String store)
+    {
+        return servers(store).stream().map(Endpoint::toString).collect(Collectors.joining(","));
+    }
+
+    /** The caller closes the session. */
+    public CqlSession openCql()
+    {
+        return CqlSessions.open(values.get(CONTACT), values.get(DATACENTER), cqlAccess);
+    }
+
+    public String keyspace()
+    {
+        return own.keyspace();
+    }
+
+    /** The address and the security settings for any Kafka client, in a map that the caller may add to. */
+    public Map<String, Object> kafkaSettings()
+    {
+        final Map<String, Object> settings =
+            kafkaAccess.kafkaSettings(values.get(MECHANISM).toUpperCase(Locale.ROOT).replace('_', '-'));
+        settings.put("bootstrap.servers", address(Instance.KAFKA));
+        return settings;
+    }
+
+    /** The name of one of the instance's topics on the brokers. */
+    public String topic(final String name)
+    {
+        return own.topicPrefix() + name;
+    }
+}
