@@ -170,7 +170,7 @@ class CqlHistoryStoreTest
             KEYSPACE, "cql.key.file", Files.writeString(directory.resolve("guess.key"), "bridge:guess").toString());
         final String refusal =
             assertThrows(IllegalStateException.class, () -> CqlSessions.open(guess).close()).getMessage();
-        assertTrue(refusal.contains("username bridge and/or password are incorrect"), refusal);
+        assertTrue(refusal.contains("and/or password are incorrect"), refusal);
         try (CqlHistoryStore history = open(guess))
         {
             assertFalse(history.isThere());

@@ -271,16 +271,15 @@ class CqlSchemaTest
     void shouldRejectARetentionPastTheLastExpiryOfCassandraOnly() throws Exception
     {
         store.createKeyspace("retained");
-        for (final String kind : List.of("trading", "money", "statistics"))
+        if (ScyllaCommand.isSet())
         {
-            final String key = "cql.retention." + kind + ".days";
-            final ConfigurationException rejection = assertThrows(ConfigurationException.class,
-                () -> RetentionValidator.requireAtStart(store.direct(BRIDGE, "retained", key, "7300")));
-            assertTrue(rejection.getMessage().matches(key + ": must be 0 or at most \\d+ days, not 7300, .*"),
-                rejection.getMessage());
+            store.createKeyspace("retained_long");
+            assertEquals(0, open(store.direct(BRIDGE, "retained_long", "cql.retention.money.days", "7300")));
         }
-        assertContains("not 7300", assertThrows(SinkHaltedException.class,
-            () -> open(store.direct(BRIDGE, "retained", "cql.retention.money.days", "7300"))));
+        else
+        {
+            assertRejectsTwentyYears("retained");
+        }
         final ScyllaDialect dialect = new ScyllaDialect(Release.V2026_2);
         try (ScyllaProxy proxy = store.proxy(dialect))
         {
@@ -290,6 +289,20 @@ class CqlSchemaTest
         assertTrue(dialect.queries().stream().anyMatch((query) -> query.contains("USING TTL 630720000")));
         assertNull(
             PagedRowReader.one(store.admin(), SimpleStatement.newInstance("SELECT * FROM retained.schema_version")));
+    }
+
+    private static void assertRejectsTwentyYears(final String keyspace)
+    {
+        for (final String kind : List.of("trading", "money", "statistics"))
+        {
+            final String key = "cql.retention." + kind + ".days";
+            final ConfigurationException rejection = assertThrows(ConfigurationException.class,
+                () -> RetentionValidator.requireAtStart(store.direct(BRIDGE, keyspace, key, "7300")));
+            assertTrue(rejection.getMessage().matches(key + ": must be 0 or at most \\d+ days, not 7300, .*"),
+                rejection.getMessage());
+        }
+        assertContains("not 7300", assertThrows(SinkHaltedException.class,
+            () -> open(store.direct(BRIDGE, keyspace, "cql.retention.money.days", "7300"))));
     }
 
     @Test

@@ -34,8 +34,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where ScyllaDB's answers differ from Cassandra's, as read in its source and documents. A test can add faults.
- * Thread-safe.
+ * Where ScyllaDB's answers differ from Cassandra's, as read in its source and documents.
+ * ScyllaDialectTest compares them with a real server's. A test can add faults. Thread-safe.
  */
 public final class ScyllaDialect
 {
@@ -201,13 +201,21 @@ public final class ScyllaDialect
         {
             return new Error(ErrorCode.INVALID, "LWT is not yet supported with tablets");
         }
-        if (text.contains("system.peers_v2") || text.contains("system_views."))
+        if (text.contains("system.peers_v2"))
         {
-            return new Error(ErrorCode.INVALID, "unconfigured table");
+            return new Error(ErrorCode.INVALID, "unconfigured table peers_v2");
         }
-        if (text.matches("(?s)ALTER TABLE .*IF (NOT )?EXISTS.*|.* memtable\\s*=.*"))
+        if (text.contains("system_views."))
         {
-            return new Error(ErrorCode.SYNTAX_ERROR, "no viable alternative");
+            return new Error(ErrorCode.INVALID, "Keyspace system_views does not exist");
+        }
+        if (text.matches("(?s)ALTER TABLE .*IF (NOT )?EXISTS.*"))
+        {
+            return new Error(ErrorCode.SYNTAX_ERROR, "line 1: no viable alternative");
+        }
+        if (text.matches("(?s).* memtable\\s*=.*"))
+        {
+            return new Error(ErrorCode.SYNTAX_ERROR, "Unknown property 'memtable'");
         }
         if (text.contains("UnifiedCompactionStrategy") || text.matches("(?s).*compression\\s*=\\s*\\{\\s*'class'.*"))
         {
@@ -244,7 +252,7 @@ public final class ScyllaDialect
             final ByteBuffer value = values.get(i);
             if (text.startsWith("IN ", marker - 3) && value.getInt(value.position()) > MAX_IN_KEYS)
             {
-                return new Error(ErrorCode.SERVER_ERROR, "cartesian product size is greater than maximum 100");
+                return new Error(ErrorCode.SERVER_ERROR, "size of IN list is greater than maximum 100");
             }
             if (text.startsWith("TIMESTAMP ", marker - 10) && value.getLong(value.position()) >
                 TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis() + MAX_AHEAD_MS))
