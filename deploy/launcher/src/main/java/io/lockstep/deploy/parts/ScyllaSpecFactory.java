@@ -36,7 +36,8 @@ final class ScyllaSpecFactory
 
     /**
      * Tablets are on, as in ScyllaDB's own file. The shard-aware port stays closed if only its TLS variant is set. The
-     * REST API cannot be disabled, so it gets a free port.
+     * REST API cannot be disabled, so it gets a free port. ScyllaDB measures a batch in memory, where it is several
+     * times the bridge's cql.batch.bytes.
      */
     private static String renderYaml(final InstanceSettings settings, final int node)
     {
@@ -57,6 +58,8 @@ final class ScyllaSpecFactory
             api_address: 127.0.0.1
             api_port: 0
             auto_snapshot: false
+            batch_size_warn_threshold_in_kb: 4096
+            batch_size_fail_threshold_in_kb: 8192
             ring_delay_ms: 0
             skip_wait_for_gossip_to_settle: 0
             commitlog_sync: periodic
