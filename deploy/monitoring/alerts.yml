@@ -207,7 +207,7 @@ groups:
       severity: critical
     annotations:
       summary: The bridge has stopped writing to {{ $labels.part }}.
-      description: An event does not continue the hash chain, or the store belongs to another exchange. No event was skipped. Read the error field of the bridge's /status. To rebuild the store, see docs/operating/stores.md.
+      description: The store keeps refusing the bridge, belongs to another exchange, or an event does not continue the hash chain. No event was skipped. Read the error field of the bridge's /status. To rebuild the store, see docs/operating/stores.md.
       runbook: docs/reference/alerts.md#lockstepsinkhalted
   - alert: LockstepOperationsStalled
     expr: lockstep_bridge_operations_stalled_seconds > 60

@@ -209,7 +209,7 @@ alerts:
   for: 0m
   expr: lockstep_bridge_state == 2
   summary: The bridge has stopped writing to {{ $labels.part }}.
-  meaning: An event does not continue the hash chain, or the store belongs to another exchange. No event was skipped.
+  meaning: The store keeps refusing the bridge, belongs to another exchange, or an event does not continue the hash chain. No event was skipped.
   action: Read the error field of the bridge's /status. To rebuild the store, see docs/operating/stores.md.
 
 - name: LockstepOperationsStalled

@@ -98,7 +98,7 @@ final class OperationsAgent extends StoppableLoop
     {
         if (!isStopped())
         {
-            final String refusal = refusals.onFailure(ex, workedNs);
+            final String refusal = refusals.onFailure(ex, workedNs, System.nanoTime());
             final String reason =
                 null != refusal ? refusal : (ex instanceof ExecutionException ? ex.getCause() : ex).toString();
             if (!reason.equals(status.error()))

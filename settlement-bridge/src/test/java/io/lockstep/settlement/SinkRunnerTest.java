@@ -347,12 +347,13 @@ class SinkRunnerTest
     }
 
     @Test
+    @Timeout(120)
     void shouldHaltWhileTheStoreRefusesAndResumeByItself()
     {
         cluster.addAll(EventStreamFixture.random(4, 100).events());
         second.refusal = new TopicAuthorizationException("denied");
         start();
-        await().atMost(20, TimeUnit.SECONDS).until(() -> SinkStatus.State.HALTED == second.status.state());
+        await().atMost(50, TimeUnit.SECONDS).until(() -> SinkStatus.State.HALTED == second.status.state());
         assertTrue(second.status.error().startsWith("denied; give the user of kafka.key.file"), second.status.error());
         second.refusal = null;
         await().atMost(60, TimeUnit.SECONDS).until(() -> SinkStatus.State.RUNNING == second.status.state());
@@ -389,6 +390,26 @@ class SinkRunnerTest
         awaitEvent(first, fresh.size());
         awaitEvent(second, fresh.size());
         assertEquals(77, journal.chainId());
+    }
+
+    @Test
+    void shouldNotJudgeAStoreByAJournalOfAnotherChain()
+    {
+        cluster.addAll(new EventStreamFixture(77).begin().events());
+        start();
+        awaitEvent(first, cluster.size());
+        stop();
+        final List<SettlementEvent> events = EventStreamFixture.random(7, 300).events();
+        cluster.clear();
+        cluster.addAll(events);
+        for (final MemorySink sink : List.of(first, second))
+        {
+            sink.held.clear();
+            sink.start = SinkPosition.after(events.get(199));
+        }
+        start();
+        awaitEvent(first, 300);
+        awaitEvent(second, 300);
     }
 
     /** The restored cluster is behind the stores, or has overtaken them. */

@@ -83,7 +83,9 @@ public final class KeyspaceClaim implements StoreClaim
         {
             return List.of();
         }
-        if (!made.contains(keyspaceEntry) && !made.contains(tablesEntry) || holdsAnotherChain())
+        // Without schema_version, the keyspace has been created again since.
+        if (!made.contains(keyspaceEntry) && !made.contains(tablesEntry) ||
+            !tables().contains(CqlSchema.VERSION_TABLE) || holdsAnotherChain())
         {
             return List.of("kept " + keyspaceEntry + ", which is not this instance's");
         }

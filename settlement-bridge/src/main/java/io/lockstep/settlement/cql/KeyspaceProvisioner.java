@@ -118,7 +118,7 @@ public final class KeyspaceProvisioner
         final Map<String, Set<String>> columns = changes.columns(changes.liveNodes().get(0), keyspace);
         final List<String> namesakes = bridgeTables(columns.keySet());
         if (!namesakes.isEmpty() &&
-            !columns.getOrDefault(CqlSchema.VERSION_TABLE, Set.of()).containsAll(List.of("id", "version")))
+            !Set.of("id", "version").equals(columns.get(CqlSchema.VERSION_TABLE)))
         {
             throw new SinkHaltedException("keyspace " + keyspace + " has the tables " + namesakes + ", which no " +
                 "bridge has created: set another cql.keyspace");

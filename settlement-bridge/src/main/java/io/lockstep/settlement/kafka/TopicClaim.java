@@ -42,6 +42,11 @@ public final class TopicClaim implements StoreClaim
         return "topic " + configuration.kafkaTopic(topic) + " at " + configuration.kafkaBootstrap();
     }
 
+    private String idEntry(final String topic) throws Exception
+    {
+        return "id " + topics.describe(List.of(topic)).get(topic).topicId() + " of " + entry(topic);
+    }
+
     private List<String> existing() throws Exception
     {
         final Set<String> names = admin.listTopics().names().get();
@@ -103,6 +108,7 @@ public final class TopicClaim implements StoreClaim
             {
                 topics.createMissing(List.of(topic));
                 made.add(entry(topic));
+                made.add(idEntry(topic));
             }
             else if (!made.contains(entry(topic)))
             {
@@ -116,8 +122,15 @@ public final class TopicClaim implements StoreClaim
     {
         final List<String> existing = existing();
         final long stored = storedChainId(existing);
-        final List<String> own = existing.stream()
-            .filter((topic) -> made.contains(entry(topic)) && (0 == stored || chainId == stored)).toList();
+        final List<String> own = new ArrayList<>();
+        for (final String topic : existing)
+        {
+            // A rebuild gives a topic a new id, but then the events prove whose it is.
+            if (made.contains(entry(topic)) && (0 == stored ? made.contains(idEntry(topic)) : chainId == stored))
+            {
+                own.add(topic);
+            }
+        }
         if (own.contains(KafkaTopics.BALANCE_OPERATIONS))
         {
             deleteGroup();

@@ -89,6 +89,7 @@ public final class SinkRunner extends StoppableLoop
     /** For {@link #onDurable}, which the sink may call on another thread. */
     private final EventView durableView = new EventView();
     private final RefusalTracker refusals = new RefusalTracker();
+    private final long inheritedSeq;
     private Stage stage = Stage.CLOSED;
     /** The last event passed to the sink. The last durable event is in {@link #status}. */
     private SinkPosition position;
@@ -139,6 +140,7 @@ public final class SinkRunner extends StoppableLoop
         this.sink = sink;
         this.status = status;
         this.journal = journal;
+        inheritedSeq = journal.lastEventSeq();
         sink.rereadFrom(journal);
         newEvents = journal.newSleeper();
         this.recording = recording;
@@ -306,10 +308,10 @@ public final class SinkRunner extends StoppableLoop
 
     private Stage begin(final SinkPosition held) throws Exception
     {
-        requireChain(held, journal.chainId());
         position = afterReset(held);
         skipCommand = commands.read(SinkCommands.Command.SKIP);
         status.position(position);
+        requireChain(held, confirmedChainId());
         status.synced(sink.check());
         checkedNs = System.nanoTime();
         lastReason = "";
@@ -361,7 +363,7 @@ public final class SinkRunner extends StoppableLoop
         {
             return;
         }
-        final String refusal = refusals.onFailure(ex, status.batches());
+        final String refusal = refusals.onFailure(ex, status.batches(), System.nanoTime());
         if (null != refusal)
         {
             if (SinkStatus.State.HALTED != status.state())
@@ -479,7 +481,7 @@ public final class SinkRunner extends StoppableLoop
     {
         checkSink();
         final long journaled = journal.lastEventSeq();
-        requireChain(position, journal.chainId());
+        requireChain(position, confirmedChainId());
         final long stored = (null == unproven ? position : unproven).eventSeq();
         if (null != unproven && journaled >= stored)
         {
@@ -761,6 +763,13 @@ public final class SinkRunner extends StoppableLoop
                 "event " + first.eventSeq() + " does not follow from the store's event " + position.eventSeq());
         }
         isChainProven = true;
+    }
+
+    /** Returns 0 until the nodes have delivered an event: the journal of an earlier run may be another chain's. */
+    private long confirmedChainId()
+    {
+        final long journaled = journal.lastEventSeq();
+        return 0 == journaled || inheritedSeq == journaled ? 0 : journal.chainId();
     }
 
     /** A chain id is 0 until the first event. */

@@ -151,6 +151,10 @@ public final class TemporaryExchange
      */
     private void deleteRemains()
     {
+        if (instance.exists())
+        {
+            new StoreClaimer(sources, instance).release().forEach(System.out::println);
+        }
         try (var files = Files.list(instance.dir()))
         {
             files.filter((file) -> !file.equals(instance.lockFile())).forEach(DirectoryTree::delete);

@@ -9,7 +9,11 @@ import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
+import io.lockstep.settings.PropertiesParser;
+import io.lockstep.util.UncheckedIo;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,9 +185,15 @@ public final class ExchangeParts
     /** Writes the bridge's configuration, which its tools share, and returns its path. */
     public Path writeBridgeConfig()
     {
-        TextFile.writeProperties(bridgeConfig(),
-            OwnStores.of(instance).replaceIn(renderBridge(instance, instance.settings()), (key) -> true),
-            instance.ownSettings(Instance.BRIDGE));
+        final Path own = instance.ownSettings(Instance.BRIDGE);
+        final String ownText =
+            Files.exists(own) ? UncheckedIo.get(() -> Files.readString(own, StandardCharsets.ISO_8859_1)) : "";
+        // Only the instance's own store is known to accept the large batches.
+        final boolean hasOtherStore =
+            PropertiesParser.without(ownText, "cql.contact"::equals).length() < ownText.length();
+        final String generated = PropertiesParser.without(renderBridge(instance, instance.settings()),
+            (key) -> hasOtherStore && List.of("cql.batch.bytes", "cql.batch.partitions").contains(key));
+        TextFile.writeProperties(bridgeConfig(), OwnStores.of(instance).replaceIn(generated, (key) -> true), own);
         return bridgeConfig();
     }
 
