@@ -133,8 +133,8 @@ class StoresEndToEndTest
         final String reason = CassandraProcess.unavailable();
         Assumptions.assumeTrue(null == reason, reason);
         final List<SettlementEvent> events = EventStreamFixture.random(12, EVENTS).events();
-        try (EmbeddedKafka kafka = new EmbeddedKafka(directory);
-            CassandraProcess cassandra = new CassandraProcess(directory.resolve("cassandra")))
+        try (EmbeddedKafka kafka = EmbeddedKafka.orUsers(directory);
+            CassandraProcess cassandra = CassandraProcess.orUsers(directory.resolve("cassandra")))
         {
             cassandra.start();
             final SettlementConfiguration configuration = TestConfiguration.with(

@@ -38,6 +38,7 @@ public final class TestConfiguration
         {
             properties.setProperty(keysAndValues[i], keysAndValues[i + 1]);
         }
+        OwnServers.adapt(properties);
         return SettlementConfiguration.of(properties);
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.cql;
 
+import io.lockstep.settlement.OwnServers;
 import io.lockstep.settlement.TestCertificate;
 import io.lockstep.testing.TestPorts;
 
@@ -47,6 +48,7 @@ public final class CassandraProcess implements AutoCloseable
     private final boolean isRestartable;
     private TestCertificate certificate;
     private Process process;
+    private boolean isUsersServer;
 
     /**
      * @param directory for its files.
@@ -100,6 +102,14 @@ public final class CassandraProcess implements AutoCloseable
             "<configuration><appender name='OUT' class='ch.qos.logback.core.ConsoleAppender'>" +
             "<encoder><pattern>%d %-5level %logger{0} %msg%n</pattern></encoder></appender>" +
             "<root level='WARN'><appender-ref ref='OUT'/></root></configuration>");
+    }
+
+    /** For a test that neither kills nor reconfigures the store: the one of {@link OwnServers}, if there is one. */
+    public static CassandraProcess orUsers(final Path directory) throws IOException
+    {
+        final CassandraProcess store = new CassandraProcess(directory);
+        store.isUsersServer = null != OwnServers.CQL;
+        return store;
     }
 
     /**
@@ -185,6 +195,10 @@ public final class CassandraProcess implements AutoCloseable
      */
     public void start() throws IOException
     {
+        if (isUsersServer)
+        {
+            return;
+        }
         start(ScyllaCommand.isSet() ?
             ScyllaCommand.of(directory, port, tlsPort, storagePort, isRestartable, certificate) : cassandraCommand());
     }
@@ -259,7 +273,7 @@ public final class CassandraProcess implements AutoCloseable
      */
     public long cpuMs()
     {
-        return process.info().totalCpuDuration().orElse(java.time.Duration.ZERO).toMillis();
+        return isUsersServer ? 0 : process.info().totalCpuDuration().orElse(java.time.Duration.ZERO).toMillis();
     }
 
     /** End it at once, as a crash would. */
@@ -284,7 +298,7 @@ public final class CassandraProcess implements AutoCloseable
      */
     public String contact()
     {
-        return "127.0.0.1:" + port;
+        return isUsersServer ? OwnServers.CQL : "127.0.0.1:" + port;
     }
 
     String tlsContact()
@@ -295,6 +309,10 @@ public final class CassandraProcess implements AutoCloseable
     @Override
     public void close()
     {
+        if (isUsersServer)
+        {
+            OwnServers.dropKeyspaces();
+        }
         kill();
     }
 }

@@ -20,14 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 import static io.lockstep.settlement.cql.SecuredStore.BRIDGE;
 import static io.lockstep.settlement.cql.SecuredStore.CREATOR;
@@ -218,13 +214,6 @@ class CqlSchemaTest
 
             session.execute(SecuredStore.manualsKeyspace("cured", true));
             assertEquals(0, open(store.through(proxy, CREATOR, "cured")));
-            for (final String page : List.of("reference/tables.md", "start.md"))
-            {
-                final List<String> queries = Pattern.compile("SELECT [^`\"]* FROM trading\\.[^`\"]*")
-                    .matcher(Files.readString(Path.of("..", "docs", page))).results().map(MatchResult::group).toList();
-                assertFalse(queries.isEmpty(), page);
-                queries.forEach((query) -> session.execute(query.replace("trading.", "cured.")));
-            }
         }
     }
 

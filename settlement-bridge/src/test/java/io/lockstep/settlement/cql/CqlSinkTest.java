@@ -8,6 +8,7 @@ import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.history.HistoryQuery;
 import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.OwnServers;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -69,7 +70,7 @@ class CqlSinkTest
     {
         final String reason = CassandraProcess.unavailable();
         Assumptions.assumeTrue(null == reason, reason);
-        cassandra = new CassandraProcess(directory);
+        cassandra = CassandraProcess.orUsers(directory);
         cassandra.start();
     }
 
@@ -109,6 +110,7 @@ class CqlSinkTest
     @Test
     void shouldWriteAllRowsAndResumeFromItsProgress() throws Exception
     {
+        Assumptions.assumeTrue(null == OwnServers.CQL, "the proxy needs the tests' own store");
         try (ScyllaProxy proxy = new ScyllaProxy(cassandra, new ScyllaDialect(ScyllaDialect.Release.V2026_2)))
         {
             writeAndResume(
@@ -144,6 +146,7 @@ class CqlSinkTest
     @Test
     void shouldWarmUpWithoutLeavingOrChangingData() throws Exception
     {
+        Assumptions.assumeTrue(null == OwnServers.CQL, "the warm-up's keyspace has a fixed name");
         final SettlementConfiguration configuration = configuration("warm");
         try (CqlSink sink = new CqlSink(configuration, status, "test");
             CqlSession session = CqlSessions.open(configuration))
@@ -217,7 +220,8 @@ class CqlSinkTest
             write(sink, 0, 2_000);
         }
         try (CqlHistoryStore history = new CqlHistoryStore(
-                () -> List.of(whole.cqlContacts()), "datacenter1", "lean", whole.cqlAccess(), SystemNanoClock.INSTANCE);
+                () -> List.of(whole.cqlContacts()), whole.cqlDatacenter(), lean.cqlKeyspace(), whole.cqlAccess(),
+                SystemNanoClock.INSTANCE);
             CqlSession session = CqlSessions.open(lean))
         {
             assertTrue(history.isThere());
@@ -537,10 +541,10 @@ class CqlSinkTest
             for (final String table : List.of("candles", "trade_days", "account_statistics",
                 "deposits_and_withdrawals", "withdrawal_holds"))
             {
-                session.execute(SimpleStatement.newInstance("DROP TABLE upgraded." + table)
+                session.execute(SimpleStatement.newInstance("DROP TABLE " + configuration.cqlKeyspace() + "." + table)
                     .setTimeout(CqlSessions.DDL_TIMEOUT));
             }
-            session.execute("DELETE FROM upgraded.history_progress USING TIMESTAMP " +
+            session.execute("DELETE FROM " + configuration.cqlKeyspace() + ".history_progress USING TIMESTAMP " +
                 (RowMapper.MUTABLE_BASE_MICROS + 2_001) + " WHERE id = 'sums'");
         }
         try (CqlSink sink = new CqlSink(configuration, status, "test"))
@@ -583,12 +587,13 @@ class CqlSinkTest
         }
         try (CqlSession session = CqlSessions.open(configuration))
         {
+            session.execute("USE " + configuration.cqlKeyspace());
             final int seconds =
-                session.execute("SELECT TTL(avail) FROM expiring.balance_ledger LIMIT 1").one().getInt(0);
+                session.execute("SELECT TTL(avail) FROM balance_ledger LIMIT 1").one().getInt(0);
             assertTrue(seconds > TimeUnit.DAYS.toSeconds(98) && seconds <= TimeUnit.DAYS.toSeconds(100),
                 "seconds: " + seconds);
-            assertTrue(session.execute("SELECT TTL(avail) FROM expiring.balances LIMIT 1").one().isNull(0));
-            assertTrue(session.execute("SELECT TTL(open) FROM expiring.candles LIMIT 1").one().isNull(0));
+            assertTrue(session.execute("SELECT TTL(avail) FROM balances LIMIT 1").one().isNull(0));
+            assertTrue(session.execute("SELECT TTL(open) FROM candles LIMIT 1").one().isNull(0));
         }
     }
 
@@ -606,8 +611,8 @@ class CqlSinkTest
             CqlSession session = CqlSessions.open(configuration))
         {
             assertEquals(SinkPosition.after(events.get(100)), sink.open());
-            assertEquals("it's broken", session.execute(
-                "SELECT reason FROM skipped.skipped_events WHERE id = 'main' AND event_seq = 101").one().getString(0));
+            assertEquals("it's broken", session.execute("SELECT reason FROM " + configuration.cqlKeyspace() +
+                ".skipped_events WHERE id = 'main' AND event_seq = 101").one().getString(0));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.kafka;
 
+import io.lockstep.settlement.OwnServers;
 import io.lockstep.settlement.TestCertificate;
 import io.lockstep.testing.TestPorts;
 import kafka.server.KafkaConfig;
@@ -38,6 +39,7 @@ import static org.awaitility.Awaitility.await;
 public final class EmbeddedKafka implements AutoCloseable
 {
     private static final String CLUSTER_ID = Uuid.randomUuid().toString();
+    private static final int NO_PORT = 0;
 
     private final Properties properties = new Properties();
     private final int port;
@@ -81,6 +83,18 @@ public final class EmbeddedKafka implements AutoCloseable
     public EmbeddedKafka(final Path directory) throws Exception
     {
         this(directory, Map.of(), List.of());
+    }
+
+    /** Stands for the brokers of {@link OwnServers}. */
+    private EmbeddedKafka()
+    {
+        port = NO_PORT;
+    }
+
+    /** For a test that neither stops nor reconfigures the broker: those of {@link OwnServers}, if there are any. */
+    public static EmbeddedKafka orUsers(final Path directory) throws Exception
+    {
+        return null == OwnServers.KAFKA ? new EmbeddedKafka(directory) : new EmbeddedKafka();
     }
 
     EmbeddedKafka(final Path directory, final Map<String, String> settings, final List<String> passwords)
@@ -211,12 +225,16 @@ public final class EmbeddedKafka implements AutoCloseable
      */
     public String bootstrap()
     {
-        return "127.0.0.1:" + port;
+        return NO_PORT == port ? OwnServers.KAFKA : "127.0.0.1:" + port;
     }
 
     @Override
     public void close()
     {
+        if (NO_PORT == port)
+        {
+            OwnServers.deleteTopics();
+        }
         stop();
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.settlement.kafka;
 
 import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.OwnServers;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
@@ -54,6 +55,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 @Tag("system")
 @Timeout(90)
@@ -76,7 +78,7 @@ class KafkaSinkTest
     @BeforeAll
     static void startBroker() throws Exception
     {
-        kafka = new EmbeddedKafka(directory);
+        kafka = EmbeddedKafka.orUsers(directory);
     }
 
     @AfterAll
@@ -88,17 +90,22 @@ class KafkaSinkTest
     @AfterEach
     void deleteTopics() throws Exception
     {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap())))
+        try (Admin admin = KafkaClients.admin(configuration()))
         {
-            final Set<String> names = admin.listTopics().names().get();
-            admin.deleteTopics(names).all().get();
-            await().atMost(10, TimeUnit.SECONDS).until(() -> admin.listTopics().names().get().isEmpty());
+            new TopicProvisioner(admin, configuration()).delete(KafkaTopics.ALL);
+            await().atMost(10, TimeUnit.SECONDS).until(
+                () -> admin.listTopics().names().get().stream().noneMatch((name) -> name.startsWith(named(""))));
         }
     }
 
     private static SettlementConfiguration configuration()
     {
         return TestConfiguration.with("kafka.bootstrap", kafka.bootstrap());
+    }
+
+    private static String named(final String topic)
+    {
+        return configuration().kafkaTopic(topic);
     }
 
     private void writeFrom(final KafkaSink sink, final SinkPosition position, final int until) throws Exception
@@ -156,10 +163,11 @@ class KafkaSinkTest
     void shouldKeepTheTopicForEverWhoseEndIsItsPosition() throws Exception
     {
         try (KafkaSink sink = new KafkaSink(configuration(), status, "test");
-            Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap())))
+            Admin admin = KafkaClients.admin(configuration()))
         {
             sink.open();
-            final ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, KafkaTopics.ENGINE_OUTPUTS);
+            final ConfigResource topic =
+                new ConfigResource(ConfigResource.Type.TOPIC, named(KafkaTopics.ENGINE_OUTPUTS));
             final Config settings = admin.describeConfigs(Set.of(topic)).all().get().get(topic);
             for (final String name : List.of(TopicConfig.RETENTION_MS_CONFIG, TopicConfig.RETENTION_BYTES_CONFIG))
             {
@@ -173,11 +181,11 @@ class KafkaSinkTest
     void shouldCorrectTopicsThatWereThereBeforeIt() throws Exception
     {
         try (KafkaSink sink = new KafkaSink(configuration(), status, "test");
-            Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap())))
+            Admin admin = KafkaClients.admin(configuration()))
         {
-            admin.createTopics(List.of(new NewTopic(KafkaTopics.REFERENCE_DATA, 1, (short)1),
-                new NewTopic(KafkaTopics.ENGINE_OUTPUTS, 1, (short)1),
-                new NewTopic(KafkaTopics.BALANCE_EVENTS, KafkaTopics.BALANCE_PARTITIONS, (short)1)
+            admin.createTopics(List.of(new NewTopic(named(KafkaTopics.REFERENCE_DATA), 1, (short)1),
+                new NewTopic(named(KafkaTopics.ENGINE_OUTPUTS), 1, (short)1),
+                new NewTopic(named(KafkaTopics.BALANCE_EVENTS), KafkaTopics.BALANCE_PARTITIONS, (short)1)
                 .configs(Map.of(TopicConfig.RETENTION_MS_CONFIG, "123456789")))).all().get();
             sink.open();
             assertEquals("compact",
@@ -194,10 +202,10 @@ class KafkaSinkTest
     {
         try (KafkaSink sink = new KafkaSink(TestConfiguration.with("kafka.bootstrap", kafka.bootstrap(),
             "kafka.retention.balances.ms", configured), status, "test");
-            Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap())))
+            Admin admin = KafkaClients.admin(configuration()))
         {
             admin.createTopics(Set.of(
-                new NewTopic(KafkaTopics.BALANCE_EVENTS, KafkaTopics.BALANCE_PARTITIONS, (short)1)
+                new NewTopic(named(KafkaTopics.BALANCE_EVENTS), KafkaTopics.BALANCE_PARTITIONS, (short)1)
                 .configs(Map.of(TopicConfig.RETENTION_MS_CONFIG, "123456789")))).all().get();
             sink.open();
             assertEquals(kept, setting(admin, KafkaTopics.BALANCE_EVENTS, TopicConfig.RETENTION_MS_CONFIG));
@@ -213,17 +221,17 @@ class KafkaSinkTest
                 new ByteArraySerializer(), new ByteArraySerializer()))
         {
             sink.open();
-            assertEquals(
-                0, producer.send(new ProducerRecord<>(KafkaTopics.BALANCE_OPERATIONS, new byte[1_000])).get().offset());
+            assertEquals(0, producer.send(
+                new ProducerRecord<>(named(KafkaTopics.BALANCE_OPERATIONS), new byte[1_000])).get().offset());
             assertInstanceOf(RecordTooLargeException.class, assertThrows(ExecutionException.class, () ->
-                producer.send(new ProducerRecord<>(KafkaTopics.BALANCE_OPERATIONS, new byte[4 << 20])).get())
+                producer.send(new ProducerRecord<>(named(KafkaTopics.BALANCE_OPERATIONS), new byte[4 << 20])).get())
                 .getCause());
         }
     }
 
     private static String setting(final Admin admin, final String topic, final String name) throws Exception
     {
-        final ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        final ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, named(topic));
         return admin.describeConfigs(Set.of(resource)).all().get().get(resource).get(name).value();
     }
 
@@ -297,6 +305,7 @@ class KafkaSinkTest
     @Test
     void shouldWaitForABrokerThatIsAwayAndGoOn() throws Exception
     {
+        assumeTrue(null == OwnServers.KAFKA, "it would stop the brokers of LOCKSTEP_STORES");
         try (KafkaSink sink = new KafkaSink(configuration(), status, "test"))
         {
             sink.open();
@@ -451,12 +460,12 @@ class KafkaSinkTest
     {
         try (KafkaSink sink = new KafkaSink(configuration(), status, "test");
             KafkaProducer<byte[], byte[]> late = new KafkaProducer<>(
-            Map.of("bootstrap.servers", kafka.bootstrap()), new ByteArraySerializer(), new ByteArraySerializer()))
+            KafkaClients.settings(configuration()), new ByteArraySerializer(), new ByteArraySerializer()))
         {
             sink.open();
             final long sentMs = System.currentTimeMillis() - BrokerClock.REJECTED_AFTER_MS - 1;
             final ExecutionException refusal = assertThrows(ExecutionException.class,
-                () -> late.send(new ProducerRecord<>(topic, 0, sentMs, new byte[1], new byte[1])).get());
+                () -> late.send(new ProducerRecord<>(named(topic), 0, sentMs, new byte[1], new byte[1])).get());
             assertInstanceOf(InvalidTimestampException.class, refusal.getCause());
         }
     }
@@ -492,7 +501,7 @@ class KafkaSinkTest
     {
         final KafkaSink sink = new KafkaSink(configuration(), status, "test");
         writeFrom(sink, sink.open(), 500);
-        makeAnew(topic);
+        makeAnew(named(topic));
         assertThrows(KafkaException.class, () -> writeFrom(sink, SinkPosition.after(events.get(499)), 700));
         sink.close();
         final String reason = assertThrows(SinkHaltedException.class, sink::open).getMessage();
@@ -518,10 +527,10 @@ class KafkaSinkTest
         {
             sink.open();
             final ProducerRecord<byte[], byte[]> record =
-                new ProducerRecord<>(KafkaTopics.BALANCE_EVENTS, 2, null, new byte[1]);
+                new ProducerRecord<>(named(KafkaTopics.BALANCE_EVENTS), 2, null, new byte[1]);
             producer.send(record).get();
             final AckTrackingProducer sends = new AckTrackingProducer(producer, status);
-            sends.expect(new TopicPartition(KafkaTopics.BALANCE_EVENTS, 2), 5);
+            sends.expect(new TopicPartition(named(KafkaTopics.BALANCE_EVENTS), 2), 5);
             final String reason =
                 assertThrows(SinkHaltedException.class, () -> sends.send(List.of(record))).getMessage();
             assertTrue(reason.contains("partition 2 went back from offset 5 to 1"), reason);
@@ -530,7 +539,7 @@ class KafkaSinkTest
 
     private static void makeAnew(final String topic) throws Exception
     {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap())))
+        try (Admin admin = KafkaClients.admin(configuration()))
         {
             final int partitions =
                 admin.describeTopics(Set.of(topic)).allTopicNames().get().get(topic).partitions().size();

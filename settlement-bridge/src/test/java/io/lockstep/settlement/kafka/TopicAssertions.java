@@ -2,6 +2,8 @@ package io.lockstep.settlement.kafka;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLegs;
+import io.lockstep.settlement.TestConfiguration;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -52,11 +54,13 @@ public final class TopicAssertions
     }
 
     /** All records below the high watermarks. */
-    public static List<ConsumerRecord<byte[], byte[]>> read(final String bootstrap, final String topic)
+    public static List<ConsumerRecord<byte[], byte[]>> read(final String bootstrap, final String name)
     {
+        final SettlementConfiguration configuration = TestConfiguration.with("kafka.bootstrap", bootstrap);
+        final String topic = configuration.kafkaTopic(name);
         final List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-            Map.of("bootstrap.servers", bootstrap, "fetch.max.wait.ms", 10),
+            KafkaClients.settings(configuration, "fetch.max.wait.ms", 10),
             new ByteArrayDeserializer(), new ByteArrayDeserializer()))
         {
             final List<TopicPartition> all = consumer.partitionsFor(topic).stream()

@@ -34,7 +34,7 @@ class TopicStoreTest
     @Timeout(300)
     void shouldRecordTheEventsAndTheAnswersBeyondThem() throws Exception
     {
-        try (EmbeddedKafka kafka = new EmbeddedKafka(directory.resolve("kafka"));
+        try (EmbeddedKafka kafka = EmbeddedKafka.orUsers(directory.resolve("kafka"));
             RestoreFixture restore = new RestoreFixture(directory.resolve("losses"), 1, 100, 300);
             LossSources sources = new LossSources())
         {
@@ -69,9 +69,10 @@ class TopicStoreTest
         final SettlementConfiguration configuration, final String id, final long eventSeq, final boolean isSuccess)
         throws Exception
     {
+        final String topic = configuration.kafkaTopic(KafkaTopics.BALANCE_RESULTS);
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(KafkaSink.producerSettings(configuration)))
         {
-            producer.send(new ProducerRecord<>(KafkaTopics.BALANCE_RESULTS, new ObjectMapper().writeValueAsBytes(Map.of(
+            producer.send(new ProducerRecord<>(topic, new ObjectMapper().writeValueAsBytes(Map.of(
                 "request_id", id, "success", isSuccess, "type", "TransferIn", "user_id", 100, "asset_id", 1,
                 "amount_raw", "7", "duplicate", false, "event_seq", eventSeq)))).get();
         }
