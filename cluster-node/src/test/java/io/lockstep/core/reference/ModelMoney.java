@@ -109,7 +109,7 @@ final class ModelMoney
             Refused.when(declines.stream().anyMatch(decline -> decline.accountId == command.accountId &&
                 decline.transferId.equals(command.transferId.toString())), RejectCode.APPROVAL_DECLINED);
             final long leadNs = BalanceReason.ADJUSTMENT == kind ? 0 : TimeUnit.MINUTES.toNanos(1);
-            Refused.when(BalanceReason.DEPOSIT != kind && 0 != catalog.closure.site.epoch &&
+            Refused.when(BalanceReason.DEPOSIT != kind &&
                 (command.hasKeyBeforeRestore || command.requestTimeNs < catalog.closure.site.requestFloorNs + leadNs),
                 RejectCode.STALE_REQUEST);
         }
