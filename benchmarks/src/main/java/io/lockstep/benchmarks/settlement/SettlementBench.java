@@ -46,13 +46,13 @@ import java.util.function.Supplier;
 public final class SettlementBench implements Callable<Integer>
 {
     static final String WRITER = "bench";
+    /** The bridge and the stores need several rounds of JIT compilation to reach their steady state. */
+    static final int WARM_UP_ROUNDS = 3;
 
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     /** A rate is sustained if the stores catch up within this time after the last trade. */
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(3);
     private static final double SLOWER = 0.7;
-    /** The bridge and the stores need several rounds of JIT compilation to reach their steady state. */
-    private static final int WARM_UP_ROUNDS = 3;
     /** A table with fewer than one row per this many trades is omitted from the report. */
     private static final int LEAST_SHARE = 20;
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -79,6 +79,22 @@ public final class SettlementBench implements Callable<Integer>
     @Option(names = "--backlog", defaultValue = "0", paramLabel = "N",
         description = "Instead, measure the catch-up on a backlog of this many orders, and the heap in use.")
     private int backlogOrders;
+
+    @Option(names = "--shards", split = ",", paramLabel = "N",
+        description = "Instead, measure the processor time of a trade in the bridges and the stores, with each of " +
+            "these numbers of sharded writers.")
+    private int[] shardCounts;
+
+    @Option(names = "--cql-nodes", defaultValue = "1", paramLabel = "N",
+        description = "CQL nodes for --shards, 1 or 3. Three are measured with one replica and with three, and " +
+            "without Kafka (default: ${DEFAULT-VALUE}).")
+    private int cqlNodes;
+
+    @Option(names = "--cql-pid", hidden = true)
+    private List<Long> cqlPids = new ArrayList<>();
+
+    @Option(names = "--kafka-pid", hidden = true)
+    private List<Long> kafkaPids = new ArrayList<>();
 
     @Parameters(arity = "1", hidden = true)
     private Path configurationFile;
@@ -119,6 +135,15 @@ public final class SettlementBench implements Callable<Integer>
         Arrays.stream(rates).forEach((rate) -> requireAtLeast("--rates", rate, 1));
         configuration = SettlementConfiguration.load(configurationFile);
         eraser = new StoreEraser(configuration);
+        if (null != shardCounts)
+        {
+            scale();
+            return 0;
+        }
+        if (cqlNodes > 1)
+        {
+            throw new ParameterException(spec.commandLine(), "--cql-nodes: " + cqlNodes + " needs --shards");
+        }
         if (backlogOrders > 0)
         {
             catchUp();
@@ -133,6 +158,23 @@ public final class SettlementBench implements Callable<Integer>
             ages(rate);
         }
         return 0;
+    }
+
+    private void scale() throws Exception
+    {
+        for (final int shards : shardCounts)
+        {
+            if (shards < 1 || shards > configuration.cqlRanges())
+            {
+                throw new ParameterException(spec.commandLine(),
+                    "--shards: must be from 1 to " + configuration.cqlRanges() + ", not " + shards);
+            }
+        }
+        try (TradeGenerator made = new TradeGenerator(configuration.journalDir().resolve("scaling")))
+        {
+            made.add(trades);
+            new ScalingBench(configuration, made, trades, rounds).run(shardCounts, cqlPids, kafkaPids);
+        }
     }
 
     private void requireAtLeast(final String option, final int value, final int least)

@@ -235,7 +235,8 @@ public final class ExchangeParts
     /** The command line that benchmarks the bridge. The benchmark empties the instance's stores. */
     public List<String> settlementBenchCommand(final List<String> options)
     {
-        TextFile.writeProperties(bridgeConfig(), renderBridge(instance, instance.settings()));
+        TextFile.writeProperties(
+            bridgeConfig(), renderBridge(instance, instance.settings()), instance.ownSettings(Instance.BRIDGE));
         final List<String> arguments = new ArrayList<>(options);
         arguments.add(bridgeConfig().toString());
         return bridgeJava(BENCH_HEAP).options("-Dlogback.configurationFile=logback-bench.xml").main(

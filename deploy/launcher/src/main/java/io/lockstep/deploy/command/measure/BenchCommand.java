@@ -7,9 +7,11 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.Ports;
+import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.TextFile;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
@@ -19,6 +21,7 @@ import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Unmatched;
@@ -250,12 +253,44 @@ public final class BenchCommand extends BaseCommand
     @Command(name = "settlement", description = "Measure the bridge, and the cost of a trade.")
     static final class Settlement extends Forwarder
     {
+        /** The benchmark's own help describes it. */
+        @Option(names = "--cql-nodes", hidden = true)
+        private int cqlNodes = 1;
+
         @Override
         public Integer call()
         {
-            return asksForHelp() ? run(ToolCommandFactory.settlementBench(SourceTree.find(), arguments)) :
-                runOnOwn("settlement", Set.of(Instance.KAFKA, Instance.CASSANDRA), AS_IT_IS,
-                    (parts) -> parts.settlementBenchCommand(arguments));
+            if (asksForHelp())
+            {
+                return run(ToolCommandFactory.settlementBench(SourceTree.find(), arguments));
+            }
+            if (1 != cqlNodes && StoreLayout.REPLICAS != cqlNodes)
+            {
+                throw new ParameterException(bench.spec.commandLine(), "--cql-nodes: must be 1 or 3, not " + cqlNodes);
+            }
+            final StoreLayout stores = new StoreLayout(1, cqlNodes);
+            final List<String> servers = stores.isSecured() ? stores.processes(Instance.CASSANDRA) : stores.processes();
+            return runOnOwn("settlement", stores, Set.copyOf(servers), (exchange, instance) ->
+            {
+                exchange.writeSettings(Instance.BRIDGE, bridgeSettings(stores, instance));
+                exchange.up(Set.copyOf(servers));
+                arguments.add("--cql-nodes=" + cqlNodes);
+                servers.forEach((server) -> arguments.add((Instance.KAFKA.equals(server) ? "--kafka-pid=" :
+                    "--cql-pid=") + exchange.supervisor().livePid(server).orElseThrow()));
+            }, (parts) -> parts.settlementBenchCommand(arguments));
+        }
+
+        /** The benchmark owns every shard that it may write. A temporary ring keeps its built-in superuser. */
+        private static String bridgeSettings(final StoreLayout stores, final Instance instance)
+        {
+            final String everyShard = "cql.ranges=64\n";
+            if (!stores.isSecured())
+            {
+                return everyShard;
+            }
+            final Path login = instance.config("superuser.key");
+            TextFile.write(login, "cassandra:cassandra\n");
+            return everyShard + "cql.key.file=" + login + "\n";
         }
     }
 
@@ -279,11 +314,18 @@ public final class BenchCommand extends BaseCommand
         final String what, final Set<String> processes,
         final BiConsumer<LocalExchange, Instance> preparation, final Function<ExchangeParts, List<String>> command)
     {
+        return runOnOwn(what, StoreLayout.SINGLE, processes, preparation, command);
+    }
+
+    private static int runOnOwn(
+        final String what, final StoreLayout stores, final Set<String> processes,
+        final BiConsumer<LocalExchange, Instance> preparation, final Function<ExchangeParts, List<String>> command)
+    {
         final SourceTree sources = SourceTree.find();
         final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-" + what));
         final int[] code = {1};
         new TemporaryExchange(sources, instance).use(
-            InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST), (exchange) ->
+            InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST).withStores(stores), (exchange) ->
             {
                 System.err.println("starting a temporary exchange");
                 preparation.accept(exchange, instance);
