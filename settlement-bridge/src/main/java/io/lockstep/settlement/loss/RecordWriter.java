@@ -6,6 +6,7 @@ import io.lockstep.sbe.IdFloor;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.settlement.export.TimestampFormatter;
+import io.lockstep.settlement.operations.OperationKeys;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.collections.LongHashSet;
@@ -108,8 +109,7 @@ final class RecordWriter implements AutoCloseable
         {
             write(LossRecord.KEYS, event);
         }
-        if (EventType.COMMAND_REJECTED == view.type() && view.rejected().amount() > 0 &&
-            view.rejected().accountId() > 0 && !view.rejected().requestId().isEmpty())
+        if (EventType.COMMAND_REJECTED == view.type())
         {
             onRejectedWithdrawal(view.header().eventSeq(), view.rejected().accountId(), view.rejected().requestId(),
                 view.rejected().assetId(), view.rejected().amount());
@@ -148,7 +148,7 @@ final class RecordWriter implements AutoCloseable
     void onRejectedWithdrawal(
         final long eventSeq, final long accountId, final String transferId, final long assetId, final long units)
     {
-        if (!isIn(recordedEarlier, eventSeq))
+        if (OperationKeys.isPossible(accountId, assetId, units, transferId) && !isIn(recordedEarlier, eventSeq))
         {
             final String arguments = Correction.arguments("assetId", assetId, "units", units);
             rejects.putIfAbsent(accountId + " " + transferId + " " + arguments,

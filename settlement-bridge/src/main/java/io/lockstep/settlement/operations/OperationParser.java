@@ -22,12 +22,13 @@ import java.util.regex.Pattern;
  */
 final class OperationParser
 {
+    static final long MAX_USER_ID = (1L << 53) - 1;
+    static final long MAX_ASSET_ID = 4096;
+    static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_.:/-]{1,36}");
+
     private static final int MAX_SHOWN = 60;
-    private static final long MAX_USER_ID = (1L << 53) - 1;
-    private static final long MAX_ASSET_ID = 4096;
     private static final long MAX_TIMESTAMP_MS = TimeUnit.NANOSECONDS.toMillis(Long.MAX_VALUE);
     private static final String PARSER_SOURCE = " \\([^(]*\\[Source.*";
-    private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_.:/-]{1,36}");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("[0-9]{1,19}");
 
     private final Map<String, String> data = new HashMap<>();
