@@ -450,7 +450,7 @@ public final class ExchangeParts
             operations.key.file=%s
             kafka.bootstrap=%s:%d
             kafka.replication=1
-            kafka.batch.interval.ms=60
+            kafka.batch.interval.ms=30
             cql.contact=%s:%d
             cql.datacenter=datacenter1
             cql.keyspace=trading
