@@ -61,7 +61,7 @@ public final class ClaimTool implements Callable<Integer>
         final Throwable cause = failure instanceof ExecutionException ? failure.getCause() : failure;
         return Objects.requireNonNullElse(FailureDiagnoser.diagnose(cause), Objects.toString(
             cause.getMessage(), cause.toString()) + (cause instanceof TimeoutException ?
-            "; no broker answers: check kafka.bootstrap, kafka.tls and kafka.key.file" : ""));
+            "; no broker answers: check kafka.bootstrap" : ""));
     }
 
     @Override

@@ -5,15 +5,19 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.StoreCredentials;
+import io.lockstep.settlement.sink.ListenerProbe;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** Opens CQL driver sessions with the bridge's timeouts, consistency levels, credentials and TLS settings. */
 public final class CqlSessions
@@ -82,7 +86,14 @@ public final class CqlSessions
         }
         catch (final AllNodesFailedException ex)
         {
-            throw new IllegalStateException("cannot connect to the CQL store: " + reason(ex), ex);
+            final Throwable reason = rootCause(ex);
+            // A slow server with optional TLS would also answer the probe, so a timeout does not count.
+            if (!access.isEncrypted() && (reason instanceof ClosedConnectionException || reason instanceof IOException))
+            {
+                List.of(configuration.cqlContacts()).forEach((node) -> ListenerProbe.requirePlain(node, "cql.tls"));
+            }
+            throw new IllegalStateException("cannot connect to the CQL store: " +
+                Objects.toString(reason.getMessage(), reason.getClass().getSimpleName()), ex);
         }
     }
 
@@ -97,7 +108,7 @@ public final class CqlSessions
     }
 
     /** Returns a node's root cause, which the driver's own message buries at its end. */
-    private static String reason(final AllNodesFailedException failure)
+    private static Throwable rootCause(final AllNodesFailedException failure)
     {
         Throwable reason = failure;
         for (final List<Throwable> errors : failure.getAllErrors().values())
@@ -108,6 +119,6 @@ public final class CqlSessions
         {
             reason = reason.getCause();
         }
-        return null == reason.getMessage() ? reason.getClass().getSimpleName() : reason.getMessage();
+        return reason;
     }
 }

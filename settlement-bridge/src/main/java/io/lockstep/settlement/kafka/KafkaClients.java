@@ -4,10 +4,13 @@ import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
 
 /** The connection and security settings shared by all Kafka clients of the bridge and its tools. */
 public final class KafkaClients
@@ -41,6 +44,24 @@ public final class KafkaClients
     public static Admin admin(final SettlementConfiguration configuration)
     {
         return Admin.create(settings(configuration, CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS));
+    }
+
+    /** As the first request of a session, it tells a wrong security protocol from an outage. */
+    static Set<String> topicNames(final Admin admin, final SettlementConfiguration configuration)
+        throws ExecutionException, InterruptedException
+    {
+        try
+        {
+            return admin.listTopics().names().get();
+        }
+        catch (final ExecutionException ex)
+        {
+            if (ex.getCause() instanceof TimeoutException)
+            {
+                BrokerListenerChecker.requireSameProtocol(configuration);
+            }
+            throw ex;
+        }
     }
 
     /** Returns the settings of the consumer of balance.operations. */

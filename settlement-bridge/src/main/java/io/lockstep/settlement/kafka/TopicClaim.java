@@ -49,7 +49,7 @@ public final class TopicClaim implements StoreClaim
 
     private List<String> existing() throws Exception
     {
-        final Set<String> names = admin.listTopics().names().get();
+        final Set<String> names = KafkaClients.topicNames(admin, configuration);
         return KafkaTopics.ALL.stream().filter((topic) -> names.contains(configuration.kafkaTopic(topic))).toList();
     }
 

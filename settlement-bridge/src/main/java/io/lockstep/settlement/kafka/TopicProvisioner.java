@@ -84,7 +84,7 @@ public final class TopicProvisioner
 
     void createMissing(final List<String> topics) throws Exception
     {
-        final Set<String> existing = admin.listTopics().names().get();
+        final Set<String> existing = KafkaClients.topicNames(admin, configuration);
         final List<NewTopic> missing = topics.stream().filter((topic) -> !existing.contains(prefix + topic))
             .map(this::newTopic).toList();
         if (missing.isEmpty())

@@ -363,8 +363,18 @@ public final class SettlementConfiguration
 
     public InetSocketAddress[] cqlContacts()
     {
-        return values.get(CQL_CONTACT).stream()
-            .flatMap((contact) -> contact.resolve().stream())
+        return resolve(CQL_CONTACT);
+    }
+
+    public InetSocketAddress[] kafkaBrokers()
+    {
+        return resolve(KAFKA_BOOTSTRAP);
+    }
+
+    private InetSocketAddress[] resolve(final Setting<List<Endpoint>> servers)
+    {
+        return values.get(servers).stream()
+            .flatMap((server) -> server.resolve().stream())
             .toArray(InetSocketAddress[]::new);
     }
 

@@ -1,17 +1,25 @@
 package io.lockstep.settlement.cql;
 
 import io.lockstep.settlement.TestCertificate;
+import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.sink.FailureDiagnoser;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.testing.TestPorts;
+import io.lockstep.util.Threads;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -77,6 +85,38 @@ class CqlRefusalsTest
         assertCure("GRANT ALL PERMISSIONS ON KEYSPACE ungranted", store.direct(BRIDGE, "ungranted"));
         assertCure("replication factor 3, but datacenter1 has 1 node", store.direct(CREATOR, "too_wide",
             "cql.keyspace.replication", "{'class':'SimpleStrategy','replication_factor':3}"));
+    }
+
+    @Test
+    void shouldNameTheSwitchIfAServerAcceptsOnlyTls() throws Exception
+    {
+        final TestCertificate own = TestCertificate.create(directory, "server");
+        final String pem = own.pemFile().toString();
+        final SSLContext tls = store.direct(BRIDGE, KEYSPACE,
+            "cql.tls.certificate.file", pem, "cql.tls.key.file", own.keyFile().toString()).cqlAccess().sslContext();
+        // The shared store's TLS is optional, so a listener that only shakes hands stands in for it.
+        try (ServerSocket server =
+            tls.getServerSocketFactory().createServerSocket(0, 0, InetAddress.getLoopbackAddress()))
+        {
+            Threads.daemon("tls-only", () -> shakeHands(server)).start();
+            assertCure("expects TLS; set cql.tls=on",
+                TestConfiguration.with("cql.contact", "127.0.0.1:" + server.getLocalPort()));
+        }
+    }
+
+    private static void shakeHands(final ServerSocket server)
+    {
+        while (!server.isClosed())
+        {
+            try (Socket socket = server.accept())
+            {
+                ((SSLSocket)socket).startHandshake();
+            }
+            catch (final IOException ignore)
+            {
+                // A plain client fails the handshake, and so does one that does not trust the certificate.
+            }
+        }
     }
 
     @Test

@@ -228,6 +228,12 @@ public final class EmbeddedKafka implements AutoCloseable
         return NO_PORT == port ? OwnServers.KAFKA : "127.0.0.1:" + port;
     }
 
+    /** The listener of a {@link #secured} broker that has neither TLS nor SASL. */
+    String plainBootstrap()
+    {
+        return properties.getProperty("listeners").replaceFirst(".*PLAINTEXT://([^,]*).*", "$1");
+    }
+
     @Override
     public void close()
     {

@@ -7,7 +7,9 @@ import io.lockstep.settlement.sink.FailureDiagnoser;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.sink.StoreUnfitException;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.testing.TestPorts;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.resource.PatternType;
@@ -25,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -99,6 +102,32 @@ class SecuredKafkaTest
             other.send(new ProducerRecord<>("b.engine.outputs", new byte[1])).get();
         }
         assertCure("another program writes this topic", shared);
+    }
+
+    @Test
+    void shouldTellAnotherSecurityProtocolFromAnOutage() throws Exception
+    {
+        final String trusted = certificate.pemFile().toString();
+        assertCure("expects TLS; set kafka.tls=on", TestConfiguration.with("kafka.bootstrap", kafka.bootstrap()));
+        assertMismatch("set kafka.key.file", TestConfiguration.with(
+            "kafka.bootstrap", kafka.bootstrap(), "kafka.tls", "on", "kafka.tls.ca.file", trusted));
+        assertMismatch("has no TLS", TestConfiguration.with(
+            "kafka.bootstrap", kafka.plainBootstrap(), "kafka.tls", "on", "kafka.tls.ca.file", trusted));
+
+        for (final SettlementConfiguration sound : List.of(configuration(PASSWORD, certificate),
+            TestConfiguration.with("kafka.bootstrap", kafka.plainBootstrap()),
+            TestConfiguration.with("kafka.bootstrap", "127.0.0.1:" + TestPorts.findPort())))
+        {
+            assertDoesNotThrow(() -> BrokerListenerChecker.requireSameProtocol(sound));
+        }
+    }
+
+    /** Saves the client's timeout, which opening a sink would wait for. */
+    private static void assertMismatch(final String cure, final SettlementConfiguration configuration)
+    {
+        final String reason = assertThrows(
+            StoreUnfitException.class, () -> BrokerListenerChecker.requireSameProtocol(configuration)).getMessage();
+        assertTrue(reason.contains(cure), reason);
     }
 
     private static void assertCure(final String cure, final SettlementConfiguration configuration)
