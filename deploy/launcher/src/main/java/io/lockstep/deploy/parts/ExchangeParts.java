@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.settings.PropertiesParser;
@@ -185,15 +186,9 @@ public final class ExchangeParts
     /** Writes the bridge's configuration, which its tools share, and returns its path. */
     public Path writeBridgeConfig()
     {
-        final Path own = instance.ownSettings(Instance.BRIDGE);
-        final String ownText =
-            Files.exists(own) ? UncheckedIo.get(() -> Files.readString(own, StandardCharsets.ISO_8859_1)) : "";
-        // Only the instance's own store is known to accept the large batches.
-        final boolean hasOtherStore =
-            PropertiesParser.without(ownText, "cql.contact"::equals).length() < ownText.length();
-        final String generated = PropertiesParser.without(renderBridge(instance, instance.settings()),
-            (key) -> hasOtherStore && List.of("cql.batch.bytes", "cql.batch.partitions").contains(key));
-        TextFile.writeProperties(bridgeConfig(), OwnStores.of(instance).replaceIn(generated, (key) -> true), own);
+        TextFile.writeProperties(bridgeConfig(),
+            OwnStores.of(instance).replaceIn(renderBridge(instance, instance.settings()), (key) -> true),
+            instance.ownSettings(Instance.BRIDGE));
         return bridgeConfig();
     }
 
@@ -439,7 +434,16 @@ public final class ExchangeParts
             instance.traderKeys(), settings.marketSeed().orElseThrow(), new EventArchiveLink(instance).setting());
     }
 
-    /** The batches are larger than a Cassandra with default thresholds accepts. */
+    /** Only the embedded Cassandra is known to accept large batches, and to store them within the timeout. */
+    private static boolean hasEmbeddedCassandra(final Instance instance)
+    {
+        final Path own = instance.ownSettings(Instance.BRIDGE);
+        final String ownText =
+            Files.exists(own) ? UncheckedIo.get(() -> Files.readString(own, StandardCharsets.ISO_8859_1)) : "";
+        return new ScyllaLink(instance).program().isEmpty() &&
+            PropertiesParser.without(ownText, "cql.contact"::equals).length() >= ownText.length();
+    }
+
     static String renderBridge(final Instance instance, final InstanceSettings settings)
     {
         return """
@@ -456,16 +460,15 @@ public final class ExchangeParts
             cql.keyspace=trading
             cql.keyspace.replication={'class':'SimpleStrategy','replication_factor':1}
             cql.keyspace.options=
-            cql.batch.partitions=500
-            cql.batch.bytes=200000
-            cql.batch.interval.ms=150
+            %scql.batch.interval.ms=150
             cql.trades.interval.ms=60
-            cql.max.in.flight=4
-            batch.max.events=6000
             cql.sync.ms=1000
             """.formatted(settings.ports().bridge(), cluster(instance, settings.ports(), "bridge"),
             instance.aeronDir(Instance.BRIDGE), instance.data("journal"), Credentials.operationsKeyFile(instance),
-            settings.storeHost(1), settings.ports().kafka(), settings.storeHost(1), settings.ports().cql());
+            settings.storeHost(1), settings.ports().kafka(), settings.storeHost(1), settings.ports().cql(),
+            hasEmbeddedCassandra(instance) ?
+            "cql.batch.partitions=500\ncql.batch.bytes=200000\ncql.max.in.flight=4\nbatch.max.events=6000\n" :
+            "cql.batch.partitions=50\ncql.max.in.flight=8\nbatch.max.events=3000\n");
     }
 
     private static String cluster(final Instance instance, final PortLayout ports, final String principal)

@@ -58,8 +58,7 @@ final class ScyllaSpecFactory
             api_address: 127.0.0.1
             api_port: 0
             auto_snapshot: false
-            batch_size_warn_threshold_in_kb: 4096
-            batch_size_fail_threshold_in_kb: 8192
+            batch_size_warn_threshold_in_kb: 512
             ring_delay_ms: 0
             skip_wait_for_gossip_to_settle: 0
             commitlog_sync: periodic

@@ -3,8 +3,10 @@ package io.lockstep.deploy.parts;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.instance.StoreLayout;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 import java.io.IOException;
@@ -85,6 +87,25 @@ class ConfigurationTest
         assertEquals("127.0.0.1:9042", bridge.getProperty("cql.contact"));
         assertEquals(
             "{'class':'SimpleStrategy','replication_factor':1}", bridge.getProperty("cql.keyspace.replication"));
+    }
+
+    @Test
+    void shouldSendLargeBatchesOnlyToTheEmbeddedCassandra(@TempDir final Path directory) throws IOException
+    {
+        final Instance embedded = new Instance(directory.resolve("embedded"));
+        final Instance scylla = new Instance(directory.resolve("scylla"));
+        new ScyllaLink(scylla).update(Map.of(ScyllaLink.VARIABLE, "/bin/sh"));
+        final Instance redirected = new Instance(directory.resolve("redirected"));
+        Files.createDirectories(redirected.ownSettings(Instance.BRIDGE).getParent());
+        Files.writeString(redirected.ownSettings(Instance.BRIDGE), "cql.contact=127.0.0.2:9042\n");
+
+        assertEquals("500", load(ExchangeParts.renderBridge(embedded, settings)).get("cql.batch.partitions"));
+        for (final Instance other : List.of(scylla, redirected))
+        {
+            final Properties bridge = load(ExchangeParts.renderBridge(other, settings));
+            assertEquals("50", bridge.get("cql.batch.partitions"));
+            assertEquals("default", bridge.getProperty("cql.batch.bytes", "default"));
+        }
     }
 
     @Test
