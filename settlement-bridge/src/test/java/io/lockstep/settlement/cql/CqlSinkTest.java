@@ -229,8 +229,8 @@ class CqlSinkTest
                 1001, HistoryQuery.newest(HistoryQuery.EVERYWHERE, 1), new Dropped(events.get(0).chainId(), 1, 0));
             for (final Table table : Table.values())
             {
-                final boolean isEmpty = null == PagedRowReader.one(
-                    session, SimpleStatement.newInstance("SELECT * FROM lean." + table.cqlName() + " LIMIT 1"));
+                final boolean isEmpty = null == PagedRowReader.one(session, SimpleStatement.newInstance(
+                    "SELECT * FROM " + lean.cqlKeyspace() + "." + table.cqlName() + " LIMIT 1"));
                 // The stream skips trade ids only in its second half.
                 assertEquals(
                     lean.cqlOmittedGroups().contains(table.group()) || Table.TRADE_ID_GAPS == table, isEmpty,
