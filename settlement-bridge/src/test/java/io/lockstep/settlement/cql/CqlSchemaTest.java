@@ -113,6 +113,33 @@ class CqlSchemaTest
         assertAgreementAfterEachChange(dialect.queries());
     }
 
+    /** 58eeb5a has the same schema. {@link CqlHistoryStoreTest} migrates the later ones. */
+    @Test
+    void shouldMigrateTheFirstReleasedSchema() throws Exception
+    {
+        final String keyspace = "first_release";
+        final List<SettlementEvent> events = EventStreamFixture.random(3, 200).events();
+        store.createKeyspace(keyspace);
+        ReleasedStore.fill(store, "2e72cd1", keyspace, events.subList(0, 100));
+        final String orders = "SELECT JSON order_id, status, cum_quantity FROM " + keyspace + ".orders";
+        final List<String> before = store.admin().execute(orders).map((row) -> row.getString(0)).all();
+        assertFalse(before.isEmpty());
+
+        try (CqlSink sink = new CqlSink(store.direct(BRIDGE, keyspace), new SinkStatus(), "test"))
+        {
+            sink.open();
+            assertEquals(before, store.admin().execute(orders).map((row) -> row.getString(0)).all());
+            assertTrue(CqlSchema.addedColumns(store.admin(), keyspace).contains("orders.created_at_ns"));
+            sink.write(events);
+        }
+        final List<Row> rows = List.copyOf(new RowMapper().map(events));
+        for (final Table table : List.of(Table.ORDERS, Table.SETTLED_TRADES, Table.MARKET_TRADES))
+        {
+            assertEquals(rows.stream().filter((row) -> table == row.table()).count(),
+                store.admin().execute("SELECT count(*) FROM " + keyspace + "." + table.cqlName()).one().getLong(0));
+        }
+    }
+
     private static void assertAgreementAfterEachChange(final List<String> queries)
     {
         String unchecked = null;

@@ -43,7 +43,8 @@ final class ReleasedStore
         final List<Row> rows = new ArrayList<>(new RowMapper().map(events));
         rows.add(
             RowMapper.progress(CqlSink.MAIN, SinkPosition.after(events.get(events.size() - 1)), "", Instant.now()));
-        for (final Row row : rows.stream().filter((any) -> FILLED.contains(any.table())).toList())
+        rows.removeIf((row) -> !FILLED.contains(row.table()) || !tables.containsKey(row.table().cqlName()));
+        for (final Row row : rows)
         {
             final List<String> columns = tables.get(row.table().cqlName()).types().keySet().stream()
                 .filter((column) -> null != row.get(column)).toList();
