@@ -440,7 +440,7 @@ public final class ExchangeParts
         final Path own = instance.ownSettings(Instance.BRIDGE);
         final String ownText =
             Files.exists(own) ? UncheckedIo.get(() -> Files.readString(own, StandardCharsets.ISO_8859_1)) : "";
-        return new ScyllaLink(instance).program().isEmpty() &&
+        return new ScyllaLink(instance).program().isEmpty() && !OwnStores.of(instance).has(Instance.CASSANDRA) &&
             PropertiesParser.without(ownText, "cql.contact"::equals).length() >= ownText.length();
     }
 

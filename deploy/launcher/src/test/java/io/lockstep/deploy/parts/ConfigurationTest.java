@@ -2,6 +2,7 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
+import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.instance.StoreLayout;
@@ -98,9 +99,11 @@ class ConfigurationTest
         final Instance redirected = new Instance(directory.resolve("redirected"));
         Files.createDirectories(redirected.ownSettings(Instance.BRIDGE).getParent());
         Files.writeString(redirected.ownSettings(Instance.BRIDGE), "cql.contact=127.0.0.2:9042\n");
+        final Instance own = new Instance(Files.createDirectory(directory.resolve("own")));
+        new OwnStores(Map.of("cql.contact", "127.0.0.2:9042")).saveIn(own);
 
         assertEquals("500", load(ExchangeParts.renderBridge(embedded, settings)).get("cql.batch.partitions"));
-        for (final Instance other : List.of(scylla, redirected))
+        for (final Instance other : List.of(scylla, redirected, own))
         {
             final Properties bridge = load(ExchangeParts.renderBridge(other, settings));
             assertEquals("50", bridge.get("cql.batch.partitions"));
