@@ -154,10 +154,10 @@ final class CqlProbes
     String lightweightTransactions()
     {
         final String table = scratch.name("settlement_writer");
-        final String insert = "INSERT INTO " + table + " (id, epoch, owner) VALUES ('main', 1, ?) IF NOT EXISTS";
+        final String claim = "UPDATE " + table + " SET epoch = 1, owner = ? WHERE id = 'main' IF epoch = null";
         final String update = "UPDATE " + table + " SET epoch = 2, owner = ? WHERE id = 'main' IF epoch = 1";
-        requireEqual("first INSERT applied", true, isApplied(insert, "first"));
-        requireEqual("second INSERT applied", false, isApplied(insert, "second"));
+        requireEqual("first INSERT applied", true, isApplied(claim, "first"));
+        requireEqual("second INSERT applied", false, isApplied(claim, "second"));
         requireEqual("UPDATE with the current epoch applied", true, isApplied(update, "third"));
         requireEqual("UPDATE with a stale epoch applied", false, isApplied(update, "fourth"));
         final Row row = PagedRowReader.one(session, SimpleStatement.newInstance(

@@ -67,13 +67,11 @@ final class CqlLeaseTable implements LeaseTable
 
     private SimpleStatement renewal(final String id, final Writer before, final Writer after)
     {
-        final SimpleStatement statement = NONE.equals(before) ?
-            SimpleStatement.newInstance(
-            "INSERT INTO " + table + " (id, epoch, owner) VALUES (?, ?, ?) IF NOT EXISTS",
-            id, after.epoch(), after.owner()) :
-            SimpleStatement.newInstance(
-            "UPDATE " + table + " SET epoch = ?, owner = ? WHERE id = ? IF epoch = ?",
-            after.epoch(), after.owner(), id, before.epoch());
+        final String update = "UPDATE " + table + " SET epoch = ?, owner = ? WHERE id = ? IF epoch = ";
+        // Not IF NOT EXISTS: Paxos can replay a release on replicas that lack the row, which then has only an owner.
+        final SimpleStatement statement = NONE.epoch() == before.epoch() ?
+            SimpleStatement.newInstance(update + "null", after.epoch(), after.owner(), id) :
+            SimpleStatement.newInstance(update + "?", after.epoch(), after.owner(), id, before.epoch());
         return statement.setNode(responsive);
     }
 

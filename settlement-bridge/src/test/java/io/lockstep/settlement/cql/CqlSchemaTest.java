@@ -140,6 +140,23 @@ class CqlSchemaTest
         }
     }
 
+    /** After a change of the replication, Paxos can replay a release of the lease on replicas that lack the row. */
+    @Test
+    void shouldTakeALeaseWhoseRowIsMissingOrHasNoEpoch()
+    {
+        store.createKeyspace("leased");
+        store.run("CREATE TABLE leased.settlement_writer (id text PRIMARY KEY, epoch bigint, owner text)");
+        store.run("UPDATE leased.settlement_writer USING TIMESTAMP 1 SET owner = '' WHERE id = 'partial'");
+        final LeaseTable leases = new CqlLeaseTable(store.admin(), "leased");
+        for (final String id : List.of("missing", "partial"))
+        {
+            final LeaseTable.Writer before = leases.read(id);
+            assertTrue(leases.renew(id, before, new LeaseTable.Writer(1, "first")), id);
+            assertFalse(leases.renew(id, before, new LeaseTable.Writer(1, "second")), id);
+            assertEquals(new LeaseTable.Writer(1, "first"), leases.read(id));
+        }
+    }
+
     private static void assertAgreementAfterEachChange(final List<String> queries)
     {
         String unchecked = null;
