@@ -156,8 +156,8 @@ final class CqlProbes
         final String table = scratch.name("settlement_writer");
         final String claim = "UPDATE " + table + " SET epoch = 1, owner = ? WHERE id = 'main' IF epoch = null";
         final String update = "UPDATE " + table + " SET epoch = 2, owner = ? WHERE id = 'main' IF epoch = 1";
-        requireEqual("first INSERT applied", true, isApplied(claim, "first"));
-        requireEqual("second INSERT applied", false, isApplied(claim, "second"));
+        requireEqual("first claim applied", true, isApplied(claim, "first"));
+        requireEqual("second claim applied", false, isApplied(claim, "second"));
         requireEqual("UPDATE with the current epoch applied", true, isApplied(update, "third"));
         requireEqual("UPDATE with a stale epoch applied", false, isApplied(update, "fourth"));
         final Row row = PagedRowReader.one(session, SimpleStatement.newInstance(
