@@ -68,7 +68,8 @@ final class CqlLeaseTable implements LeaseTable
     private SimpleStatement renewal(final String id, final Writer before, final Writer after)
     {
         final String update = "UPDATE " + table + " SET epoch = ?, owner = ? WHERE id = ? IF epoch = ";
-        // Not IF NOT EXISTS: Paxos can replay a release on replicas that lack the row, which then has only an owner.
+        // IF NOT EXISTS would never apply to a row without an epoch. Paxos leaves such a row when it replays free() on
+        // a new replica.
         final SimpleStatement statement = NONE.epoch() == before.epoch() ?
             SimpleStatement.newInstance(update + "null", after.epoch(), after.owner(), id) :
             SimpleStatement.newInstance(update + "?", after.epoch(), after.owner(), id, before.epoch());

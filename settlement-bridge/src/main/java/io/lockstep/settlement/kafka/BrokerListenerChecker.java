@@ -49,7 +49,7 @@ final class BrokerListenerChecker
     }
 
     /**
-     * Sends a SaslHandshake without a mechanism. A listener with SASL rejects the mechanism, and any other the request.
+     * Sends a SaslHandshake with an empty mechanism. Only a SASL listener answers UNSUPPORTED_SASL_MECHANISM.
      *
      * @return null if no broker answers.
      */

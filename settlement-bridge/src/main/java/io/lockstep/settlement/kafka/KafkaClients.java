@@ -46,7 +46,7 @@ public final class KafkaClients
         return Admin.create(settings(configuration, CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS));
     }
 
-    /** As the first request of a session, it tells a wrong security protocol from an outage. */
+    /** Lists the topics. On a timeout it probes the brokers, because a wrong security protocol looks the same. */
     static Set<String> topicNames(final Admin admin, final SettlementConfiguration configuration)
         throws ExecutionException, InterruptedException
     {

@@ -20,6 +20,7 @@ import java.util.Properties;
 import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ConfigurationTest
@@ -107,7 +108,7 @@ class ConfigurationTest
         {
             final Properties bridge = load(ExchangeParts.renderBridge(other, settings));
             assertEquals("50", bridge.get("cql.batch.partitions"));
-            assertEquals("default", bridge.getProperty("cql.batch.bytes", "default"));
+            assertNull(bridge.get("cql.batch.bytes"));
         }
     }
 
