@@ -120,7 +120,8 @@ final class ReplayRules
         final long partLots = Math.min(Long.MAX_VALUE / MAX_PARTS, maxLots(ticks(row.high())));
         final BigDecimal most = lot.multiply(BigDecimal.valueOf(MAX_PARTS * partLots));
         return row.quantity().compareTo(most) <= 0 ? null : "quantity " + row.quantity().toPlainString() +
-            " is above the limit of " + symbol + ", " + most.stripTrailingZeros().toPlainString() + "; if the file " +
+            " is above the limit of " + symbol + ", " + most.stripTrailingZeros().toPlainString() +
+            ", which is " + MAX_PARTS + " of its largest orders; play shorter candles, or if the file " +
             "counts " + market.quote() + ", say --volume-in quote";
     }
 

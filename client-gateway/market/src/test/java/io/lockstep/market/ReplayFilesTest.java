@@ -167,6 +167,7 @@ class ReplayFilesTest
         "``                                                | has neither a header",
         "1,5,1,5,1738314000000,true~2,5,1,5,17383          | line 2: has 5 cells, but line 1 has 6",
         "time,price,qty~1738314000,5,1E30                  | line 2: quantity 1000000000000000000000000000000 is above",
+        "time,price,qty~1738314000,5,1E30                  | which is 100000 of its largest orders",
         "time,price,qty~1738314000,1E30,1                  | line 2: price 1000000000000000000000000000000 is outside",
         "time,open,high,low,close,volume~1738314000,5,4,3,4,1 | line 2: high \"4\" is below the open or the close",
         "date,open,high,low,close,vol~2025-01-31,5,5,5,5,1~2025-01-31,5,5,5,5,2 | line 3: line 2 already has the",

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 final class CellParser
 {
     private static final int MAX_NUMBER_CHARS = 48;
+    private static final int MAX_LONG_DIGITS = 18;
     /** 1990 to 2100. The range is narrower than a factor of 1,000, so a number's size gives its unit. */
     private static final long MIN_EPOCH_S = 631_152_000L;
     private static final long MAX_EPOCH_S = 4_102_444_800L;
@@ -99,6 +100,11 @@ final class CellParser
         return fitsPoint == COMMA.isNumber(digits) ? null : Character.valueOf(fitsPoint ? '.' : ',');
     }
 
+    static boolean hasCurrencySign(final String text)
+    {
+        return withoutCurrency(text).length() < text.length();
+    }
+
     private static String withoutUnits(final String text)
     {
         final String digits = withoutCurrency(text);
@@ -124,13 +130,44 @@ final class CellParser
     /** Parses a number that may have a currency sign. */
     BigDecimal price(final String text)
     {
-        return number(withoutCurrency(text));
+        final BigDecimal plain = shortNumber(text);
+        return null != plain ? plain : number(withoutCurrency(text));
     }
 
     /** Parses a number that may have a currency sign, and K, M or B. */
     BigDecimal volume(final String text)
     {
-        return number(withoutUnits(text)).scaleByPowerOfTen(magnitude(withoutCurrency(text)));
+        final BigDecimal plain = shortNumber(text);
+        return null != plain ? plain : number(withoutUnits(text)).scaleByPowerOfTen(magnitude(withoutCurrency(text)));
+    }
+
+    /** Parses the usual cell in one pass. Returns null unless it has only digits that fit a long, and one mark. */
+    private BigDecimal shortNumber(final String text)
+    {
+        final int length = text.length();
+        if (0 == length || length > MAX_LONG_DIGITS)
+        {
+            return null;
+        }
+        long digits = 0;
+        int scale = -1;
+        for (int i = 0; i < length; i++)
+        {
+            final char c = text.charAt(i);
+            if (c >= '0' && c <= '9')
+            {
+                digits = digits * 10 + c - '0';
+            }
+            else if (mark == c && i > 0 && scale < 0)
+            {
+                scale = length - 1 - i;
+            }
+            else
+            {
+                return null;
+            }
+        }
+        return BigDecimal.valueOf(digits, Math.max(0, scale));
     }
 
     /** Returns NaN unless the text is a {@link #volume}. */
@@ -185,9 +222,10 @@ final class CellParser
     /** Parses an epoch time in s, ms, µs or ns, or a date. A date without an offset is in UTC. */
     long timeUs(final String text, final DateOrder order)
     {
-        if (isEpoch(text))
+        final BigDecimal plain = mayBeCompact(text) ? null : shortNumber(text);
+        if (null != plain || isEpoch(text))
         {
-            return epochUs(number(text));
+            return epochUs(null != plain ? plain : number(text));
         }
         final Matcher date = matchDate(text, order);
         if (null == date)
@@ -205,9 +243,13 @@ final class CellParser
     /** 20250131 and 20250131093000 are dates. Neither length is that of an epoch time in the range. */
     private boolean isEpoch(final String text)
     {
-        final boolean mayBeCompact = COMPACT_DATE_DIGITS == text.length() || COMPACT_TIME_DIGITS == text.length();
         return isNumber(text) &&
-            !(mayBeCompact && text.chars().allMatch(Character::isDigit) && COMPACT.matcher(text).matches());
+            !(mayBeCompact(text) && text.chars().allMatch(Character::isDigit) && COMPACT.matcher(text).matches());
+    }
+
+    private static boolean mayBeCompact(final String text)
+    {
+        return COMPACT_DATE_DIGITS == text.length() || COMPACT_TIME_DIGITS == text.length();
     }
 
     private static Matcher matchDate(final String text, final DateOrder order)
@@ -269,9 +311,9 @@ final class CellParser
     /** Returns the decimals of a second in the number's unit, or -1 if it is no epoch time. */
     private static int epochDigits(final BigDecimal value)
     {
-        for (int digits = 0; digits <= NANOS_DIGITS; digits += 3)
+        double seconds = value.doubleValue();
+        for (int digits = 0; digits <= NANOS_DIGITS; digits += 3, seconds /= 1_000)
         {
-            final double seconds = value.doubleValue() / Math.pow(10, digits);
             if (seconds >= MIN_EPOCH_S && seconds < MAX_EPOCH_S)
             {
                 return digits;

@@ -7,28 +7,30 @@ import java.util.Locale;
 /** The columns that a file may have. A header's names are compared in lower case, by letters and digits alone. */
 enum Column
 {
-    /** CoinMarketCap's timestamp is the close, so its timeOpen comes first. */
-    TIME("opentime", "timeopen", "timestamp", "transacttime", "tradetime", "unix", "datetime", "time", "ts", "date",
-        "unixtimestamp", "unixtime", "epoch", "createdtime", "createdat", "starttime", "start", "opentimestamp",
-        "timeperiodstart", "timeexchange", "snappedat", "gmttime", "localtime", "mts", "t"),
+    /** CoinMarketCap's timestamp is the close and Upbit's the last trade, so their other times come first. */
+    TIME("opentime", "timeopen", "candledatetime", "timestamp", "transacttime", "tradetime", "unix", "datetime", "time",
+        "ts", "date", "unixtimestamp", "unixtime", "epoch", "createdtime", "createdat", "starttime", "start",
+        "opentimestamp", "timeperiodstart", "timeexchange", "snappedat", "gmttime", "utctime", "localtime", "execdate",
+        "dtyyyymmdd", "mts", "t"),
     /** Used only if the time column has a time of day. */
-    DATE("date"),
+    DATE("date", "dtyyyymmdd"),
     CLOSE_TIME("closetime", "timeclose"),
     SYMBOL("symbol", "pair", "instrumentname", "instid", "productid", "ticker"),
     ID("id", "tradeid", "aggtradeid", "aggregatetradeid", "tid", "trdmatchid"),
     PRICE("price", "px", "tradeprice", "p"),
-    OPEN("open", "openprice", "priceopen", "o"),
+    OPEN("open", "openprice", "priceopen", "openingprice", "o"),
     HIGH("high", "highprice", "pricehigh", "h"),
     LOW("low", "lowprice", "pricelow", "l"),
-    CLOSE("close", "closeprice", "priceclose", "last", "c"),
+    CLOSE("close", "closeprice", "priceclose", "closingprice", "last", "c"),
     /** A file of futures that has one of the first two counts contracts in its qty or size. */
     QUANTITY("baseqty", "homenotional", "quantity", "qty", "size", "basevolume", "volume", "vol", "amount",
         "basequantity", "baseamount", "baseassetvolume", "volumebase", "volumefrom", "volumetraded", "realvolume",
-        "totalvolume", "sz", "v", "q"),
+        "totalvolume", "candleacctradevolume", "tickvolume", "tickvol", "sz", "v", "q"),
     /** Negative if the taker sells. */
     SIGNED_QUANTITY("signedquantity"),
+    /** BitMEX's turnover is in satoshis, so its foreignNotional comes first. */
     QUOTE_QUANTITY("quotequantity", "quoteqty", "quotevolume", "quoteassetvolume", "volumequote", "volquote",
-        "volccyquote", "volumeto", "turnover", "foreignnotional", "cost"),
+        "volccyquote", "volumeto", "foreignnotional", "turnover", "candleacctradeprice", "cost"),
     TAKER_BUY_QUANTITY("takerbuyvolume", "takerbuybasevolume", "takerbuybaseassetvolume", "takerbuyquantity"),
     /** The taker's. */
     SIDE("takerside", "side"),

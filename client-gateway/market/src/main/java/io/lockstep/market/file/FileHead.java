@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  *
  * @param header null if no row names the columns.
  * @param isHeaderKnown whether the header names at least two known columns.
- * @param ticker from the three-row header of yfinance; empty if there is none.
+ * @param ticker from the second header row of yfinance; empty if there is none.
  */
 record FileHead(char separator, TextRow header, boolean isHeaderKnown, String ticker, List<TextRow> sample)
 {
@@ -105,7 +105,7 @@ record FileHead(char separator, TextRow header, boolean isHeaderKnown, String ti
                 first++;
             }
             final String ticker = rows.subList(0, first).stream().filter(FileHead::isTickerRow)
-                .map((row) -> row.cell(1)).findFirst().orElse("");
+                .map((row) -> row.cell(row.cells().size() - 1)).findFirst().orElse("");
             return new FileHead(separator, header, true, ticker, rows.subList(first, rows.size()));
         }
         final int first = firstDataRow(rows);
@@ -153,8 +153,10 @@ record FileHead(char separator, TextRow header, boolean isHeaderKnown, String ti
 
     private static boolean isTickerRow(final TextRow row)
     {
-        return "Ticker".equals(row.cell(0)) && row.cells().size() > MIN_COLUMNS && 0 == row.numberCount() &&
-            row.cell(1).equals(row.cell(2));
+        final int last = row.cells().size() - 1;
+        return ("Ticker".equals(row.cell(0)) || row.cell(0).isEmpty()) && last >= MIN_COLUMNS &&
+            0 == row.numberCount() && row.cell(last).equals(row.cell(last - 1)) &&
+            !CellParser.isMissing(row.cell(last));
     }
 
     private static boolean continuesHeader(final TextRow row)

@@ -64,7 +64,12 @@ final class FileReport
     /** Counts a row that is played, but not quite as it is written. */
     void note(final long line, final String remark)
     {
-        noted.computeIfAbsent(remark, (key) -> new Tally(format.source().place(line))).count++;
+        note(line, 1, remark);
+    }
+
+    void note(final long firstLine, final long count, final String remark)
+    {
+        noted.computeIfAbsent(remark, (key) -> new Tally(format.source().place(firstLine))).count += count;
     }
 
     ToolException noRowsFailure()
@@ -76,16 +81,16 @@ final class FileReport
     String headline(final Collection<Segment> segments, final String order)
     {
         final long count = segments.stream().mapToLong((segment) -> segment.statistics().count()).sum();
-        final String lengths = segments.stream()
-            .map((segment) -> Duration.of(segment.candleUs(), ChronoUnit.MICROS)).distinct().map(FileReport::length)
+        final String lengths = segments.stream().map(Segment::candleUs).distinct().map(FileReport::length)
             .collect(Collectors.joining(" and "));
         return format.source().name() + ": " +
             (format.layout().hasCandles() ? plural(count, "candle") + " of " + lengths : plural(count, "trade")) +
             ", " + order;
     }
 
-    private static String length(final Duration length)
+    static String length(final long lengthUs)
     {
+        final Duration length = Duration.of(lengthUs, ChronoUnit.MICROS);
         return Duration.ofDays(length.toDays()).equals(length) ?
             length.toDays() + "d" : length.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
     }

@@ -166,6 +166,7 @@ public final class FileScanner implements AutoCloseable
         {
             throw report.noRowsFailure();
         }
+        segments.forEach((segment) -> segment.reportIntervals(report));
         segments.forEach((segment) ->
             histories.computeIfAbsent(segment.first().symbol(), (symbol) -> new SymbolHistory()).add(segment));
         final List<String> reading = report.reading(segments);

@@ -36,8 +36,11 @@ final class FormatDetector
 
     private FileFormat format()
     {
-        if (head.isHeaderKnown() && columns.inOrder().isEmpty())
+        final boolean isByHeader = head.isHeaderKnown() && columns.inOrder().isEmpty();
+        if (isByHeader)
         {
+            final HeaderParser header = new HeaderParser(head.titles(), columns.byTitle());
+            symbol = findSymbol(header.symbolIndex(), header.assets());
             readHeader();
         }
         else
@@ -55,6 +58,8 @@ final class FormatDetector
         }
         final char mark = null != options.decimalMark() ? options.decimalMark() : findDecimalMark();
         final DateOrder order = null != options.dateOrder() ? options.dateOrder() : findDateOrder();
+        final CellParser parser = CellParser.of(mark);
+        symbol = symbol.checkAgainst(new ColumnDetector(layout, head.sample(), parser).price(symbol.cell()));
         if (null == symbol.symbol())
         {
             throw new ToolException(source.name() + (symbol.cell().isEmpty() ?
@@ -62,15 +67,28 @@ final class FormatDetector
                 ": its symbol " + TextRow.quote(symbol.cell()) + " does not name two assets; name them, as in " +
                 "--symbol BTC/USDT, or choose another symbol's rows with --select"));
         }
+        if (isByHeader && symbol.isQuoteFirst())
+        {
+            readHeader();
+        }
+        if (isByHeader && null == options.columns())
+        {
+            layout = new ColumnDetector(layout, head.sample(), parser).withEpochTime(order);
+            layout = new ColumnDetector(layout, head.sample(), parser).withSide(order);
+            // These options speak of the column that the header calls the volume.
+            if (null == options.volumeAsset() && null == options.contractSize())
+            {
+                layout = new ColumnDetector(layout, head.sample(), parser).withPairedVolumes();
+            }
+        }
         return new FileFormat(
             source, head.separator(), head.headerLine(), head.sample().get(0).line(), layout, mark, order, symbol,
-            new VolumeDetector(source, head, layout, symbol, CellParser.of(mark), order).detect(options));
+            new VolumeDetector(source, head, layout, symbol, parser, order).detect(options));
     }
 
     private void readHeader()
     {
         final HeaderParser header = new HeaderParser(head.titles(), columns.byTitle());
-        symbol = findSymbol(header.symbolIndex(), header.assets());
         // The last columns may have values, but no titles.
         final int width = Math.max(head.titles().size(),
             Math.min(head.header().fieldCount(), head.sample().isEmpty() ? 0 : head.sample().get(0).cells().size()));
@@ -122,7 +140,7 @@ final class FormatDetector
         final String cell = null == index ? "" : null != options.select() ? options.select() :
             head.sample().stream().map((row) -> row.cell(index)).filter((text) -> !CellParser.isMissing(text))
             .findFirst().orElse("");
-        return FileSymbol.find(source, options, cell, head.ticker(), assets);
+        return FileSymbol.find(source, options, cell, head, assets);
     }
 
     /** The first number that is valid with only one of the two marks decides. */

@@ -1,6 +1,7 @@
 package io.lockstep.market.file;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,12 @@ final class HeaderParser
         this.titles = titles;
         this.chosen = chosen;
         names = new ArrayList<>(normalise(titles));
+        removeAffixes();
+        // Upbit's market is the symbol. Elsewhere it may be the market cap.
+        if (names.contains("candledatetime"))
+        {
+            Collections.replaceAll(names, "market", "symbol");
+        }
         matchNames();
     }
 
@@ -50,8 +57,8 @@ final class HeaderParser
 
     static String normalise(final String title)
     {
-        final String name =
-            TIME_UNIT.matcher(DECORATION.matcher(title.toLowerCase(Locale.ROOT)).replaceAll("")).replaceAll("");
+        final String english = ForeignTitles.translate(title.toLowerCase(Locale.ROOT));
+        final String name = TIME_UNIT.matcher(DECORATION.matcher(english).replaceAll("")).replaceAll("");
         // OKX writes each name in two languages, and Nasdaq writes Close/Last.
         final int slash = title.indexOf('/');
         final boolean isTwoNames = slash > 0 && null == Column.named(name) &&
@@ -64,6 +71,20 @@ final class HeaderParser
     {
         final Matcher matcher = VOLUME_OF_ASSET.matcher(title.toUpperCase(Locale.ROOT));
         return matcher.matches() ? matcher.group(1) : null;
+    }
+
+    /** Reads btc_open or BTC-USD.Open as open, if just one set of four prices has such names. */
+    private void removeAffixes()
+    {
+        final List<String> patterns = names.stream().filter((name) -> name.contains("open"))
+            .map((name) -> name.replaceFirst("open", "%s"))
+            .filter((pattern) -> Stream.of("high", "low", "close").map(pattern::formatted).allMatch(names::contains))
+            .toList();
+        if (1 == patterns.size() && Column.OPEN.names().stream().noneMatch(names::contains))
+        {
+            Stream.of("open", "high", "low", "close", "volume").filter((word) -> !names.contains(word)).forEach(
+                (word) -> names.replaceAll((name) -> name.equals(patterns.get(0).formatted(word)) ? word : name));
+        }
     }
 
     private void matchNames()

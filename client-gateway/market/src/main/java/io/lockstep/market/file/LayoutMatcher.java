@@ -12,15 +12,21 @@ final class LayoutMatcher
     private static final String CANDLES = "the shape of the rows";
     /** A price rarely moves by more than this factor from one trade to the next, and a quantity usually does. */
     private static final double MAX_PRICE_STEP = 1.1;
+    /** Most candles have a far smaller ratio of high to low. */
+    private static final double MAX_CANDLE_RANGE = 2;
+    private static final double MAX_SPREAD = 0.01;
     /** In order of preference, where two fit equally many rows. */
     private static final List<Shape> SHAPES = List.of(
         shape(BINANCE + "klines", 12, 12,
             "time,open,high,low,close,quantity,close_time,quote_quantity,-,taker_buy_quantity"),
         shape(CANDLES, 7, 11, "time,open,high,low,close,quantity,quote_quantity"),
+        shape("OKX's candles of contracts", 9, 9, "time,open,high,low,close,-,quantity,quote_quantity"),
         shape(CANDLES, 6, 11, "time,open,high,low,close,quantity"),
         shape("Kraken's candles with an average price", 8, 8, "time,open,high,low,close,-,quantity"),
         shape("Bitfinex's and KuCoin's candles", 6, 7, "time,open,close,high,low,quantity"),
         shape("Coinbase's candles", 6, 6, "time,low,high,open,close,quantity"),
+        shape("Gate's candles", 7, 8, "time,quote_quantity,close,high,low,open,quantity"),
+        shape(CANDLES, 5, 5, "time,open,high,low,close"),
         shape("MetaTrader's candles", 7, 9, "date,time,open,high,low,close,quantity"),
         shape(BINANCE + "trades", 6, 7, "id,price,quantity,quote_quantity,time,is_buyer_maker"),
         shape(BINANCE + "aggTrades", 7, 8, "id,price,quantity,-,-,time,is_buyer_maker"),
@@ -107,7 +113,7 @@ final class LayoutMatcher
         final double high = value(layout, row, Column.HIGH);
         final double open = value(layout, row, Column.OPEN);
         final double close = value(layout, row, Column.CLOSE);
-        final double quantity = value(layout, row, Column.QUANTITY);
+        final double quantity = layout.has(Column.QUANTITY) ? value(layout, row, Column.QUANTITY) : 0;
         return low <= Math.min(open, close) && high >= Math.max(open, close) && quantity >= 0 &&
             (!layout.has(Column.QUOTE_QUANTITY) || isBinance(layout) || 0 == quantity ||
             VolumeConverter.arePaired(quantity, value(layout, row, Column.QUOTE_QUANTITY), low, high));
@@ -118,13 +124,28 @@ final class LayoutMatcher
     {
         if (layout.hasCandles())
         {
+            if (2 * sample.stream().filter((row) -> value(layout, row, Column.HIGH) >
+                MAX_CANDLE_RANGE * value(layout, row, Column.LOW)).count() > sample.size())
+            {
+                return false;
+            }
             // A volume that always lies between the low and the high is an average or an adjusted price.
             final List<TextRow> traded =
                 sample.stream().filter((row) -> value(layout, row, Column.QUANTITY) > 0).toList();
-            return layout.indexes().get(Column.QUANTITY) == layout.width() - 1 || traded.isEmpty() ||
-                !traded.stream().allMatch((row) ->
+            if (traded.isEmpty())
+            {
+                // Nothing shows that two volumes belong together.
+                return !layout.has(Column.QUOTE_QUANTITY);
+            }
+            return layout.indexes().get(Column.QUANTITY) == layout.width() - 1 || !traded.stream().allMatch((row) ->
                 value(layout, row, Column.QUANTITY) >= value(layout, row, Column.LOW) &&
                 value(layout, row, Column.QUANTITY) <= value(layout, row, Column.HIGH));
+        }
+        // A quantity that is always close to the price is the ask beside a bid.
+        if (sample.size() > 1 && sample.stream().allMatch((row) ->
+            Math.abs(value(layout, row, layout.quantity()) / value(layout, row, Column.PRICE) - 1) < MAX_SPREAD))
+        {
+            return false;
         }
         final double priceStep = medianStep(layout, Column.PRICE);
         return !(priceStep > MAX_PRICE_STEP && priceStep > medianStep(layout, layout.quantity()));

@@ -18,8 +18,8 @@ final class MarketRowReader implements RowStream
     private static final long SECOND_US = 1_000_000;
     private static final int MAX_MARKET_DECIMALS = 8;
     private static final int MAX_CACHED_SYMBOLS = 1_000;
-    /** No market trades this many dollars in one candle, so such a volume is probably in dollars already. */
-    private static final double MAX_CANDLE_DOLLARS = 1e11;
+    /** The most by which the oldest candle's open, which no row confirms, may lie outside its range. */
+    private static final double MAX_OPENING_GAP = 0.02;
     private static final BigDecimal QUARTER = new BigDecimal("0.25");
 
     private final FileFormat format;
@@ -32,6 +32,9 @@ final class MarketRowReader implements RowStream
     private final TextRowReader reader;
     private final Map<String, Symbol> symbols = new HashMap<>();
     private TextRow row;
+    private TextRow rowAbove;
+    /** Null unless the next row was read early. */
+    private TextRow rowBelow;
     private int timeLength;
 
     /** A fault of one row, which {@code --skip-bad-rows} turns into a skipped row. */
@@ -60,7 +63,7 @@ final class MarketRowReader implements RowStream
     @Override
     public MarketRow next()
     {
-        for (row = reader.next(); null != row; row = reader.next())
+        while (advance())
         {
             try
             {
@@ -75,6 +78,14 @@ final class MarketRowReader implements RowStream
             }
         }
         return null;
+    }
+
+    private boolean advance()
+    {
+        rowAbove = null != row && row.line() >= format.dataLine() ? row : null;
+        row = null == rowBelow ? reader.next() : rowBelow;
+        rowBelow = null;
+        return null != row;
     }
 
     private boolean isWanted()
@@ -103,8 +114,8 @@ final class MarketRowReader implements RowStream
         }
         if (layout.hasCandles())
         {
-            // A market's first candle may start from 0, for want of an earlier price.
-            return !isZero(Column.OPEN) || !isZero(Column.LOW) || skip("with an open and a low of 0");
+            // Sources write 0 for a price that they lack, as before a market's first trade.
+            return !(isZero(Column.LOW) || isZero(Column.OPEN) || isZero(Column.CLOSE)) || skip("with a price of 0");
         }
         return !isZero(quantityColumn) || skip("with a quantity of 0");
     }
@@ -215,34 +226,73 @@ final class MarketRowReader implements RowStream
             parse(Column.CLOSE_TIME, (text) -> parser.timeUs(text, format.dateOrder()));
         final long lengthUs = Math.max(0, closeUs - timeUs + SECOND_US - 1) / SECOND_US * SECOND_US;
         final BigDecimal open = price(Column.OPEN);
-        final BigDecimal high = price(Column.HIGH);
-        final BigDecimal low = price(Column.LOW);
+        final BigDecimal givenHigh = price(Column.HIGH);
+        final BigDecimal givenLow = price(Column.LOW);
         final BigDecimal close = price(Column.CLOSE);
-        if (high.compareTo(open.max(close)) < 0)
+        final BigDecimal high = givenHigh.max(open);
+        final BigDecimal low = givenLow.min(open);
+        final boolean isWidened = !high.equals(givenHigh) || !low.equals(givenLow);
+        if (close.compareTo(givenHigh) > 0 || close.compareTo(givenLow) < 0 || isWidened && !opensAtPreviousClose())
         {
-            throw invalid(Column.HIGH, "is below the open or the close");
-        }
-        if (low.compareTo(open.min(close)) > 0)
-        {
-            throw invalid(Column.LOW, "is above the open or the close");
+            throw givenHigh.compareTo(open.max(close)) < 0 ? invalid(Column.HIGH, "is below the open or the close") :
+                invalid(Column.LOW, "is above the open or the close");
         }
         final Symbol symbol = symbol();
         final BigDecimal volume = isMissing(quantityColumn) ? BigDecimal.ZERO : volume(quantityColumn);
-        final BigDecimal quantity =
-            toBase(volume, symbol, low, high, open.add(high).add(low).add(close).multiply(QUARTER));
+        final BigDecimal mean = open.add(high).add(low).add(close).multiply(QUARTER);
+        final BigDecimal quantity = isTooLargeForCoins(volume, low, symbol) ?
+            volume.divide(mean, VolumeConverter.PRECISION) : toBase(volume, symbol, low, high, mean);
         final BigDecimal takerBuyQuantity = takerBuyQuantity(volume, quantity);
         if (0 == volume.signum() && layout.has(quantityColumn))
         {
             report.note(row.line(), high.equals(low) ? "without volume or movement, where nothing trades" :
                 "without volume, where each price trades one lot");
         }
-        if (Evidence.NONE == format.volume().evidence() && symbol.quote().contains("USD") &&
-            volume.doubleValue() * low.doubleValue() > MAX_CANDLE_DOLLARS)
+        if (isWidened)
         {
-            throw failure(quantityColumn, VolumeConverter.question(symbol, "as its size suggests"));
+            report.note(row.line(), "with the previous close as an open outside the high and low, which are widened");
         }
         return new MarketRow(format.source(), row.line(), "", symbol, timeUs, lengthUs, open, high, low, close,
             roundQuantity(quantity), null == takerBuyQuantity ? null : roundQuantity(takerBuyQuantity));
+    }
+
+    /** Investing.com's files count coins, but have stretches in dollars. From another source, it is the user's call. */
+    private boolean isTooLargeForCoins(final BigDecimal volume, final BigDecimal price, final Symbol symbol)
+    {
+        final double maxWorth = format.volume().maxWorth();
+        if (Double.isInfinite(maxWorth) || volume.doubleValue() * price.doubleValue() <= maxWorth)
+        {
+            return false;
+        }
+        if (Evidence.INVESTING != format.volume().evidence())
+        {
+            throw failure(quantityColumn, VolumeConverter.question(symbol, "as its size suggests"));
+        }
+        report.note(row.line(), "with a volume that is too large for coins, so it is taken as the quote asset");
+        return true;
+    }
+
+    /**
+     * BitMEX and others open a candle at the previous close, but take the high and the low from its own trades. Columns
+     * in another order would not repeat that close. It is in the row below if the file is newest first.
+     */
+    private boolean opensAtPreviousClose()
+    {
+        rowBelow = reader.next();
+        final double open = value(row, Column.OPEN);
+        if (open == value(rowAbove, Column.CLOSE) || open == value(rowBelow, Column.CLOSE))
+        {
+            return true;
+        }
+        final TextRow successor = null == rowAbove ? rowBelow : null == rowBelow ? rowAbove : null;
+        return value(row, Column.CLOSE) == value(successor, Column.OPEN) &&
+            Math.max(value(row, Column.LOW) / open, open / value(row, Column.HIGH)) <= 1 + MAX_OPENING_GAP;
+    }
+
+    /** Returns NaN if there is no such row or number. */
+    private double value(final TextRow other, final Column column)
+    {
+        return null == other ? Double.NaN : parser.approximate(layout.cell(other, column));
     }
 
     /** It counts what the volume counts, so it is converted by the same factor. */
@@ -282,7 +332,7 @@ final class MarketRowReader implements RowStream
         }
         final String names = layout.name(quantityColumn) + " and " + layout.name(Column.QUOTE_QUANTITY);
         // CryptoDataDownload swaps its two volumes in the older part of some files.
-        if (Pairing.SWAPPED == pairing && layout.hasHeader())
+        if (Pairing.SWAPPED == pairing && (layout.hasHeader() || !"USD".equals(symbol.quote())))
         {
             report.note(row.line(), "with " + names + " swapped, as the price shows, where the second is played");
             return volume(Column.QUOTE_QUANTITY);
@@ -334,7 +384,7 @@ final class MarketRowReader implements RowStream
         }
         try
         {
-            final Symbol symbol = format.symbol().parser().parse(cell);
+            final Symbol symbol = format.symbol().parse(cell);
             if (null == symbol)
             {
                 throw failure(Column.SYMBOL, "does not name two assets; " + select);

@@ -15,10 +15,10 @@ final class Segment
 
     private final boolean hasCandles;
     private final RowStatistics statistics = new RowStatistics();
+    private final CandleIntervals intervals = new CandleIntervals();
     private final MarketRow first;
     private Supplier<RowStream> origin;
     private MarketRow last;
-    private long minGapUs = Long.MAX_VALUE;
     private long maxLengthUs;
 
     Segment(final boolean hasCandles, final MarketRow first)
@@ -42,7 +42,10 @@ final class Segment
     {
         if (!isDuplicate(last, row))
         {
-            minGapUs = null == last ? minGapUs : Math.min(minGapUs, row.timeUs() - last.timeUs());
+            if (hasCandles && null != last)
+            {
+                intervals.add(row.timeUs() - last.timeUs(), last.line());
+            }
             maxLengthUs = Math.max(maxLengthUs, row.lengthUs());
             statistics.add(row);
             last = row;
@@ -97,16 +100,31 @@ final class Segment
         origin = rows;
     }
 
-    /** Reads the rows again, each with the length of a candle. */
+    void reportIntervals(final FileReport report)
+    {
+        intervals.report(candleUs(), report);
+    }
+
+    /** Reads the rows again, each with the length of a candle, or less if the next begins sooner. */
     RowStream open()
     {
         final RowStream rows = origin.get();
+        final long candleUs = candleUs();
         return new RowStream()
         {
             private MarketRow previous;
+            private MarketRow ahead;
 
             @Override
             public MarketRow next()
+            {
+                final MarketRow row = null == ahead ? read() : ahead;
+                ahead = hasCandles ? read() : null;
+                return null == row ? null :
+                    row.withLength(null == ahead ? candleUs : Math.min(candleUs, ahead.timeUs() - row.timeUs()));
+            }
+
+            private MarketRow read()
             {
                 if (null != previous && previous.line() == last.line())
                 {
@@ -123,7 +141,7 @@ final class Segment
                 }
                 while (!row.symbol().equals(first.symbol()) || isDuplicate(previous, row));
                 previous = row;
-                return row.withLength(candleUs());
+                return row;
             }
 
             @Override
@@ -149,17 +167,18 @@ final class Segment
         return last.timeUs() + candleUs();
     }
 
-    /** The length of each candle, from the close times or the smallest gap; 0 for trades. */
+    /** The length of each candle, from the close times or the gaps; 0 for trades. */
     long candleUs()
     {
         if (!hasCandles)
         {
             return 0;
         }
+        final long gapUs = intervals.lengthUs();
         if (maxLengthUs > 0)
         {
-            return Math.min(maxLengthUs, minGapUs);
+            return Math.min(maxLengthUs, gapUs);
         }
-        return Long.MAX_VALUE == minGapUs ? DEFAULT_CANDLE_US : minGapUs;
+        return Long.MAX_VALUE == gapUs ? DEFAULT_CANDLE_US : gapUs;
     }
 }

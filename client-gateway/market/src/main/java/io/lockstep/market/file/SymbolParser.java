@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,18 +17,24 @@ final class SymbolParser
     private static final String COMMON_QUOTES = "USDT|USDC|FDUSD|TUSD|BUSD|USD|DAI|EUR|GBP|TRY|BRL|JPY|BTC|ETH|BNB";
     private static final String QUOTES = COMMON_QUOTES + "|XBT|CAD|CHF|AUD|NZD|KRW|INR|MXN|ZAR|PLN|SGD";
     private static final int MIN_UNKNOWN_BASE_LENGTH = 3;
-    /** Assets that tell the two readings of a name apart, as BTC does in BTCBUSD. */
-    private static final Set<String> KNOWN_BASES = Set.of((
-        "AAVE ADA ALGO APE APT AR ARB ATOM AVAX BAT BCH BNB BNT BTC CRV DAI DASH DGB DOGE DOT EOS ETC ETH EUR FET " +
-        "FIL FTM FTT GBP GMT GRT HBAR ICP INJ LINK LTC LUNA MANA MATIC NEAR NEO OP PAXG PEPE POL QNT SAND SHIB SOL " +
-        "SUI TON TRB TRX UNI USDC USDT VET WIF WLD XBT XLM XMR XRP XTZ ZEC").split(" "));
     /** Words that stand before an asset in a file's name, as in bitstampUSD or daily_BTC. */
     private static final Pattern NO_BASE = Pattern.compile("BINANCE|BITFINEX|BITFLYER|BITMEX|BITSTAMP|BYBIT|COINBASE|" +
-        "COINCHECK|GEMINI|KRAKEN|KUCOIN|OKX|YAHOO|HISTORICAL|DAILY|HOURLY|PRICES?|TRADES|CANDLES|OHLCV?|\\d+[MHD]?");
+        "COINCHECK|GEMINI|KRAKEN|KUCOIN|OKX|OKEX|POLONIEX|UPBIT|BITTREX|BITHUMB|HUOBI|GDAX|MEXC|BITGET|DERIBIT|FTX|" +
+        "YAHOO|HISTORICAL|DAILY|HOURLY|PRICES?|TRADES|CANDLES|OHLCV?|\\d+[MHD]?");
+    /** More words that say nothing about the asset, although some are also the names of small coins. */
+    private static final Pattern FILLER = Pattern.compile(
+        "|DATA|DATASET|HISTORY|COINMARKETCAP|CMC|COINGECKO|INVESTING|COM|WEEKLY|MONTHLY|MAX|ALL|RAW|PERP|CSV|JSON|GZ");
     private static final Pattern SEPARATED = Pattern.compile("([A-Z0-9]{1,10})[-_/]([A-Z0-9]{1,10})");
     private static final Pattern JOINED = Pattern.compile("[A-Z0-9]{1,10}(" + QUOTES + ")");
     private static final List<Pattern> IN_FILE_NAME =
-        List.of(inFileName(3, COMMON_QUOTES), inFileName(1, COMMON_QUOTES), inFileName(2, QUOTES));
+        List.of(inFileName(3, COMMON_QUOTES), inFileName(1, COMMON_QUOTES), inFileName(2, QUOTES),
+        // An interval or a date may follow at once, as in EURUSD60.
+        Pattern.compile("(?<![A-Z0-9])([A-Z]{3,10}?)([-_]?)(" + QUOTES + ")(?=\\d)"),
+        Pattern.compile("(?<![A-Z0-9])(USDT|KRW)([-_])(" + String.join("|", Assets.KNOWN_BASES) + ")(?![A-Z0-9])"));
+    private static final Pattern DIRECTORY =
+        Pattern.compile("(?i)[A-Z0-9]{2,10}[-_]?(" + Assets.STABLECOINS + "|USD|EUR)");
+    /** Deribit's inverse contracts name no quote asset. */
+    private static final Pattern DERIBIT_PERPETUAL = Pattern.compile("^(BTC|ETH)-PERPETUAL$");
     private static final Pattern BITFINEX_PREFIX = Pattern.compile("(?<![A-Za-z0-9])t(?=[A-Z]{6})");
     private static final Pattern KRAKEN_PAIR =
         Pattern.compile("(?<![A-Z0-9])X([A-Z]{3})(?:Z(USD|EUR|GBP|JPY|CAD)|X(XBT|ETH))(?![A-Z0-9])");
@@ -63,7 +68,8 @@ final class SymbolParser
     /** Parses BTC/USDT, BTC-USDT, BTC_USDT, or BTCUSDT with a common quote asset. Returns null otherwise. */
     Symbol parse(final String text)
     {
-        final String name = VENUE_OR_KIND.matcher(normalise(text)).replaceAll("");
+        final String name =
+            VENUE_OR_KIND.matcher(DERIBIT_PERPETUAL.matcher(normalise(text)).replaceAll("$1-USD")).replaceAll("");
         final Matcher separated = SEPARATED.matcher(name);
         if (separated.matches())
         {
@@ -75,6 +81,13 @@ final class SymbolParser
     /** Finds a symbol in a name such as BTCUSDT-trades-2025-01-31.zip. Returns null if there is none. */
     Symbol inFileName(final String fileName)
     {
+        final List<String> words = words(fileName);
+        final int last = words.size() - 1;
+        final String coin = last < 1 ? null : Assets.coin(String.join("", words.subList(0, last)));
+        if (null != coin && !Assets.isMoney(coin) && Assets.isMoney(words.get(last)))
+        {
+            return of(coin, words.get(last));
+        }
         for (final Pattern pattern : IN_FILE_NAME)
         {
             final Matcher matcher = pattern.matcher(normalise(fileName));
@@ -85,13 +98,32 @@ final class SymbolParser
                     return !matcher.group(2).isEmpty() ? of(matcher.group(1), matcher.group(3)) :
                         split(matcher.group(), BINANCE_FILE.matcher(fileName).matches());
                 }
-                if (!headerAssets.isEmpty() && KNOWN_BASES.contains(headerAssets.get(0)))
+                if (!headerAssets.isEmpty() && Assets.KNOWN_BASES.contains(headerAssets.get(0)))
                 {
                     return of(headerAssets.get(0), matcher.group(3));
                 }
             }
         }
         return null;
+    }
+
+    /** Returns null unless the whole name is a known coin and a currency, because a project's name may contain both. */
+    Symbol inDirectoryName(final String name)
+    {
+        final Symbol symbol = DIRECTORY.matcher(name).matches() ? parse(name) : null;
+        return null != symbol && isKnown(symbol) ? symbol : null;
+    }
+
+    /** Finds BTC in Bitcoin Historical Data.csv. Returns null if any word may say more, as in Bitcoin Gold. */
+    static String coinInFileName(final String fileName)
+    {
+        return Assets.coin(String.join("", words(fileName)));
+    }
+
+    private static List<String> words(final String fileName)
+    {
+        return Arrays.stream(fileName.toUpperCase(Locale.ROOT).replaceFirst("^COIN_", "").split("[^A-Z0-9]+"))
+            .filter((word) -> !NO_BASE.matcher(word).matches() && !FILLER.matcher(word).matches()).toList();
     }
 
     /** Reads Volume BTC and Volume USD as BTC/USD. Returns null unless the header has two such columns. */
@@ -124,7 +156,7 @@ final class SymbolParser
 
     private static boolean isKnown(final Symbol symbol)
     {
-        return KNOWN_BASES.contains(symbol.base());
+        return Assets.KNOWN_BASES.contains(symbol.base());
     }
 
     private static boolean isLong(final Symbol symbol)

@@ -9,8 +9,9 @@ import java.math.MathContext;
  * Converts the numbers of a file's quantity column to the base asset.
  *
  * @param contractSize null unless the column counts contracts.
+ * @param maxWorth in the quote asset. A candle that is worth more puts the reading in doubt.
  */
-record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contractSize)
+record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contractSize, double maxWorth)
 {
     /** Enough for any market, and few enough to drop the binary noise of a double. */
     static final MathContext PRECISION = new MathContext(12);
@@ -28,6 +29,13 @@ record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contract
         COLUMN(""),
         MARKET_CAP(", as beside any market cap"),
         COIN_MARKET_CAP(", as in CoinMarketCap's files"),
+        YAHOO(", as in Yahoo's files of coins"),
+        YAHOO_PRICES(", as in Yahoo's files of coins, which have such 32-bit prices and whole volumes"),
+        FTX(", as in FTX's candles"),
+        INVESTING(", as in Investing.com's files"),
+        INVERSE_CONTRACT(", as in the trades of this inverse contract"),
+        CURRENCY_SIGN(", as its currency sign says"),
+        SIZE(", because no market trades so many coins"),
         NONE(" (--volume-in quote says otherwise)"),
         NO_COLUMN("");
 
@@ -56,6 +64,11 @@ record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contract
     static boolean arePaired(final double first, final double second, final double low, final double high)
     {
         return Math.min(distance(second / first, low, high), distance(first / second, low, high)) <= TOLERANCE;
+    }
+
+    static boolean isProduct(final double base, final double quote, final double low, final double high)
+    {
+        return distance(quote / base, low, high) <= TOLERANCE;
     }
 
     /** Both volumes must be above 0. */

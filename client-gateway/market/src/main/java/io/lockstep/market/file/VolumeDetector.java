@@ -5,12 +5,7 @@ import io.lockstep.market.file.ReadOptions.VolumeAsset;
 import io.lockstep.market.file.VolumeConverter.Evidence;
 import io.lockstep.tools.ToolException;
 
-import java.time.DayOfWeek;
-import java.time.ZoneOffset;
-import java.util.EnumSet;
-import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,68 +13,146 @@ import java.util.stream.Stream;
 record VolumeDetector(
     TextSource source, FileHead head, ColumnLayout layout, FileSymbol symbol, CellParser parser, DateOrder dateOrder)
 {
-    private static final Set<String> YAHOO_COLUMNS = Set.of("adjclose", "dividends", "stocksplits");
-    private static final Set<String> COIN_MARKET_CAP_COLUMNS = Set.of("timehigh", "timelow");
-    /** Yahoo's prices are 32-bit floats, which pandas prints with all their digits. */
-    private static final Pattern FLOAT_PRICE = Pattern.compile("\\d+\\.\\d{9,}");
     private static final Pattern BASE_TITLE = Pattern.compile("base.*|.*base|homenotional|volumefrom");
     private static final Pattern OKX_CONTRACT =
         Pattern.compile("(?i).*[A-Z]-USD[TC]?-(SWAP.*|\\d{6}|\\d{6}-(aggtrades|trades|candlesticks)-.*)");
+    /** Values of Tardis's exchange column, with the symbol. Its amounts are in the venue's own contracts. */
+    private static final Pattern DOLLAR_CONTRACT = Pattern.compile("bitmex XBT/USD|(deribit|bybit) .*/USD");
+    private static final Pattern OTHER_CONTRACT =
+        Pattern.compile("(bitmex|binance-delivery|huobi-dm.*|okex-(swap|futures)|(gate-io|kucoin)-futures) .*");
+    private static final String CONTRACT_ADVICE =
+        "give the size of one, as in --contract-size 0.01 --volume-in base, or --contract-size 100 --volume-in quote";
     /** The mean trade of a spot market is worth far fewer dollars. */
     private static final double MAX_MEAN_TRADE = 1_000_000;
-    private static final int MIN_TRADES = 10;
-    private static final int MIN_WEEKDAYS = 4;
+    /** Few markets have traded this many dollars in a day, and none usually does. */
+    private static final double MAX_DAILY_DOLLARS = 1e11;
+    /** A count of contracts of 10 or 100 dollars, taken as coins, stays below this too. */
+    private static final double IMPOSSIBLE_DAILY_DOLLARS = 1e13;
+    private static final double MIN_IMPOSSIBLE_SHARE = 1 / 3.0;
+    private static final int MIN_ROWS = 10;
 
     VolumeConverter detect(final ReadOptions options)
     {
         if (!layout.has(layout.quantity()))
         {
-            return converter(VolumeAsset.BASE, Evidence.NO_COLUMN, options);
+            return converter(VolumeAsset.BASE, Evidence.NO_COLUMN);
         }
-        if (null != options.volumeAsset())
-        {
-            return converter(options.volumeAsset(), Evidence.OPTION, options);
-        }
+        final ColumnDetector columns = new ColumnDetector(layout, head.sample(), parser);
         final boolean isOkxContract = Stream.concat(source.names().stream(), Stream.of(symbol.cell()))
             .anyMatch((name) -> OKX_CONTRACT.matcher(name).matches());
-        if (isOkxContract && (null == options.contractSize() || isInDollars()))
+        if (isOkxContract && null == options.volumeAsset() &&
+            (null == options.contractSize() ? !columns.hasPairedVolumes() : isInDollars()))
         {
-            throw failure("counts contracts in a file of swaps or futures; give the size of one, as in " +
-                "--contract-size 0.01 --volume-in base, or --contract-size 100 --volume-in quote");
+            throw failure("counts contracts in a file of swaps or futures; " + CONTRACT_ADVICE);
         }
-        if (null != options.contractSize())
+        if (null != options.volumeAsset() || null != options.contractSize())
         {
-            return converter(VolumeAsset.BASE, Evidence.OPTION, options);
+            return new VolumeConverter(null == options.volumeAsset() ? VolumeAsset.BASE : options.volumeAsset(),
+                Evidence.OPTION, options.contractSize(), Double.POSITIVE_INFINITY);
         }
         if (Column.QUOTE_QUANTITY == layout.quantity())
         {
-            return converter(VolumeAsset.QUOTE, Evidence.COLUMN, options);
+            return converter(VolumeAsset.QUOTE, Evidence.COLUMN);
         }
         final String title = layout.title(layout.quantity());
-        if (layout.has(Column.QUOTE_QUANTITY) || symbol.symbol().base().equals(HeaderParser.assetOf(title)) ||
+        if (symbol.symbol().base().equals(HeaderParser.assetOf(title)) ||
             BASE_TITLE.matcher(HeaderParser.normalise(title)).matches())
         {
-            return converter(VolumeAsset.BASE, Evidence.COLUMN, options);
+            return converter(VolumeAsset.BASE, Evidence.COLUMN);
         }
-        if (HeaderParser.normalise(layout.titles()).contains("marketcap"))
+        if (layout.hasHeader() && head.sample().size() >= MIN_ROWS && columns.hasUnrelatedVolumes())
         {
-            return converter(VolumeAsset.QUOTE, Evidence.MARKET_CAP, options);
+            throw failure("times the price is not " + layout.name(Column.QUOTE_QUANTITY) + "; if it counts " +
+                symbol.symbol().base() + ", say --volume-in base; if it counts contracts, " + CONTRACT_ADVICE);
         }
-        if (HeaderParser.normalise(layout.titles()).containsAll(COIN_MARKET_CAP_COLUMNS))
-        {
-            return converter(VolumeAsset.QUOTE, Evidence.COIN_MARKET_CAP, options);
-        }
-        if (layout.hasCandles() ? isYahoo() && !isStock() : isInverseContract())
-        {
-            throw failure(VolumeConverter.question(symbol.symbol(), layout.hasCandles() ?
-                "as in Yahoo's files of coins" : "as in the trades of an inverse contract"));
-        }
-        return converter(VolumeAsset.BASE, Evidence.NONE, options);
+        return layout.has(Column.QUOTE_QUANTITY) ? converter(VolumeAsset.BASE, Evidence.COLUMN) : detectUnnamed();
     }
 
-    private VolumeConverter converter(final VolumeAsset asset, final Evidence evidence, final ReadOptions options)
+    private VolumeConverter detectUnnamed()
     {
-        return new VolumeConverter(asset, evidence, options.contractSize());
+        final VolumeSample sample;
+        try (TextRowReader reader = TextRowReader.open(source, head.separator()))
+        {
+            sample = new VolumeSample(reader, layout, symbol.cell(), parser, dateOrder);
+        }
+        final Evidence evidence = switch (KnownSource.of(head))
+        {
+            case MARKET_CAP -> sample.hasWeekdaysOnly() ? null : Evidence.MARKET_CAP;
+            case COIN_MARKET_CAP -> Evidence.COIN_MARKET_CAP;
+            case FTX -> Evidence.FTX;
+            default -> head.sample().stream().anyMatch((row) ->
+                CellParser.hasCurrencySign(layout.cell(row, layout.quantity()))) ? Evidence.CURRENCY_SIGN : null;
+        };
+        if (null != evidence)
+        {
+            return converter(VolumeAsset.QUOTE, evidence);
+        }
+        return layout.hasCandles() ? detectInCandles(sample) : detectInTrades(sample);
+    }
+
+    private VolumeConverter detectInTrades(final VolumeSample sample)
+    {
+        final int exchange = HeaderParser.normalise(layout.titles()).indexOf("exchange");
+        final String market = (exchange < 0 ? "" : head.sample().get(0).cell(exchange).toLowerCase(Locale.ROOT)) +
+            " " + symbol.symbol().separated();
+        if (sample.hasWholeVolumes() && (DOLLAR_CONTRACT.matcher(market).matches() ||
+            isInDollars() && symbol.cell().endsWith("-PERPETUAL")))
+        {
+            return converter(VolumeAsset.QUOTE, Evidence.INVERSE_CONTRACT);
+        }
+        if (OTHER_CONTRACT.matcher(market).matches())
+        {
+            throw failure("counts contracts on this exchange; " + CONTRACT_ADVICE);
+        }
+        if (isInDollars() && sample.size() >= MIN_ROWS && sample.hasWholeVolumes() &&
+            sample.meanWorth() > MAX_MEAN_TRADE)
+        {
+            throw failure(VolumeConverter.question(symbol.symbol(), "as in the trades of an inverse contract"));
+        }
+        return converter(VolumeAsset.BASE, Evidence.NONE);
+    }
+
+    private VolumeConverter detectInCandles(final VolumeSample sample)
+    {
+        final KnownSource known = KnownSource.of(head);
+        final boolean isInFiat = Assets.isFiat(symbol.symbol().quote());
+        final boolean isCoin = hasYahoosName() || sample.hasEveryDay();
+        final boolean mayBeYahoo = sample.hasWholeVolumes() &&
+            (KnownSource.YAHOO == known || isInFiat && sample.hasFloatPrices());
+        if (mayBeYahoo && isCoin && isInFiat && !sample.hasWeekdaysOnly())
+        {
+            return converter(VolumeAsset.QUOTE, KnownSource.YAHOO == known ? Evidence.YAHOO : Evidence.YAHOO_PRICES);
+        }
+        final double days = sample.intervalDays();
+        if (isInDollars() && !source.names().get(0).contains("PERP") &&
+            sample.shareWorthOver(IMPOSSIBLE_DAILY_DOLLARS * days) > MIN_IMPOSSIBLE_SHARE)
+        {
+            return converter(VolumeAsset.QUOTE, Evidence.SIZE);
+        }
+        final boolean isLikeDollar = Assets.isLikeDollar(symbol.symbol().quote());
+        if (isLikeDollar && sample.size() >= MIN_ROWS && sample.shareWorthOver(MAX_DAILY_DOLLARS * days) > 0.5)
+        {
+            throw failure(VolumeConverter.question(symbol.symbol(), "as its size suggests") +
+                ", and add --contract-size if it counts contracts");
+        }
+        final double maxWorth = isLikeDollar ? MAX_DAILY_DOLLARS * Math.max(1, days) : Double.POSITIVE_INFINITY;
+        if (KnownSource.INVESTING == known)
+        {
+            return new VolumeConverter(VolumeAsset.BASE, Evidence.INVESTING, null, maxWorth);
+        }
+        // People drop the columns by which Yahoo and CoinMarketCap are known.
+        final boolean mayBeIndex = isInFiat && isCoin && layout.hasHeader() && (sample.hasComputedPrices() ||
+            sample.hasWholeVolumes() && (days >= 1 || layout.title(Column.TIME).startsWith("Date")));
+        if (mayBeIndex || mayBeYahoo && (isCoin || !sample.hasWeekdaysOnly()))
+        {
+            throw failure(VolumeConverter.question(symbol.symbol(), "as in Yahoo's files of coins"));
+        }
+        return new VolumeConverter(VolumeAsset.BASE, Evidence.NONE, null, maxWorth);
+    }
+
+    private static VolumeConverter converter(final VolumeAsset asset, final Evidence evidence)
+    {
+        return new VolumeConverter(asset, evidence, null, Double.POSITIVE_INFINITY);
     }
 
     private ToolException failure(final String cause)
@@ -92,54 +165,12 @@ record VolumeDetector(
         return "USD".equals(symbol.symbol().quote());
     }
 
-    private boolean isYahoo()
+    /** Yahoo writes a coin as BTC-USD, and a share as AAPL or BRK-B. */
+    private boolean hasYahoosName()
     {
-        final boolean hasFloatPrices = head.sample().stream()
-            .filter((row) -> FLOAT_PRICE.matcher(layout.cell(row, Column.OPEN)).matches())
-            .count() > head.sample().size() / 2;
-        return hasWholeQuantities() && (!head.ticker().isEmpty() || hasFloatPrices && isInDollars() ||
-            HeaderParser.normalise(layout.titles()).stream().anyMatch(YAHOO_COLUMNS::contains));
-    }
-
-    /** Yahoo counts shares for a stock, which does not trade on Saturdays. */
-    private boolean isStock()
-    {
-        final Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
-        for (final TextRow row : head.sample())
-        {
-            try
-            {
-                days.add(Segment.instant(parser.timeUs(layout.time(row), dateOrder)).atOffset(ZoneOffset.UTC)
-                    .getDayOfWeek());
-            }
-            catch (final IllegalArgumentException ex)
-            {
-                return false;
-            }
-        }
         final String pair = symbol.symbol().base() + "-" + symbol.symbol().quote();
-        return days.size() >= MIN_WEEKDAYS && !days.contains(DayOfWeek.SATURDAY) &&
-            days.containsAll(List.of(DayOfWeek.FRIDAY, DayOfWeek.MONDAY)) && !head.ticker().contains("-") &&
-            !source.name().toUpperCase(Locale.ROOT).contains(pair);
-    }
-
-    private boolean isInverseContract()
-    {
-        return isInDollars() && head.sample().size() >= MIN_TRADES && hasWholeQuantities() &&
-            head.sample().stream().mapToDouble((row) -> value(row, layout.quantity()) * value(row, Column.PRICE))
-            .filter((dollars) -> dollars > 0).average().orElse(0) > MAX_MEAN_TRADE;
-    }
-
-    /** False if the whole file has no volume, because its asset then makes no difference. */
-    private boolean hasWholeQuantities()
-    {
-        final List<Double> quantities =
-            head.sample().stream().map((row) -> value(row, layout.quantity())).filter((value) -> value > 0).toList();
-        return quantities.isEmpty() ? head.isPartial() : quantities.stream().allMatch((value) -> 0 == value % 1);
-    }
-
-    private double value(final TextRow row, final Column column)
-    {
-        return parser.approximate(layout.cell(row, column));
+        return head.ticker().isEmpty() ?
+            source.names().stream().anyMatch((name) -> name.toUpperCase(Locale.ROOT).contains(pair)) :
+            head.ticker().endsWith("-" + symbol.symbol().quote());
     }
 }

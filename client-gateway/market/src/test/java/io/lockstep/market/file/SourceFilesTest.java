@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -35,6 +38,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The layouts of real sources, from the cases of {@code sources.txt}, and their names and orders. */
 class SourceFilesTest
 {
+    private static final String CANDLES = "time,open,high,low,close,volume";
+    private static final long BEGIN_S = 1_738_314_000;
+
     @TempDir
     private Path dir;
 
@@ -70,6 +76,7 @@ class SourceFilesTest
     private Path write(final String name, final List<String> lines) throws IOException
     {
         final Path file = dir.resolve(name);
+        Files.createDirectories(file.getParent());
         try (OutputStream raw = Files.newOutputStream(file);
             OutputStream out = name.endsWith(".gz") ? new GZIPOutputStream(raw) : raw)
         {
@@ -124,7 +131,7 @@ class SourceFilesTest
         "BTCFDUSD.csv, BTC/FDUSD", "BTCBUSD.csv, BTC/BUSD", "BNBUSD.csv, BNB/USD", "DOTUSD.csv, DOT/USD",
         "XBTUSD_1440.csv, XBT/USD", "ETHTUSD.csv, ETH/TUSD", "OP_FDUSD.csv, OP/FDUSD", "OPUSDT.csv, OP/USDT",
         "FOOBUSD-1m-2022-01.zip, FOO/BUSD", "Binance_BTC_USDT.csv, BTC/USDT", "2024_BTC_ETH-EUR.csv, ETH/EUR",
-        "XXBTZCAD.csv, XBT/CAD"})
+        "XXBTZCAD.csv, XBT/CAD", "EURUSD60.csv, EUR/USD", "btc_data_usd.csv, BTC/USD", "bitcoin-eur.csv, BTC/EUR"})
     void shouldFindTheSymbolInAName(final String name, final String symbol)
     {
         assertEquals(symbol, new SymbolParser(List.of()).inFileName(name).separated());
@@ -146,15 +153,79 @@ class SourceFilesTest
     /** A coin that was listed later than the download begins. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {",,,,,,", ",null,null,null,null,null,null", ",,,,,,0", ",1,1,1,1,1,0"})
-    void shouldAskForYahoosVolumeAfterManyRowsWithoutAny(final String cells) throws IOException
+    void shouldRecogniseYahoosVolumeAfterManyRowsWithoutAny(final String cells) throws IOException
     {
         final List<String> lines = new ArrayList<>(List.of("Date,Open,High,Low,Close,Adj Close,Volume"));
         LongStream.range(0, 1_500).forEach((day) -> lines.add(LocalDate.ofEpochDay(17_000 + day) + cells));
         lines.add("2022-02-14,0.04,0.05,0.03,0.04,0.04,33000000");
         final List<Path> files = List.of(write("ACH-USD.csv", lines));
 
-        assertContainsAll(List.of("--volume-in quote"), assertThrows(
-            ToolException.class, () -> FileScanner.scan(files, ReadOptions.NONE, System.out::println)).getMessage());
+        assertContainsAll(List.of("in USD, as in Yahoo's files"), report(files.get(0)));
+    }
+
+    private static String report(final Path file)
+    {
+        try (FileScanner scanner = FileScanner.scan(List.of(file), ReadOptions.NONE, System.out::println))
+        {
+            return String.join("\n", scanner.readings());
+        }
+    }
+
+    private Path write(final String name, final String header, final int count, final IntFunction<String> row)
+        throws IOException
+    {
+        return write(name, Stream.concat(Stream.of(header), IntStream.range(0, count).mapToObj(row)).toList());
+    }
+
+    @Test
+    void shouldNoteASecondInterval() throws IOException
+    {
+        final Path file = write("BTCUSDT.csv", CANDLES, 25,
+            (i) -> BEGIN_S + 900 * Math.min(i, 12) + 60 * Math.max(0, i - 12) + ",5,6,4,5,1");
+
+        assertContainsAll(List.of("25 candles of 1m",
+            "12 rows at intervals of 15m, where each is played within 1m (first: line 2)"), report(file));
+    }
+
+    /** A day has 23 hours where daylight saving time begins. */
+    @Test
+    void shouldShortenOnlyTheCandleBeforeAStrayTime() throws IOException
+    {
+        final Path file =
+            write("BTCUSDT.csv", CANDLES, 20, (i) -> BEGIN_S + 86_400 * i - (i > 1 ? 3_600 : 0) + ",5,6,4,5,1");
+
+        assertContainsAll(List.of("20 candles of 1d", "1 row less than 1d before the next, and so shorter (line 3)"),
+            report(file));
+        try (FileScanner scanner = FileScanner.scan(List.of(file), ReadOptions.NONE, System.out::println);
+            SymbolHistory.Cursor rows = scanner.histories().get(0).rows())
+        {
+            assertEquals(List.of(24L, 23L, 24L), Stream.generate(rows::next).limit(3)
+                .map((row) -> TimeUnit.MICROSECONDS.toHours(row.lengthUs())).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, buy, sell, maker_side", "-1, buy, sell, maker_side", "1, sell, buy, side", "-1, sell, buy, side"})
+    void shouldTellTheMakersSideFromTheTakers(
+        final int direction, final String atBid, final String atAsk, final String column) throws IOException
+    {
+        final Path file = write("BTC-USD.csv", "time,price,size,side", 60,
+            (i) -> BEGIN_S + direction * i + (0 == i % 2 ? ",100,0.5," + atBid : ",101,0.5," + atAsk));
+
+        assertContainsAll(List.of("\"size\", " + column + " "), report(file));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "''        | 50000,50000,50000,50000,20000         | as its size suggests",
+        ",turnover | 50000,50000,50000,50000,20,1000       | volume times the price is not turnover"})
+    void shouldAskAboutVolumesThatMayCountContracts(final String title, final String cells, final String question)
+        throws IOException
+    {
+        final Path file = write("BTCUSDT.csv", CANDLES + title, 10, (i) -> BEGIN_S + 60 * i + "," + cells);
+
+        assertContainsAll(List.of(question, "--contract-size"),
+            assertThrows(ToolException.class, () -> report(file)).getMessage());
     }
 
     @Test
