@@ -1,9 +1,12 @@
 package io.lockstep.service;
 
-import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.client.CommandBatchDecoder;
+import io.lockstep.sbe.client.ProvenCommandDecoder;
 import io.lockstep.service.ingress.CommandKind;
 import io.lockstep.service.session.Principal;
 import io.lockstep.service.session.Role;
+import io.lockstep.settings.testing.ManualTable;
+import io.lockstep.settings.testing.SchemaElement;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -11,88 +14,92 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import static io.lockstep.settings.testing.ManualTable.row;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Checks the command tables of the manual against the code. */
+/** Generates the manual's tables of SBE messages, and checks that each command has its order of checks. */
 class CommandTablesTest
 {
-    private static final Path API = Path.of(System.getProperty("basedir", "")).resolve("../docs/api");
-    private static final List<CommandKind> COMMANDS =
-        Stream.of(CommandKind.values()).filter((kind) -> !kind.isEnvelope()).toList();
-
-    /** The cells of the table rows from a heading on. */
-    private static List<String[]> rows(final String page, final String heading) throws IOException
-    {
-        final String text = Files.readString(API.resolve(page));
-        return text.substring(text.indexOf(heading)).lines().filter((line) -> line.startsWith("| "))
-            .map((line) -> line.substring(2).split(" \\| ")).toList();
-    }
-
-    private static String messageName(final CommandKind kind)
-    {
-        return Stream.of(kind.name().split("_"))
-            .map((word) -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT)).collect(Collectors.joining());
-    }
-
-    /** Whether a cell such as {@code 20–23, 26} has the number. */
-    private static boolean hasNumber(final String cell, final int number)
-    {
-        return Pattern.compile("(\\d+)(?:(?:–| to )(\\d+))?").matcher(cell).results().anyMatch((range) ->
-            number >= Integer.parseInt(range.group(1)) &&
-            number <= Integer.parseInt(range.group(null == range.group(2) ? 1 : 2)));
-    }
-
-    private static boolean hasWord(final String cell, final String word)
-    {
-        return List.of(cell.split("\\W+")).contains(word);
-    }
+    private static final Path PAGE = Path.of("docs", "api", "sbe.md");
+    private static final List<SchemaElement> MESSAGES = SchemaElement.read("client-protocol.xml").messages();
+    private static final long ACCOUNT_ID = 7;
 
     @Test
-    void shouldListEveryCommandUnderItsTemplateId() throws IOException
+    void shouldListEveryCommandWithItsRoles() throws IOException
     {
-        final List<String[]> rows = rows("sbe.md", "## Commands");
-        assertEquals(List.of(), Stream.of(CommandKind.values()).filter((kind) -> rows.stream().noneMatch((row) ->
-            hasNumber(row[0], kind.templateId) && (kind.isEnvelope() || hasWord(row[1], messageName(kind))))).toList(),
-            "missing in the commands of sbe.md");
-    }
-
-    @Test
-    void shouldListTheCommandsOfEveryRole() throws IOException
-    {
-        final List<String[]> rows = rows("sbe.md", "**Authorisation.**");
-        for (final Role role : List.of(Role.TRADER, Role.GATEWAY, Role.CASHIER, Role.ADMIN, Role.BRIDGE))
+        for (final boolean isOfTraders : List.of(true, false))
         {
-            final Principal principal = Principal.of("id", role.name(), Role.TRADER == role ? "7" : "");
-            final String cells = rows.stream().filter((row) -> role.name().equals(row[0]))
-                .map((row) -> row[1].replace("those of TRADER", rows.get(1)[1])).findFirst().orElseThrow();
-            assertEquals(
-                COMMANDS.stream().filter((kind) -> kind.isAllowed(principal, 7)).toList(),
-                COMMANDS.stream().filter((kind) -> hasWord(cells, messageName(kind))).toList(), role + " in sbe.md");
+            ManualTable.assertShows(PAGE, isOfTraders ? "commands of traders" : "other commands",
+                List.of("template", "command", "effect and reply", "roles", "copy rule"),
+                commands().filter((command) -> isOfTraders == isAllowed(command, Role.TRADER)).map((command) ->
+                row(command.id(), command.name(), command.description(), roles(command), copyRule(command))));
         }
+    }
+
+    @Test
+    void shouldListEveryEnvelope() throws IOException
+    {
+        ManualTable.assertShows(PAGE, "envelopes", List.of("template", "envelope", "carries"),
+            MESSAGES.stream().filter(CommandTablesTest::isEnvelope).map(CommandTablesTest::described));
+    }
+
+    @Test
+    void shouldListEveryReply() throws IOException
+    {
+        ManualTable.assertShows(PAGE, "replies", List.of("template", "message", "meaning"),
+            MESSAGES.stream().filter((message) -> null == CommandKind.of(message.id()) && !isEnvelope(message))
+            .map(CommandTablesTest::described));
     }
 
     @Test
     void shouldListTheChecksOfEveryCommand() throws IOException
     {
-        final List<String[]> rows = rows("rejects.md", "## Order of checks");
+        final String text = Files.readString(ManualTable.find(PAGE.resolveSibling("rejects.md")));
+        final List<String> listed = text.substring(text.indexOf("## Order of checks")).lines()
+            .filter((line) -> line.startsWith("| "))
+            .flatMap((line) -> Stream.of(line.split("\\|")[1].split("\\W+"))).toList();
         // NewOrder has a table of its own.
-        assertEquals(List.of(CommandKind.NEW_ORDER), COMMANDS.stream()
-            .filter((kind) -> rows.stream().noneMatch((row) -> hasWord(row[0], messageName(kind)))).toList(),
+        assertEquals(
+            List.of("NewOrder"), commands().map(SchemaElement::name).filter((name) -> !listed.contains(name)).toList(),
             "missing in the order of checks of rejects.md");
     }
 
-    @Test
-    void shouldListEveryRejectCodeUnderItsNumber() throws IOException
+    private static Stream<SchemaElement> commands()
     {
-        final List<String[]> rows = rows("rejects.md", "## Codes");
-        assertEquals(List.of(RejectCode.NONE), Stream.of(RejectCode.values())
-            .filter((code) -> code.compareTo(RejectCode.NON_REPRESENTABLE) < 0)
-            .filter((code) ->
-                rows.stream().noneMatch((row) -> hasNumber(row[0], code.value()) && hasWord(row[1], code.name())))
-            .toList(), "missing in the codes of rejects.md");
+        return MESSAGES.stream().filter((message) -> null != CommandKind.of(message.id()) && !isEnvelope(message));
+    }
+
+    /** The proof and the batch are unwrapped before a command's kind is looked up, so they have none. */
+    private static boolean isEnvelope(final SchemaElement message)
+    {
+        final CommandKind kind = CommandKind.of(message.id());
+        return null != kind ? kind.isEnvelope() :
+            ProvenCommandDecoder.TEMPLATE_ID == message.id() || CommandBatchDecoder.TEMPLATE_ID == message.id();
+    }
+
+    private static boolean isAllowed(final SchemaElement command, final Role role)
+    {
+        // CANCEL_ON_DISCONNECT is an option of a TRADER, and no principal can have it alone.
+        return Role.CANCEL_ON_DISCONNECT != role &&
+            CommandKind.of(command.id()).isAllowed(Principal.of("id", role.name(), "" + ACCOUNT_ID), ACCOUNT_ID);
+    }
+
+    private static String roles(final SchemaElement command)
+    {
+        return Stream.of(Role.values()).filter((role) -> isAllowed(command, role)).map(Role::name)
+            .collect(joining(", "));
+    }
+
+    private static String copyRule(final SchemaElement command)
+    {
+        return CommandKind.of(command.id()).deduplication.scope().name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String described(final SchemaElement message)
+    {
+        return row(message.id(), message.name(), message.description());
     }
 }

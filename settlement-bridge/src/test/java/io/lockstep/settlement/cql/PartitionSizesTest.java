@@ -2,21 +2,30 @@ package io.lockstep.settlement.cql;
 
 import io.lockstep.settings.testing.ManualTable;
 import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.TestConfiguration;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Computes the partition sizes at 100 million trades a day, which the manual lists. */
+/** Generates the manual's lists of the tables: their keys, and their partition sizes at 100 million trades a day. */
 class PartitionSizesTest
 {
+    private static final Path PAGE = Path.of("docs", "reference", "tables.md");
+    private static final Pattern KEY = Pattern.compile("PRIMARY KEY \\((.*)\\)|(\\w+) \\w+ PRIMARY KEY");
+    private static final Pattern COMPACTION = Pattern.compile("'(\\w+)CompactionStrategy'");
     private static final int TRADES_A_DAY = 100_000_000;
     private static final int DAYS_IN_MONTH = 31;
     private static final int MINUTES_IN_DAY = 1_440;
@@ -86,6 +95,26 @@ class PartitionSizesTest
                     partition.content, partition.rows, megabytes < 1 ? "less than 1" : Math.round(megabytes)));
             }
         }
-        ManualTable.assertShows(Path.of("docs", "reference", "tables.md"), "sizes of partitions", text.toString());
+        ManualTable.assertShows(PAGE, "sizes of partitions", text.toString());
+    }
+
+    @Test
+    void shouldListEveryTableWithItsKey() throws IOException
+    {
+        final List<String> statements = CqlSchema.statements(TestConfiguration.with());
+        ManualTable.assertShows(PAGE, "tables", List.of("table", "primary key", "group", "compaction"),
+            Stream.of(Table.values()).sorted(Comparator.comparing(Table::group))
+            .map((table) -> row(table, statements)));
+    }
+
+    private static String row(final Table table, final List<String> statements)
+    {
+        final String statement =
+            statements.stream().filter((text) -> text.contains('.' + table.cqlName() + " (")).findAny().orElseThrow();
+        final Matcher key = KEY.matcher(statement);
+        final Matcher compaction = COMPACTION.matcher(statement);
+        assertTrue(key.find(), statement);
+        return ManualTable.row('`' + table.cqlName() + '`', '`' + key.group(null == key.group(1) ? 2 : 1) + '`',
+            '`' + table.group().word() + '`', compaction.find() ? compaction.group(1) : "default");
     }
 }

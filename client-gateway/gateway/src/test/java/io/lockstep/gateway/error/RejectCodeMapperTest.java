@@ -1,10 +1,16 @@
 package io.lockstep.gateway.error;
 
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.settings.testing.ManualTable;
+import io.lockstep.settings.testing.SchemaElement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -34,6 +40,24 @@ class RejectCodeMapperTest
         final boolean isFault = RejectCode.NONE == reject || RejectCode.NULL_VAL == reject;
         assertEquals(mayBeTriedAgain || isFault, httpStatus >= 500, reject.name());
         assertEquals(mayBeTriedAgain, 503 == httpStatus, reject.name());
+    }
+
+    @Test
+    void shouldListEveryCodeInTheManual() throws IOException
+    {
+        ManualTable.assertShows(
+            Path.of("docs", "api", "rejects.md"), "reject codes", List.of("code", "`reject`", "when", "HTTP"),
+            SchemaElement.read("common-types.xml").valuesOf("RejectCode").stream()
+            .filter((code) -> RejectCode.NONE.value() != code.id()).map(RejectCodeMapperTest::manualRow));
+    }
+
+    private static String manualRow(final SchemaElement code)
+    {
+        final RejectCode reject = RejectCode.get(code.id());
+        final ApiException error = RejectCodeMapper.errorOf(reject, RejectCodeMapper.Request.COMMAND);
+        final int ofQuery = RejectCodeMapper.errorOf(reject, RejectCodeMapper.Request.QUERY).code();
+        return ManualTable.row(code.id(), '`' + code.name() + '`', code.description(),
+            error.httpStatus() + ", " + error.code() + (error.code() == ofQuery ? "" : "; of a query " + ofQuery));
     }
 
     /** The rows that clients match on, verbatim from Binance's API. */

@@ -3,6 +3,9 @@ package io.lockstep.settings.testing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks or rewrites a generated table of the manual, which stands between two comments of its page. */
 public final class ManualTable
@@ -52,6 +55,20 @@ public final class ManualTable
             throw new AssertionError(file + " lacks the lines " + begin.strip() + " and " + END);
         }
         assertHolds(file, text.substring(0, start) + table + text.substring(end));
+    }
+
+    /** As {@link #assertShows(Path, String, String)}, for a table of these columns and {@link #row rows}. */
+    public static void assertShows(
+        final Path page, final String name, final List<String> columns, final Stream<String> rows) throws IOException
+    {
+        assertShows(page, name,
+            row(columns.toArray()) + "|---".repeat(columns.size()) + "|\n" + rows.collect(Collectors.joining()));
+    }
+
+    /** One line of a table. */
+    public static String row(final Object... cells)
+    {
+        return Stream.of(cells).map(String::valueOf).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
     /**
