@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,15 +61,22 @@ class RunScriptTest
 
     private String command(final String classes) throws IOException, InterruptedException
     {
-        final ProcessBuilder run = new ProcessBuilder(
-            "bash", dir.resolve("bin/run").toString(), "bridge", "bridge.properties").redirectErrorStream(true);
+        final String output = run(classes, "bridge bridge.properties");
+        assertTrue(output.endsWith("SettlementBridge bridge.properties"), output);
+        return output;
+    }
+
+    private String run(final String classes, final String arguments) throws IOException, InterruptedException
+    {
+        final ProcessBuilder run =
+            new ProcessBuilder("bash", dir.resolve("bin/run").toString()).redirectErrorStream(true);
+        run.command().addAll(List.of(arguments.split(" ")));
         run.environment().put("JAVA_HOME", dir.toString());
         run.environment().put("PATH", dir.resolve("bin") + ":" + System.getenv("PATH"));
         run.environment().put("LOCKSTEP_CLASSES", classes);
         final Process process = run.start();
         final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
         assertEquals(0, process.waitFor(), output);
-        assertTrue(output.endsWith("SettlementBridge bridge.properties"), output);
         return output;
     }
 
@@ -83,6 +91,13 @@ class RunScriptTest
     void shouldKeepNoClassesUnlessToldWhere() throws IOException, InterruptedException
     {
         assertFalse(command("").contains(".jsa"));
+    }
+
+    @Test
+    void shouldCheckTheEventArchive() throws IOException, InterruptedException
+    {
+        final String command = run("", "archive check bridge.properties");
+        assertTrue(command.endsWith("ArchiveTool check bridge.properties"), command);
     }
 
     @Test
