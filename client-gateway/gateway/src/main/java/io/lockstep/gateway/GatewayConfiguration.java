@@ -23,6 +23,7 @@ import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
 import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
+import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.StoreCredentials;
 import io.netty.handler.ssl.SslContext;
 import org.agrona.concurrent.BusySpinIdleStrategy;
@@ -108,6 +109,8 @@ public final class GatewayConfiguration
         "addresses that may read /metrics; a TLS-terminating proxy on this machine must block the path itself");
     private static final Setting<List<Endpoint>> WATCHED_PROCESSES = KEYS.addOptional("operations.processes",
         Rule.endpoints(), "none", "status endpoints of the nodes, bridges and standby, for the page /operations");
+    private static final Setting<Path> WATCHED_PROCESSES_FILE = KEYS.addOptional("operations.processes.file",
+        Rule.readableFile(), "none", "file with more such endpoints, separated by commas; an edit needs no restart");
     private static final Setting<List<Endpoint>> FEED_STATUS = KEYS.addOptional("feed.status", Rule.endpoints(),
         "none", "status endpoints of the feeds, which know the public ids of orders");
     private static final Setting<Path> FEED_KEY_FILE = KEYS.addOptional("feed.key.file", Rule.readableFile(),
@@ -217,6 +220,8 @@ public final class GatewayConfiguration
         {
             throw values.error(FEED_KEY_FILE, "must be given with " + FEED_STATUS.name());
         }
+        // A malformed file stops the start.
+        watchedProcesses();
     }
 
     public static GatewayConfiguration load(final Path file)
@@ -310,12 +315,30 @@ public final class GatewayConfiguration
         return values.get(METRICS_READERS);
     }
 
+    /** Reads {@code operations.processes.file} at each call. */
     List<Endpoint> watchedProcesses()
     {
-        return null == values.get(WATCHED_PROCESSES) ? List.of() : values.get(WATCHED_PROCESSES);
+        final List<Endpoint> processes =
+            new ArrayList<>(null == values.get(WATCHED_PROCESSES) ? List.of() : values.get(WATCHED_PROCESSES));
+        final Path file = values.get(WATCHED_PROCESSES_FILE);
+        try
+        {
+            final String text = null == file ? "" : Files.readString(file).strip();
+            final List<Endpoint> more = text.isEmpty() ? List.of() : Rule.endpoints().parse(text);
+            if (null == more)
+            {
+                throw new SettingsException(file + ": must hold host:port,host:port,..., not " + text);
+            }
+            processes.addAll(more);
+            return processes;
+        }
+        catch (final IOException ex)
+        {
+            throw SettingsException.unreadable(file, ex);
+        }
     }
 
-    /** The processes that the operations page shows besides this gateway. */
+    /** The processes that the operations page shows besides this gateway. It may read a file. */
     List<OperationsResource.Watched> overviewProcesses()
     {
         return OperationsResource.watched(watchedProcesses(),

@@ -131,7 +131,7 @@ public final class GatewayServer implements AutoCloseable
                 () -> metrics.text(webSockets.size(), apiKeys.unreadableCount(), reports);
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);
             gate.addRoutes(new OperationsResource(
-                configuration.overviewProcesses(), metricsText, fileExecutor, epochMicros)::addTo);
+                configuration::overviewProcesses, metricsText, fileExecutor, epochMicros)::addTo);
             addBadDays(configuration.isTesting(), agent, keys, gate);
             server = new HttpServer(
                 configuration.httpHost(), configuration.httpPort(), configuration.eventLoops(),

@@ -46,6 +46,23 @@ class GatewayConfigurationTest
     }
 
     @Test
+    void shouldFollowEditsOfTheFileOfWatchedProcesses() throws IOException
+    {
+        final Path file = Files.writeString(directory.resolve("processes"), "");
+        properties.setProperty("operations.processes", "n:1");
+        properties.setProperty("operations.processes.file", file.toString());
+        final GatewayConfiguration configuration = new GatewayConfiguration(properties);
+        assertEquals("[n:1]", configuration.watchedProcesses().toString());
+
+        Files.writeString(file, "b:2,s:3\n");
+        assertEquals("[n:1, b:2, s:3]", configuration.watchedProcesses().toString());
+
+        Files.writeString(file, "bridge");
+        assertEquals(file + ": must hold host:port,host:port,..., not bridge",
+            assertThrows(IllegalArgumentException.class, () -> new GatewayConfiguration(properties)).getMessage());
+    }
+
+    @Test
     void shouldKeepTheReleasedExecutionIdsUntilAsked()
     {
         assertEquals(41, new GatewayConfiguration(properties).executionIds().first(41));

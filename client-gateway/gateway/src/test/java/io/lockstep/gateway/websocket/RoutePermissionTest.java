@@ -46,7 +46,7 @@ class RoutePermissionTest
         http = new HttpFixture(directory);
         // As GatewayServer adds them.
         http.gate.serveMetrics(AddressAllowList.ANYWHERE, Runnable::run, () -> "");
-        http.gate.addRoutes(new OperationsResource(List.of(), () -> "", Runnable::run, () -> 0)::addTo);
+        http.gate.addRoutes(new OperationsResource(List::of, () -> "", Runnable::run, () -> 0)::addTo);
         http.gate.addRoutes(BadDayResource::addRejectingRoutes);
         keys.put("NO_KEY", null);
         for (final Permission permission : Permission.values())

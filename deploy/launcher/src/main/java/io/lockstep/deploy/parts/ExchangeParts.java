@@ -18,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Builds the configuration and command lines of Lockstep's processes (nodes, bridge, gateway, market simulator) and of
@@ -398,24 +400,44 @@ public final class ExchangeParts
             model.file=%s
             cql.contact=%s:%d
             operations.processes=%s
+            operations.processes.file=%s
             %s%s""".formatted(settings.ports().gateway(number), cluster(instance, settings.ports(), "gateway"),
             instance.aeronDir(Instance.gateway(number)), instance.apiKeysFile(),
             instance.modelFile(Instance.gateway(number)), settings.storeHost(1), settings.ports().cql(),
-            processes(instance, settings.ports()), 1 == number ? "" : "api.keys.import=false\n",
+            nodeEndpoints(settings.ports()), optionalProcessesFile(instance),
+            1 == number ? "" : "api.keys.import=false\n",
             settings.marketSeed().isEmpty() ? "" :
                 "candles.synthetic.seed=" + settings.marketSeed().getAsLong() + "\n");
     }
 
-    /** The gateway adds the feeds of {@code feed.status} itself. */
-    private static String processes(final Instance instance, final PortLayout ports)
+    private static String nodeEndpoints(final PortLayout ports)
     {
-        final StringBuilder text = new StringBuilder();
-        for (int node = 0; node < ports.nodes().size(); node++)
+        return IntStream.range(0, ports.nodes().size())
+            .mapToObj((node) -> ports.nodeHost(node) + ':' + ports.nodeHttp(node)).collect(Collectors.joining(","));
+    }
+
+    /**
+     * Lists the bridge and the standby for the operations page. They can be added to a running exchange, so they are in
+     * a file that a gateway reads again. It adds the feeds of {@code feed.status} itself.
+     */
+    static void writeOptionalProcesses(final Instance instance, final boolean hasBridge)
+    {
+        final PortLayout ports = instance.settings().ports();
+        final List<String> endpoints = new ArrayList<>();
+        if (hasBridge)
         {
-            text.append(ports.nodeHost(node)).append(':').append(ports.nodeHttp(node)).append(',');
+            endpoints.add(LOOPBACK + ':' + ports.bridge());
         }
-        text.append("127.0.0.1:").append(ports.bridge());
-        return text + (instance.hasStandby() ? ",127.0.0.1:" + ports.standbyHttp() : "");
+        if (instance.hasStandby())
+        {
+            endpoints.add(LOOPBACK + ':' + ports.standbyHttp());
+        }
+        TextFile.write(optionalProcessesFile(instance), String.join(",", endpoints));
+    }
+
+    private static Path optionalProcessesFile(final Instance instance)
+    {
+        return instance.config("optional-processes.txt");
     }
 
     static String renderMarket(final Instance instance, final InstanceSettings settings)

@@ -126,7 +126,7 @@ public final class LocalExchange
                 wanted.isLowLatency()));
             if (settings.marketSeed().isEmpty() && wanted.marketSeed().isPresent())
             {
-                restartGateway();
+                restartGateway("--market");
             }
         }
         new Credentials().createMissing(instance);
@@ -165,17 +165,18 @@ public final class LocalExchange
                 });
         }
         instance.setFix(isOn);
-        restartGateway();
+        restartGateway("--fix");
     }
 
     /** A running gateway reads its configuration only at its start. */
-    private void restartGateway()
+    private void restartGateway(final String option)
     {
         for (final String name : instance.gatewayNames())
         {
             if (supervisor.livePid(name).isPresent())
             {
                 final ProcessSpec gateway = spec(name);
+                progress.say(name + " restarts to apply " + option + ", which disconnects its clients");
                 supervisor.stop(name, STOP_TIMEOUT_MS);
                 supervisor.awaitReady(List.of(start(gateway)), Await.TIMEOUT_MS);
             }
@@ -202,18 +203,7 @@ public final class LocalExchange
         }
         stop(Set.copyOf(Instance.FEEDS));
         instance.setFeed(isOn);
-        restartGateway();
-    }
-
-    /** Sets whether {@link #up} starts the standby. A running gateway restarts, for its operations page. */
-    public void setStandby(final boolean isOn)
-    {
-        final boolean isChange = isOn != instance.hasStandby();
-        instance.setStandby(isOn);
-        if (isChange)
-        {
-            restartGateway();
-        }
+        restartGateway("--feed");
     }
 
     /** Adds the principal to an instance that was set up by a release without feeds. */
@@ -308,6 +298,7 @@ public final class LocalExchange
         try
         {
             supervisor.expect(missing);
+            listOptionalProcesses(false);
             startTrading(nodes, gateway);
             feeds.forEach(this::start);
             market.forEach(this::start);
@@ -422,9 +413,17 @@ public final class LocalExchange
 
     private ProcessSpec start(final ProcessSpec spec)
     {
+        listOptionalProcesses(Instance.BRIDGE.equals(spec.name()));
         supervisor.start(spec);
         progress.say(spec.name() + " starting");
         return spec;
+    }
+
+    /** As in {@link SystemStatus}, a crashed bridge counts by its pid file, and one that was left out has none. */
+    private void listOptionalProcesses(final boolean isStartingBridge)
+    {
+        ExchangeParts.writeOptionalProcesses(
+            instance, isStartingBridge || supervisor.pidFile(Instance.BRIDGE).exists());
     }
 
     /** Stops the processes that this object started, after the command failed or was interrupted. */

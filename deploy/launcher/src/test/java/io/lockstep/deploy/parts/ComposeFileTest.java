@@ -284,10 +284,12 @@ class ComposeFileTest
             assertEquals(expected, node.stringPropertyNames());
             assertEquals(Integer.toString(i), node.getProperty("node.id"));
         }
-        assertEquals(keys(ExchangeParts.renderGateway(instance, settings, 1)),
-            config("gateway.properties").stringPropertyNames());
-        assertEquals(keys(ExchangeParts.renderGateway(instance, settings, 2)),
-            config("gateway2.properties").stringPropertyNames());
+        for (int number = 1; number <= 2; number++)
+        {
+            final Set<String> expected = new HashSet<>(keys(ExchangeParts.renderGateway(instance, settings, number)));
+            assertTrue(expected.remove("operations.processes.file"), "only up adds processes to a running exchange");
+            assertEquals(expected, config(Instance.gateway(number) + ".properties").stringPropertyNames());
+        }
         assertEquals(keys(ExchangeParts.renderBridge(instance, settings)),
             config("bridge.properties").stringPropertyNames());
     }

@@ -55,28 +55,17 @@ class ConfigurationTest
     }
 
     @Test
-    void shouldListTheStandbyForTheOperationsPage(@TempDir final Path dir) throws IOException
-    {
-        final Instance withStandby = new Instance(dir);
-        withStandby.setStandby(true);
-
-        assertEquals("127.0.0.1:20006,127.0.0.1:20106,127.0.0.1:20206,127.0.0.1:3011,127.0.0.1:20208",
-            load(ExchangeParts.renderGateway(withStandby, settings, 1)).get("operations.processes"));
-    }
-
-    @Test
     void shouldRenderEveryKeyOfTheGateway() throws IOException
     {
         final Properties gateway = load(ExchangeParts.renderGateway(instance, settings, 1));
         assertEquals(Set.of("http.host", "http.port", "cluster.ingress", "cluster.archives",
             "cluster.egress.host", "cluster.key.file",
             "aeron.dir", "api.keys.file", "cql.contact", "http.max.connections", "websocket.max.connections",
-            "operations.processes", "model.file"),
+            "operations.processes", "operations.processes.file", "model.file"),
             gateway.stringPropertyNames());
         assertEquals("127.0.0.1:9042", gateway.getProperty("cql.contact"));
         assertEquals("3001", gateway.getProperty("http.port"));
-        assertEquals("127.0.0.1:20006,127.0.0.1:20106,127.0.0.1:20206,127.0.0.1:3011",
-            gateway.getProperty("operations.processes"));
+        assertEquals("127.0.0.1:20006,127.0.0.1:20106,127.0.0.1:20206", gateway.getProperty("operations.processes"));
         assertEquals("/srv/exchange/keys/gateway.key", gateway.getProperty("cluster.key.file"));
         assertEquals("/srv/exchange/keys/api-keys.properties", gateway.getProperty("api.keys.file"));
         assertEquals(

@@ -9,10 +9,12 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.util.UncheckedIo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +62,22 @@ class LocalExchangeTest
         exchange.supervisor().pidFile(Instance.GATEWAY).write(ProcessHandle.current().pid());
         final String message = refusal(settings(PortLayout.from(23_000)).withMarket(SEED));
         assertTrue(message.contains("is running on other ports"), message);
+    }
+
+    @Test
+    void shouldListABridgeAndAStandbyForTheOperationsPageOnlyIfTheExchangeHasThem() throws IOException
+    {
+        final PortLayout ports = instance.settings().ports();
+        final Path list = Path.of(UncheckedIo.properties(ExchangeParts.renderGateway(instance, instance.settings(), 1))
+            .getProperty("operations.processes.file"));
+        exchange.up(Set.of());
+        assertEquals("", Files.readString(list));
+
+        // The pid file of a bridge that has crashed.
+        exchange.supervisor().pidFile(Instance.BRIDGE).write(0);
+        instance.setStandby(true);
+        exchange.up(Set.of());
+        assertEquals("127.0.0.1:" + ports.bridge() + ",127.0.0.1:" + ports.standbyHttp(), Files.readString(list));
     }
 
     @Test

@@ -36,23 +36,23 @@ public final class OperationsResource
     /** Prefixes of thousands of metric lines that the page does not show. */
     private static final List<String> LEFT_OUT = List.of("#", "driver_", "archive_", "lockstep_gateway_requests_total");
 
-    private final List<Watched> processes;
+    private final Supplier<List<Watched>> watched;
     private final Supplier<String> ownMetrics;
     private final Executor executor;
     private final LongSupplier epochMicros;
     private final HttpClient http;
 
     /**
-     * @param executor runs {@code ownMetrics}, which reads files.
+     * @param executor runs {@code watched} and {@code ownMetrics}, which read files.
      * @param epochMicros the server time, in microseconds since the epoch.
      */
     public OperationsResource(
-        final List<Watched> processes,
+        final Supplier<List<Watched>> watched,
         final Supplier<String> ownMetrics,
         final Executor executor,
         final LongSupplier epochMicros)
     {
-        this.processes = processes;
+        this.watched = watched;
         this.ownMetrics = ownMetrics;
         this.executor = executor;
         this.epochMicros = epochMicros;
@@ -82,6 +82,11 @@ public final class OperationsResource
     private CompletableFuture<Void> overview(final HttpCall call)
     {
         call.params().requireAllRead();
+        return CompletableFuture.supplyAsync(watched, executor).thenCompose((processes) -> reply(call, processes));
+    }
+
+    private CompletableFuture<Void> reply(final HttpCall call, final List<Watched> processes)
+    {
         final List<CompletableFuture<String>> asked =
             processes.stream().map(Watched::endpoint).map(this::ask).toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenRunAsync(() ->

@@ -38,7 +38,7 @@ class OverviewTest
         try (HttpFixture http = new HttpFixture(directory))
         {
             http.gate.serveMetrics(AddressAllowList.ANYWHERE, Runnable::run, () -> METRICS);
-            http.gate.addRoutes(new OperationsResource(List.of(at(http.port(), null), at(silent, "Node 1")),
+            http.gate.addRoutes(new OperationsResource(() -> List.of(at(http.port(), null), at(silent, "Node 1")),
                 () -> "own 1\n", Runnable::run, () -> 7_000)::addTo);
 
             assertEquals(401, http.signed("GET", "/api/v1/admin/overview", "", http.alice).statusCode());
@@ -79,7 +79,7 @@ class OverviewTest
         };
         try (HttpFixture http = new HttpFixture(directory))
         {
-            http.gate.addRoutes(new OperationsResource(List.of(at(http.port(), null)),
+            http.gate.addRoutes(new OperationsResource(() -> List.of(at(http.port(), null)),
                 () -> "own 1\n", full, () -> 7_000)::addTo);
 
             assertEquals(500, http.signed("GET", "/api/v1/admin/overview", "", http.admin).statusCode());

@@ -217,7 +217,7 @@ public final class UpCommand extends InstanceCommand
                     instance.command("admin lift-fence --reason TEXT"));
             }
         }
-        exchange.setStandby(hasStandby);
+        instance.setStandby(hasStandby);
     }
 
     private boolean changesTesting(final Instance instance, final LocalExchange exchange)

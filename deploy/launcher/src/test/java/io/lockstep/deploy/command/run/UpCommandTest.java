@@ -2,7 +2,10 @@ package io.lockstep.deploy.command.run;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.process.Supervisor;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -102,6 +105,26 @@ class UpCommandTest
         assertEquals(true, instance.hasFix());
         up("--fix=false");
         assertEquals(false, instance.hasFix());
+    }
+
+    @Test
+    @Timeout(20)
+    void shouldLeaveTheGatewayRunningWhenAStandbyIsAddedOrRemoved() throws IOException
+    {
+        up("--free-ports");
+        final Process gateway = new ProcessBuilder("cat").start();
+        try
+        {
+            final Supervisor supervisor = new Supervisor(new Instance(dir).pids(), new Progress(System.out));
+            supervisor.pidFile(Instance.GATEWAY).write(gateway.pid());
+            up("--standby");
+            up("--standby=false");
+            assertEquals(OptionalLong.of(gateway.pid()), supervisor.livePid(Instance.GATEWAY));
+        }
+        finally
+        {
+            gateway.destroy();
+        }
     }
 
     static Stream<Arguments> addedPorts()
