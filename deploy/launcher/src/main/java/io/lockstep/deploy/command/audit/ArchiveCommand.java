@@ -1,7 +1,7 @@
 package io.lockstep.deploy.command.audit;
 
+import io.lockstep.deploy.command.BridgeOption;
 import io.lockstep.deploy.command.BridgeTools;
-import io.lockstep.deploy.command.InstanceOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -15,9 +15,8 @@ public final class ArchiveCommand
     @Command(name = "check", mixinStandardHelpOptions = true,
         description = "Read every file, and name those that are missing, truncated, changed or foreign. Exit code 1 " +
             "if there is one, 2 if the folder or all nodes are unreadable.")
-    int check(@Mixin final InstanceOption instanceOption)
+    int check(@Mixin final BridgeOption bridge)
     {
-        return BridgeTools.run("io.lockstep.settlement.archive.ArchiveTool", "check",
-            BridgeTools.configuration(instanceOption.instance()));
+        return BridgeTools.run("io.lockstep.settlement.archive.ArchiveTool", "check", bridge.file().toString());
     }
 }

@@ -1,8 +1,8 @@
 package io.lockstep.deploy.command.audit;
 
+import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.command.BridgeOption;
 import io.lockstep.deploy.command.BridgeTools;
-import io.lockstep.deploy.command.InstanceCommand;
-import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 /**
  * The {@code export} command: runs the bridge's export tool, which writes a file per day, and returns its exit code.
@@ -27,8 +28,11 @@ import java.util.List;
         "Examples:",
         "  deploy/lockstep export trades --from 2026-12-01 --to 2026-12-31 --out records",
         "  deploy/lockstep export check records/trades-2026-12-01.csv.proof"})
-public final class ExportCommand extends InstanceCommand
+public final class ExportCommand extends BaseCommand implements Callable<Integer>
 {
+    @Mixin
+    private BridgeOption bridge;
+
     @Mixin
     private CheckpointsOption checkpoints;
 
@@ -64,7 +68,6 @@ public final class ExportCommand extends InstanceCommand
     @Override
     public Integer call()
     {
-        final Instance instance = instance();
         final String tool = "io.lockstep.settlement.export.ExportTool";
         if ("check".equals(what))
         {
@@ -73,14 +76,14 @@ public final class ExportCommand extends InstanceCommand
                 throw new CommandFailure("check: FILE is missing; pass a .proof file");
             }
             return BridgeTools.run(tool,
-                checkpoints.before(what, BridgeTools.configuration(instance), proof.toAbsolutePath().toString()));
+                checkpoints.before(what, bridge.file().toString(), proof.toAbsolutePath().toString()));
         }
         if (!what.matches("trades|order-records|order-book|changes"))
         {
             throw new CommandFailure("WHAT: must be trades, order-records, order-book, changes or check, not " + what);
         }
         final LocalDate first = null == from ? LocalDate.now(ZoneOffset.UTC) : from;
-        return BridgeTools.run(tool, checkpoints.before(what, BridgeTools.configuration(instance),
+        return BridgeTools.run(tool, checkpoints.before(what, bridge.file().toString(),
             out.toAbsolutePath().toString(), first.toString(), (null == to ? first : to).toString(), mic, lei,
             String.join(",", dtis)));
     }

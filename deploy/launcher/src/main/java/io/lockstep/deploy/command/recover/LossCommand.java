@@ -1,8 +1,8 @@
 package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.command.BridgeOption;
 import io.lockstep.deploy.command.BridgeTools;
-import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
@@ -34,22 +34,6 @@ public final class LossCommand extends BaseCommand
     public static final int OPEN = 3;
     /** The exit code of the check that the cluster has lost nothing since the record. */
     static final int LOST_AGAIN = 5;
-
-    /** Picocli mixin that selects a local exchange, or an installed bridge. */
-    static final class BridgeOption
-    {
-        @Mixin
-        private InstanceOption instanceOption;
-
-        @Option(names = "--config", paramLabel = "FILE",
-            description = "An installed bridge's properties file, instead of --dir.")
-        private Path config;
-
-        private Path file()
-        {
-            return null == config ? Path.of(BridgeTools.configuration(instanceOption.instance())) : config;
-        }
-    }
 
     /** Picocli mixin for the operator's name. */
     static final class NameOption
@@ -136,8 +120,8 @@ public final class LossCommand extends BaseCommand
             description = "With --config: the key of a principal with the roles ADMIN and CASHIER.") final Path keyFile,
         @Mixin final NameOption by)
     {
-        require(null == bridge.config || null != keyFile, "--key-file: must be given with --config");
-        final Path key = null == keyFile ? bridge.instanceOption.instance().clusterKeyFile("admin") : keyFile;
+        require(null != keyFile || null != bridge.instance(), "--key-file: must be given with --config");
+        final Path key = null == keyFile ? bridge.instance().clusterKeyFile("admin") : keyFile;
         return run(bridge.file(), "apply", key.toString(), "--by", by.name);
     }
 
