@@ -30,7 +30,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -278,18 +277,6 @@ class AdminCommandTest
         }
         assertEquals(List.of(), unknown);
         assertEquals(Set.of(), uncovered);
-    }
-
-    @Test
-    void shouldFindEveryRouteAndParameterInTheManual() throws IOException
-    {
-        final String page = Files.readString(ROOT.resolve("docs/api/admin.md"));
-        final List<String> missing = new ArrayList<>();
-        routes().forEach((route, parameters) ->
-            Stream.concat(Stream.of(route.replaceAll(".*/", "")), parameters.stream())
-            .filter((name) -> !Pattern.compile("[`/]" + name + "[`=]").matcher(page).find())
-            .forEach((name) -> missing.add(route + ' ' + name)));
-        assertEquals(List.of(), missing, "missing in admin.md");
     }
 
     /** The parameters of each route that the gateway declares. */

@@ -71,7 +71,7 @@ class OpenApiTest
     private HttpFixture http;
 
     /** One route of the document. */
-    private record Operation(String method, String path, JsonNode described)
+    record Operation(String method, String path, JsonNode described)
     {
         String exampleQuery()
         {
@@ -115,6 +115,11 @@ class OpenApiTest
             operations.add(new Operation(
                 method.getKey().toUpperCase(Locale.ROOT), path.getKey(), method.getValue()))));
         return operations;
+    }
+
+    static JsonNode resolve(final JsonNode reference)
+    {
+        return reference.has("$ref") ? DOCUMENT.at(reference.get("$ref").asText().substring(1)) : reference;
     }
 
     @BeforeEach
@@ -223,8 +228,7 @@ class OpenApiTest
             "LISTEN_KEY", MAPPER.readTree(created).get("listenKey").asText());
         for (final JsonNode reference : operation.described().path("parameters"))
         {
-            final JsonNode parameter = reference.has("$ref") ?
-                DOCUMENT.at(reference.get("$ref").asText().substring(1)) : reference;
+            final JsonNode parameter = resolve(reference);
             final String name = parameter.path("name").asText();
             if (parameter.has("example") && !Pattern.compile("\\b" + name + "=").matcher(example).find())
             {

@@ -12,6 +12,7 @@ import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.settings.testing.ManualTable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,28 @@ class AsyncApiTest
         {
             http.passTime(100);
         }
+    }
+
+    @Test
+    void shouldListTheStreamsInTheManual() throws IOException
+    {
+        final StringBuilder table = new StringBuilder("| stream | content |\n|---|---|\n");
+        for (final JsonNode channel : document.get("channels"))
+        {
+            final String stream = channel.get("address").asText().replace("/ws/", "");
+            final String message = channel.get("messages").fieldNames().next();
+            if (stream.indexOf('@') >= 0)
+            {
+                table.append("| `%s` | %s |\n".formatted(
+                    stream, document.at("/components/messages/" + message + "/summary").asText()));
+            }
+        }
+        table.append("\n| parameter | values |\n|---|---|\n");
+        document.at("/components/parameters").properties().stream().filter((entry) -> entry.getValue().has("enum"))
+            .forEach((entry) -> table.append("| `{%s}` | %s |\n".formatted(
+                entry.getKey(), entry.getValue().get("enum").toString().replaceAll("[\\[\\]]", "")
+                .replace('"', '`').replace(",", ", "))));
+        ManualTable.assertShows(Path.of("docs", "api", "websocket.md"), "streams", table.toString());
     }
 
     @Test
