@@ -81,6 +81,11 @@ final class CellParser
     /** Returns null if the text is no boolean. */
     static Boolean flag(final String text)
     {
+        // Binance's spelling, on every row of its largest files.
+        if ("True".equals(text) || "False".equals(text))
+        {
+            return "True".equals(text);
+        }
         final String word = text.toLowerCase(Locale.ROOT);
         return TRUE.contains(word) ? Boolean.TRUE : FALSE.contains(word) ? Boolean.FALSE : null;
     }
@@ -173,18 +178,12 @@ final class CellParser
     /** Returns NaN unless the text is a {@link #volume}. */
     double approximate(final String text)
     {
-        if (!isPlain(text))
+        final BigDecimal plain = shortNumber(text);
+        if (null != plain)
         {
-            return isNumber(withoutUnits(text)) ? volume(text).doubleValue() : Double.NaN;
+            return plain.doubleValue();
         }
-        double digits = 0;
-        double divisor = 0;
-        for (int i = 0; i < text.length(); i++)
-        {
-            divisor = mark == text.charAt(i) ? 1 : divisor * 10;
-            digits = mark == text.charAt(i) ? digits : digits * 10 + text.charAt(i) - '0';
-        }
-        return digits / Math.max(1, divisor);
+        return isNumber(withoutUnits(text)) ? volume(text).doubleValue() : Double.NaN;
     }
 
     boolean isNumber(final String text)

@@ -22,15 +22,27 @@ record TextRow(long line, List<String> cells, int fieldCount, boolean isComment)
         final List<String> cells = new ArrayList<>(fields.size());
         for (final String field : fields)
         {
-            // A no-break space is U+00A0 or U+202F, or malformed UTF-8 if the file has a single-byte code page.
-            cells.add(field.replace('\u00A0', ' ').replace('\u202F', ' ').replace('\uFFFD', ' ')
-                .replace('\uFEFF', ' ').trim());
+            cells.add(clean(field));
         }
         while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty())
         {
             cells.remove(cells.size() - 1);
         }
         return new TextRow(line, cells, fields.size(), isComment);
+    }
+
+    private static String clean(final String field)
+    {
+        for (int i = 0; i < field.length(); i++)
+        {
+            if (field.charAt(i) > '~')
+            {
+                // A no-break space is U+00A0 or U+202F, or malformed UTF-8 if the file has a single-byte code page.
+                return field.replace('\u00A0', ' ').replace('\u202F', ' ').replace('\uFFFD', ' ')
+                    .replace('\uFEFF', ' ').trim();
+            }
+        }
+        return field.trim();
     }
 
     /** Shortens a file's text for a message. Control characters would act on the user's terminal. */
