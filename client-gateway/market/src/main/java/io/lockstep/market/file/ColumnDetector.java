@@ -3,15 +3,20 @@ package io.lockstep.market.file;
 import io.lockstep.market.file.ReadOptions.DateOrder;
 import io.lockstep.market.file.VolumeConverter.Pairing;
 
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Uses a file's first rows to decide the columns whose titles mean different things at different sources. */
@@ -27,6 +32,16 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
     private static final int MIN_PRICE_CHANGES = 50;
     /** A taker's buy lifts the price far more often than it lowers it. */
     private static final double MAX_MAKER_UPTICK_SHARE = 0.2;
+    private static final List<String> COINBASE_TITLES = List.of("tradeid", "side", "size", "price", "time");
+    /** A column that typically stays within this factor of the price is another price, such as an average. */
+    private static final double MAX_PRICE_FACTOR = 2;
+    private static final double MIN_TYPICAL_SHARE = 0.9;
+    private static final int MAX_SHOWN_TITLES = 5;
+
+    /** How often the price moved, and how often it moved as a taker on the row's side would move it. */
+    private record PriceChanges(int count, int asTaker)
+    {
+    }
 
     /** The median close or price of one symbol; NaN if there is none. */
     double price(final String symbolCell)
@@ -40,8 +55,11 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
     /**
      * Takes two columns that differ by the price as the base and the quote volume. Huobi's vol is the quote volume,
      * and OKX's may count contracts.
+     *
+     * @param chosen the columns that the user named, which stay as they are.
+     * @param contractUsd null unless the file's name shows inverse contracts of this size.
      */
-    ColumnLayout withPairedVolumes()
+    ColumnLayout withPairedVolumes(final Set<Column> chosen, final BigDecimal contractUsd)
     {
         if (layout.has(Column.SIGNED_QUANTITY) || share(Pairing.AS_NAMED, Pairing.SWAPPED) > 0.5)
         {
@@ -59,19 +77,102 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
                 final Map<Column, Integer> indexes = new EnumMap<>(layout.indexes());
                 indexes.put(Column.QUANTITY, base);
                 indexes.put(Column.QUOTE_QUANTITY, quote);
-                if (base != layout.indexes().getOrDefault(Column.QUANTITY, base))
+                if (base != layout.indexes().getOrDefault(Column.QUANTITY, base) &&
+                    !chosen.contains(Column.TAKER_BUY_QUANTITY))
                 {
                     // It counts what the column that was replaced counts.
                     indexes.remove(Column.TAKER_BUY_QUANTITY);
                 }
                 final ColumnLayout paired = with(indexes, ", and from the price between two volumes");
-                if (base != quote && new ColumnDetector(paired, sample, parser).hasPairedVolumes())
+                final ColumnDetector detector = new ColumnDetector(paired, sample, parser);
+                final boolean isAllowed = base != quote && (!chosen.contains(Column.QUOTE_QUANTITY) ||
+                    quote == layout.indexes().getOrDefault(Column.QUOTE_QUANTITY, quote));
+                if (isAllowed && detector.hasPairedVolumes() && !detector.hasContractsAndCoins(contractUsd))
                 {
                     return paired;
                 }
             }
         }
         return layout;
+    }
+
+    /** Finds the coins beside the contracts, and makes them the second volume, as in Binance's own files. */
+    ColumnLayout withCoinColumn(final BigDecimal contractUsd)
+    {
+        for (final int index : IntStream.range(0, layout.titles().size()).filter(this::isFree).toArray())
+        {
+            final Map<Column, Integer> indexes = new EnumMap<>(layout.indexes());
+            indexes.put(Column.QUOTE_QUANTITY, index);
+            if (!layout.has(Column.QUOTE_QUANTITY) && VOLUME_TITLE.matcher(name(index)).matches() &&
+                new ColumnDetector(with(indexes, ""), sample, parser).hasContractsAndCoins(contractUsd))
+            {
+                return with(indexes, "");
+            }
+        }
+        return layout;
+    }
+
+    /**
+     * Whether the first volume counts inverse contracts, and the second their coins. At a price near the square root of
+     * the contract's size, the two also look like a base and a quote volume.
+     *
+     * @param contractUsd null if the file has no such contracts.
+     */
+    boolean hasContractsAndCoins(final BigDecimal contractUsd)
+    {
+        final List<TextRow> rows = null == contractUsd ? List.of() : rowsWithBothVolumes();
+        return 2 * rows.stream().filter((row) -> 0 == value(row, Column.QUANTITY) % 1 && VolumeConverter.isProduct(
+            value(row, Column.QUOTE_QUANTITY), contractUsd.doubleValue() * value(row, Column.QUANTITY), low(row),
+            high(row))).count() > rows.size();
+    }
+
+    /** Names the ignored columns that may hold the volume, if no title is known as one. */
+    Optional<String> volumeAdvice()
+    {
+        final String titles = layout.has(layout.quantity()) ? "" : IntStream.range(0, layout.titles().size())
+            .filter((i) -> isFree(i) && !layout.titles().get(i).isEmpty() && mayBeVolume(i)).limit(MAX_SHOWN_TITLES)
+            .mapToObj((i) -> TextRow.quote(layout.titles().get(i))).collect(Collectors.joining(" or "));
+        return titles.isEmpty() ? Optional.empty() :
+            Optional.of("no title is known as a volume; if " + titles + " is one, say --columns quantity=TITLE");
+    }
+
+    private boolean mayBeVolume(final int index)
+    {
+        int numbers = 0;
+        int others = 0;
+        int likePrice = 0;
+        for (final TextRow row : sample)
+        {
+            try
+            {
+                final double number =
+                    CellParser.isMissing(row.cell(index)) ? 0 : parser.volume(row.cell(index)).doubleValue();
+                numbers += number > 0 ? 1 : 0;
+                others += number < 0 ? 1 : 0;
+                likePrice += number <= MAX_PRICE_FACTOR * high(row) && number > low(row) / MAX_PRICE_FACTOR ? 1 : 0;
+            }
+            catch (final IllegalArgumentException ex)
+            {
+                others++;
+            }
+        }
+        return likePrice < MIN_TYPICAL_SHARE * numbers && numbers >= MIN_TYPICAL_SHARE * (numbers + others) &&
+            null == Column.named(name(index));
+    }
+
+    /** Warns of a side that is taken as the taker's, although the source or the few price changes suggest otherwise. */
+    Optional<String> sideAdvice(final TextSource source, final DateOrder order)
+    {
+        if (!layout.has(Column.SIDE) || name(layout.indexes().get(Column.SIDE)).contains("taker"))
+        {
+            return Optional.empty();
+        }
+        final PriceChanges changes = priceChanges(layout.indexes().get(Column.SIDE), order);
+        final boolean mayBeCoinbase = HeaderParser.normalise(layout.titles()).containsAll(COINBASE_TITLES) ||
+            source.names().stream().anyMatch((name) -> name.toLowerCase(Locale.ROOT).matches(".*(coinbase|gdax).*"));
+        return mayBeCoinbase && changes.count() < MIN_PRICE_CHANGES || 2 * changes.asTaker() < changes.count() ?
+            Optional.of("the side is taken as the taker's, which the prices do not confirm; if it is the maker's, as " +
+            "at Coinbase, say --columns maker_side=" + layout.name(Column.SIDE)) : Optional.empty();
     }
 
     /** Whether the quote volume is the quantity times the price. */
@@ -168,6 +269,12 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
 
     private boolean isMakerSide(final int index, final DateOrder order)
     {
+        final PriceChanges changes = priceChanges(index, order);
+        return changes.count() >= MIN_PRICE_CHANGES && changes.asTaker() < MAX_MAKER_UPTICK_SHARE * changes.count();
+    }
+
+    private PriceChanges priceChanges(final int index, final DateOrder order)
+    {
         final boolean isNewestFirst;
         try
         {
@@ -177,7 +284,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         catch (final IllegalArgumentException ex)
         {
             // The scan reports the row.
-            return false;
+            return new PriceChanges(0, 0);
         }
         int changes = 0;
         int asTaker = 0;
@@ -191,7 +298,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
                 asTaker += step > 0 == ('b' == Character.toLowerCase(later.cell(index).charAt(0))) ? 1 : 0;
             }
         }
-        return changes >= MIN_PRICE_CHANGES && asTaker < MAX_MAKER_UPTICK_SHARE * changes;
+        return new PriceChanges(changes, asTaker);
     }
 
     private ColumnLayout with(final Map<Column, Integer> indexes, final String reason)

@@ -2,12 +2,15 @@ package io.lockstep.market.file;
 
 import io.lockstep.market.file.ReadOptions.DateOrder;
 
+import java.util.List;
+
 /**
  * Everything that decides how the rows of one text are read.
  *
  * @param headerLine the first line of the header, or of the data if there is no header. Titles stand before it.
  * @param dataLine the line of the first row of data.
  * @param dateOrder null if no date needs one.
+ * @param advice for the report, where the reading is in doubt.
  */
 record FileFormat(
     TextSource source,
@@ -18,6 +21,7 @@ record FileFormat(
     char decimalMark,
     DateOrder dateOrder,
     FileSymbol symbol,
-    VolumeConverter volume)
+    VolumeConverter volume,
+    List<String> advice)
 {
 }

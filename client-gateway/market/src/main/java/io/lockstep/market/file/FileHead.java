@@ -159,7 +159,7 @@ record FileHead(char separator, TextRow header, boolean isHeaderKnown, String ti
             !CellParser.isMissing(row.cell(last));
     }
 
-    private static boolean continuesHeader(final TextRow row)
+    static boolean continuesHeader(final TextRow row)
     {
         return isTickerRow(row) ||
             1 == row.cells().size() && Column.TIME == Column.named(HeaderParser.normalise(row.cell(0)));

@@ -106,6 +106,7 @@ final class FileReport
         lines.add("  volume:  " + (segments.size() > 1 ?
             format.volume().describe(new Symbol("the base asset", "the quote asset"), format.layout().hasCandles()) :
             format.volume().describe(format.symbol().symbol(), format.layout().hasCandles())));
+        format.advice().forEach((advice) -> lines.add("  note:    " + advice));
         if (',' == format.decimalMark())
         {
             lines.add("  numbers: with a decimal comma");

@@ -2,6 +2,7 @@ package io.lockstep.market.file;
 
 import io.lockstep.tools.ToolException;
 
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,8 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
     private static final double MAX_PRICE_IN_COINS = 60;
     /** One BTC or ETH has always bought more than this of any lesser coin. */
     private static final double MIN_PRICE_OF_COIN = 0.5;
+    /** No dear coin has cost fewer dollars. */
+    private static final double MIN_PRICE_OF_DEAR_COIN = 0.2;
 
     /** @param assets those that the volume columns name. */
     static FileSymbol find(
@@ -92,23 +95,38 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
      * Corrects a reading that the prices rule out. Upbit, Bittrex and Poloniex write the quote asset first, and
      * train_BTC.csv names no pair.
      */
-    FileSymbol checkAgainst(final double price)
+    FileSymbol checkAgainst(final double price, final TextSource source, final FileHead head)
     {
-        if (null == symbol || OPTION.equals(origin))
+        if (null == symbol || OPTION.equals(origin) ||
+            FILE_NAME.equals(origin) && source.names().stream().anyMatch(SymbolParser::isBinanceFile))
         {
             return this;
         }
-        if (isReversed(price))
+        if (isUpbitMarket(price, head) || isReversed(price, source))
         {
             return new FileSymbol(
                 new Symbol(symbol.quote(), symbol.base()), origin + ", which has the quote asset first", cell, parser,
                 true);
         }
-        return FILE_NAME.equals(origin) && isInDearCoin() && null == Assets.coin(symbol.base()) &&
-            price > MAX_PRICE_IN_COINS ? with(null, origin) : this;
+        if (FILE_NAME.equals(origin) && isInDearCoin() && null == Assets.coin(symbol.base()) &&
+            price > MAX_PRICE_IN_COINS)
+        {
+            throw new ToolException(source.name() + ": its name reads as " + symbol.separated() + ", but a price of " +
+                BigDecimal.valueOf(price).stripTrailingZeros().toPlainString() + " " + symbol.quote() +
+                " is unlikely; confirm that symbol or name one, as in --symbol " + symbol.separated());
+        }
+        return this;
     }
 
-    private boolean isReversed(final double price)
+    /** The price rules out a column that someone has rewritten as BTC-USDT. */
+    private boolean isUpbitMarket(final double price, final FileHead head)
+    {
+        return HeaderParser.normalise(head.titles()).contains("candledatetime") &&
+            cell.matches("(KRW|USDT|SGD|IDR|THB|BTC)-.+") && !Assets.isFiat(symbol.quote()) &&
+            !("BTC".equals(symbol.base()) && price > MAX_PRICE_IN_COINS);
+    }
+
+    private boolean isReversed(final double price, final TextSource source)
     {
         if ("KRW".equals(symbol.base()))
         {
@@ -120,9 +138,29 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         }
         if (Assets.isMoney(symbol.base()))
         {
-            return isInDearCoin() ? price > 1 : null != Assets.coin(symbol.quote());
+            return isInDearCoin() ? price > 1 : null != Assets.coin(symbol.quote()) && isPriceOfCoin(price, source);
         }
         return symbol.separated().matches("(BTC|XBT)/.*|ETH/(?!.*(BTC|XBT)).*") && price < MIN_PRICE_OF_COIN;
+    }
+
+    /** Whether the price in a pair such as USDC_SOL is that of the coin, and not that of the money. */
+    private boolean isPriceOfCoin(final double price, final TextSource source)
+    {
+        if (symbol.quote().matches(Assets.DEAR_COINS) && (price > 1 || price < MIN_PRICE_OF_DEAR_COIN))
+        {
+            return price > 1;
+        }
+        if (symbol.quote().matches(Assets.CHEAP_COINS) && Assets.isLikeDollar(symbol.base()))
+        {
+            return price < 1;
+        }
+        // The price does not tell, but Upbit, Bittrex and Poloniex name most of their markets so.
+        if ("USDT".equals(symbol.base()))
+        {
+            return true;
+        }
+        throw new ToolException(source.name() + ": its symbol may be " + symbol.separated() + " or " + symbol.quote() +
+            "/" + symbol.base() + ", because some sources write the quote asset first; choose with --symbol");
     }
 
     private boolean isInDearCoin()

@@ -17,7 +17,7 @@ final class ForeignTitles
         add("high", "najwyzszy máximo máxima hoch макс. 最高 最高价 고가");
         add("low", "najnizszy mínimo mínima tief мин. 最低 最低价 저가");
         add("close", "zamkniecie cierre fechamento último zuletzt цена 收盘 收盘价 종가");
-        add("volume", "wolumen объём 成交量 交易量 거래량");
+        add("volume", "wolumen объём объем 成交量 交易量 거래량");
         add("quotevolume", "成交额");
     }
 

@@ -1,11 +1,14 @@
 package io.lockstep.market.file;
 
 import io.lockstep.market.file.ReadOptions.DateOrder;
+import io.lockstep.market.file.ReadOptions.VolumeAsset;
 import io.lockstep.tools.ToolException;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Decides how a text is read. Where two readings fit, it rejects the text and names the option that decides. */
 final class FormatDetector
@@ -59,7 +62,7 @@ final class FormatDetector
         final char mark = null != options.decimalMark() ? options.decimalMark() : findDecimalMark();
         final DateOrder order = null != options.dateOrder() ? options.dateOrder() : findDateOrder();
         final CellParser parser = CellParser.of(mark);
-        symbol = symbol.checkAgainst(new ColumnDetector(layout, head.sample(), parser).price(symbol.cell()));
+        symbol = symbol.checkAgainst(detector(parser).price(symbol.cell()), source, head);
         if (null == symbol.symbol())
         {
             throw new ToolException(source.name() + (symbol.cell().isEmpty() ?
@@ -71,19 +74,50 @@ final class FormatDetector
         {
             readHeader();
         }
-        if (isByHeader && null == options.columns())
-        {
-            layout = new ColumnDetector(layout, head.sample(), parser).withEpochTime(order);
-            layout = new ColumnDetector(layout, head.sample(), parser).withSide(order);
-            // These options speak of the column that the header calls the volume.
-            if (null == options.volumeAsset() && null == options.contractSize())
-            {
-                layout = new ColumnDetector(layout, head.sample(), parser).withPairedVolumes();
-            }
-        }
+        final List<String> advice = isByHeader ? correctColumns(parser, order) : List.of();
         return new FileFormat(
             source, head.separator(), head.headerLine(), head.sample().get(0).line(), layout, mark, order, symbol,
-            new VolumeDetector(source, head, layout, symbol, parser, order).detect(options));
+            new VolumeDetector(source, head, layout, symbol, parser, order).detect(options), advice);
+    }
+
+    /** Corrects the columns that the user did not name, and returns advice on those that remain in doubt. */
+    private List<String> correctColumns(final CellParser parser, final DateOrder order)
+    {
+        final List<String> advice = new ArrayList<>();
+        if (!isNamed(Column.TIME, Column.DATE))
+        {
+            layout = detector(parser).withEpochTime(order);
+        }
+        if (!isNamed(Column.SIDE, Column.MAKER_SIDE, Column.IS_BUYER_MAKER))
+        {
+            layout = detector(parser).withSide(order);
+            detector(parser).sideAdvice(source, order).ifPresent(advice::add);
+        }
+        if (!isNamed(Column.QUANTITY, Column.SIGNED_QUANTITY))
+        {
+            // These options convert the column that the header calls the volume, so it must stay.
+            if (VolumeAsset.QUOTE != options.volumeAsset() && null == options.contractSize())
+            {
+                final BigDecimal contractUsd = ContractNameParser.contractUsd(source, symbol);
+                layout = detector(parser).withPairedVolumes(columns.byTitle().keySet(), contractUsd);
+                if (null != contractUsd && !isNamed(Column.QUOTE_QUANTITY))
+                {
+                    layout = detector(parser).withCoinColumn(contractUsd);
+                }
+            }
+            detector(parser).volumeAdvice().ifPresent(advice::add);
+        }
+        return advice;
+    }
+
+    private boolean isNamed(final Column... candidates)
+    {
+        return Stream.of(candidates).anyMatch(columns.byTitle()::containsKey);
+    }
+
+    private ColumnDetector detector(final CellParser parser)
+    {
+        return new ColumnDetector(layout, head.sample(), parser);
     }
 
     private void readHeader()

@@ -15,6 +15,8 @@ final class LayoutMatcher
     /** Most candles have a far smaller ratio of high to low. */
     private static final double MAX_CANDLE_RANGE = 2;
     private static final double MAX_SPREAD = 0.01;
+    /** Two volumes that differ by the price are no accident, so their shape wins although a few rows do not fit. */
+    private static final int MIN_PAIRED_PERCENT = 90;
     /** In order of preference, where two fit equally many rows. */
     private static final List<Shape> SHAPES = List.of(
         shape(BINANCE + "klines", 12, 12,
@@ -66,17 +68,19 @@ final class LayoutMatcher
         final List<String> first = sample.get(0).cells();
         final int margin = hasIndex ? 1 : (int)first.stream().takeWhile(String::isEmpty).count();
         ColumnLayout best = null;
-        long bestCount = (sample.size() - 1) / 2;
+        long bestScore = 0;
         for (final Shape shape : SHAPES)
         {
             if (first.size() - margin >= shape.minWidth() && first.size() - margin <= shape.maxWidth())
             {
                 final ColumnLayout layout = shape.columns().layout(margin, List.of(), first.size(), shape.origin());
                 final long count = sample.stream().filter((row) -> matcher.fits(layout, row)).count();
-                if (count > bestCount && (isBinance(layout) || matcher.isPlausible(layout)))
+                final long score = count * (matcher.hasPairedVolumes(layout) ? 100 : MIN_PAIRED_PERCENT);
+                if (2 * count >= sample.size() && score > bestScore &&
+                    (isBinance(layout) || matcher.isPlausible(layout)))
                 {
                     best = layout;
-                    bestCount = count;
+                    bestScore = score;
                 }
             }
         }
@@ -87,6 +91,17 @@ final class LayoutMatcher
     static boolean isBinance(final ColumnLayout layout)
     {
         return layout.origin().startsWith(BINANCE);
+    }
+
+    /** Rows without volume fit any pair of columns, so they do not count. */
+    private boolean hasPairedVolumes(final ColumnLayout layout)
+    {
+        if (!layout.hasCandles() || !layout.has(Column.QUOTE_QUANTITY))
+        {
+            return false;
+        }
+        final List<TextRow> traded = sample.stream().filter((row) -> value(layout, row, Column.QUANTITY) > 0).toList();
+        return 100 * traded.stream().filter((row) -> fits(layout, row)).count() >= MIN_PAIRED_PERCENT * traded.size();
     }
 
     private boolean fits(final ColumnLayout layout, final TextRow row)

@@ -92,7 +92,9 @@ final class MarketRowReader implements RowStream
     {
         if (row.line() < format.dataLine())
         {
-            return row.line() < format.headerLine() && skip("above the data");
+            final boolean isHeader = row.line() == format.headerLine() ||
+                row.line() > format.headerLine() && !row.isComment() && FileHead.continuesHeader(row);
+            return !isHeader && skip("above the data");
         }
         if (row.isComment())
         {
@@ -322,6 +324,10 @@ final class MarketRowReader implements RowStream
         {
             return format.volume().toBase(volume, mean);
         }
+        if (Evidence.COIN_COLUMN == format.volume().evidence())
+        {
+            return volume.signum() > 0 ? coinsOfContracts() : volume;
+        }
         final double second = Evidence.COLUMN == format.volume().evidence() && volume.signum() > 0 ?
             parser.approximate(layout.cell(row, Column.QUOTE_QUANTITY)) : 0;
         final Pairing pairing = !(second > 0) ? Pairing.AS_NAMED :
@@ -330,7 +336,7 @@ final class MarketRowReader implements RowStream
         {
             return volume;
         }
-        final String names = layout.name(quantityColumn) + " and " + layout.name(Column.QUOTE_QUANTITY);
+        final String names = volumeNames();
         // CryptoDataDownload swaps its two volumes in the older part of some files.
         if (Pairing.SWAPPED == pairing && (layout.hasHeader() || !"USD".equals(symbol.quote())))
         {
@@ -339,11 +345,23 @@ final class MarketRowReader implements RowStream
         }
         if (Pairing.UNRELATED != pairing && "USD".equals(symbol.quote()))
         {
-            report.note(row.line(), "with inverse contracts and coins in " + names + ", where the second is played");
-            return volume(Column.QUOTE_QUANTITY);
+            return coinsOfContracts();
         }
         report.note(row.line(), "with " + names + " that do not differ by the price, where the first is played");
         return volume;
+    }
+
+    private BigDecimal coinsOfContracts()
+    {
+        final BigDecimal coins = volume(Column.QUOTE_QUANTITY);
+        report.note(row.line(),
+            "with inverse contracts and coins in " + volumeNames() + ", where the second is played");
+        return coins;
+    }
+
+    private String volumeNames()
+    {
+        return layout.name(quantityColumn) + " and " + layout.name(Column.QUOTE_QUANTITY);
     }
 
     private long timeUs()
@@ -381,6 +399,10 @@ final class MarketRowReader implements RowStream
         {
             throw failure(Column.SYMBOL,
                 "differs from " + TextRow.quote(format.symbol().cell()) + " above, so omit --symbol, or " + select);
+        }
+        if (Evidence.COIN_MARGINED == format.volume().evidence())
+        {
+            throw failure(Column.SYMBOL, "may have another contract size than the symbol above; " + select);
         }
         try
         {

@@ -17,6 +17,8 @@ final class Segment
     private final RowStatistics statistics = new RowStatistics();
     private final CandleIntervals intervals = new CandleIntervals();
     private final MarketRow first;
+    /** Null once all rows are added, because a segment is kept for each file. */
+    private RepeatDetector repeats = new RepeatDetector();
     private Supplier<RowStream> origin;
     private MarketRow last;
     private long maxLengthUs;
@@ -40,8 +42,13 @@ final class Segment
 
     void add(final MarketRow row, final FileReport report)
     {
-        if (!isDuplicate(last, row))
+        if (!isDuplicate(last, row, repeats))
         {
+            if (repeats.isUncertain())
+            {
+                report.note(row.line(), "compared for a repeated id with only the last " + RepeatDetector.MAX_TRADES +
+                    " trades of the same time");
+            }
             if (hasCandles && null != last)
             {
                 intervals.add(row.timeUs() - last.timeUs(), last.line());
@@ -50,7 +57,7 @@ final class Segment
             statistics.add(row);
             last = row;
         }
-        else if (row.hasValuesOf(last))
+        else if (!hasCandles || row.hasValuesOf(last))
         {
             report.skip(row.line(), hasCandles ? "repeating a candle" : "repeating a trade and its id");
         }
@@ -78,11 +85,9 @@ final class Segment
         return a.subtract(b).abs().doubleValue() <= tolerance * b.doubleValue();
     }
 
-    /** Two trades without ids may well be equal. */
-    private boolean isDuplicate(final MarketRow previous, final MarketRow row)
+    private boolean isDuplicate(final MarketRow previous, final MarketRow row, final RepeatDetector detector)
     {
-        return null != previous && previous.timeUs() == row.timeUs() &&
-            (hasCandles || !row.id().isEmpty() && row.id().equals(previous.id()) && row.hasValuesOf(previous));
+        return hasCandles ? null != previous && previous.timeUs() == row.timeUs() : detector.isRepeat(row);
     }
 
     void requireAfter(final Segment previous)
@@ -98,6 +103,7 @@ final class Segment
     void readFrom(final Supplier<RowStream> rows)
     {
         origin = rows;
+        repeats = null;
     }
 
     void reportIntervals(final FileReport report)
@@ -112,6 +118,7 @@ final class Segment
         final long candleUs = candleUs();
         return new RowStream()
         {
+            private final RepeatDetector detector = new RepeatDetector();
             private MarketRow previous;
             private MarketRow ahead;
 
@@ -139,7 +146,7 @@ final class Segment
                         throw first.failure("the file has changed since it was checked");
                     }
                 }
-                while (!row.symbol().equals(first.symbol()) || isDuplicate(previous, row));
+                while (!row.symbol().equals(first.symbol()) || isDuplicate(previous, row, detector));
                 previous = row;
                 return row;
             }

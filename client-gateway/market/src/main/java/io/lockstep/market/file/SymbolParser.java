@@ -39,7 +39,8 @@ final class SymbolParser
     private static final Pattern KRAKEN_PAIR =
         Pattern.compile("(?<![A-Z0-9])X([A-Z]{3})(?:Z(USD|EUR|GBP|JPY|CAD)|X(XBT|ETH))(?![A-Z0-9])");
     private static final Pattern SETTLEMENT_ASSET = Pattern.compile("(?<=[-_/])(" + QUOTES + ")[_:]\\1(?![A-Z0-9])");
-    private static final Pattern VENUE_OR_KIND = Pattern.compile("^[A-Z]+:|[-_.](SWAP|PERP|PERPETUAL|SPOT|P)$");
+    private static final Pattern VENUE_OR_KIND = Pattern.compile(
+        "^[A-Z]+:|[-_.](SWAP|PERP|PERPETUAL|SPOT|P)$|(?<=[A-Z0-9]USD)_" + ContractNameParser.DELIVERY + "$");
     /** Binance has no spot market in USD, so in its files a name that ends in BUSD or TUSD means that asset. */
     private static final Pattern BINANCE_FILE =
         Pattern.compile("[A-Z0-9]+-(trades|aggTrades|\\d+(s|m|h|d|w|mo))-\\d{4}-\\d\\d.*");
@@ -96,7 +97,7 @@ final class SymbolParser
                 if (!NO_BASE.matcher(matcher.group(1)).matches())
                 {
                     return !matcher.group(2).isEmpty() ? of(matcher.group(1), matcher.group(3)) :
-                        split(matcher.group(), BINANCE_FILE.matcher(fileName).matches());
+                        split(matcher.group(), isBinanceFile(fileName));
                 }
                 if (!headerAssets.isEmpty() && Assets.KNOWN_BASES.contains(headerAssets.get(0)))
                 {
@@ -105,6 +106,11 @@ final class SymbolParser
             }
         }
         return null;
+    }
+
+    static boolean isBinanceFile(final String fileName)
+    {
+        return BINANCE_FILE.matcher(fileName).matches();
     }
 
     /** Returns null unless the whole name is a known coin and a currency, because a project's name may contain both. */

@@ -34,6 +34,8 @@ record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contract
         FTX(", as in FTX's candles"),
         INVESTING(", as in Investing.com's files"),
         INVERSE_CONTRACT(", as in the trades of this inverse contract"),
+        COIN_MARGINED(", as in Binance's COIN-M futures"),
+        COIN_COLUMN(", from the column beside the contracts of Binance's COIN-M futures"),
         CURRENCY_SIGN(", as its currency sign says"),
         SIZE(", because no market trades so many coins"),
         NONE(" (--volume-in quote says otherwise)"),

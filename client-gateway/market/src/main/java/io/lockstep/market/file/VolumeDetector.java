@@ -5,6 +5,7 @@ import io.lockstep.market.file.ReadOptions.VolumeAsset;
 import io.lockstep.market.file.VolumeConverter.Evidence;
 import io.lockstep.tools.ToolException;
 
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,6 +15,9 @@ record VolumeDetector(
     TextSource source, FileHead head, ColumnLayout layout, FileSymbol symbol, CellParser parser, DateOrder dateOrder)
 {
     private static final Pattern BASE_TITLE = Pattern.compile("base.*|.*base|homenotional|volumefrom");
+    /** Exchanges use these too, and count cheap coins in whole numbers, so both together do not suggest Yahoo. */
+    private static final Pattern EXCHANGE_TIME_TITLE =
+        Pattern.compile("opentime|timestamp|transacttime|tradetime|unix|datetime|time|ts|date");
     private static final Pattern OKX_CONTRACT =
         Pattern.compile("(?i).*[A-Z]-USD[TC]?-(SWAP.*|\\d{6}|\\d{6}-(aggtrades|trades|candlesticks)-.*)");
     /** Values of Tardis's exchange column, with the symbol. Its amounts are in the venue's own contracts. */
@@ -54,6 +58,11 @@ record VolumeDetector(
         {
             return converter(VolumeAsset.QUOTE, Evidence.COLUMN);
         }
+        final BigDecimal contractUsd = ContractNameParser.contractUsd(source, symbol);
+        if (columns.hasContractsAndCoins(contractUsd))
+        {
+            return converter(VolumeAsset.BASE, Evidence.COIN_COLUMN);
+        }
         final String title = layout.title(layout.quantity());
         if (symbol.symbol().base().equals(HeaderParser.assetOf(title)) ||
             BASE_TITLE.matcher(HeaderParser.normalise(title)).matches())
@@ -65,15 +74,22 @@ record VolumeDetector(
             throw failure("times the price is not " + layout.name(Column.QUOTE_QUANTITY) + "; if it counts " +
                 symbol.symbol().base() + ", say --volume-in base; if it counts contracts, " + CONTRACT_ADVICE);
         }
-        return layout.has(Column.QUOTE_QUANTITY) ? converter(VolumeAsset.BASE, Evidence.COLUMN) : detectUnnamed();
+        return layout.has(Column.QUOTE_QUANTITY) ?
+            converter(VolumeAsset.BASE, Evidence.COLUMN) : detectUnnamed(contractUsd);
     }
 
-    private VolumeConverter detectUnnamed()
+    private VolumeConverter detectUnnamed(final BigDecimal contractUsd)
     {
         final VolumeSample sample;
         try (TextRowReader reader = TextRowReader.open(source, head.separator()))
         {
             sample = new VolumeSample(reader, layout, symbol.cell(), parser, dateOrder);
+        }
+        // Contracts are whole, so someone has already converted a volume with decimals.
+        if (null != contractUsd && sample.hasWholeVolumes())
+        {
+            return new VolumeConverter(
+                VolumeAsset.QUOTE, Evidence.COIN_MARGINED, contractUsd, Double.POSITIVE_INFINITY);
         }
         final Evidence evidence = switch (KnownSource.of(head))
         {
@@ -141,13 +157,20 @@ record VolumeDetector(
             return new VolumeConverter(VolumeAsset.BASE, Evidence.INVESTING, null, maxWorth);
         }
         // People drop the columns by which Yahoo and CoinMarketCap are known.
-        final boolean mayBeIndex = isInFiat && isCoin && layout.hasHeader() && (sample.hasComputedPrices() ||
-            sample.hasWholeVolumes() && (days >= 1 || layout.title(Column.TIME).startsWith("Date")));
+        final boolean mayBeIndex = isInFiat && isCoin && layout.hasHeader() &&
+            (sample.hasComputedPrices() || sample.hasWholeVolumes() && mayHaveYahoosTimeTitle(days));
         if (mayBeIndex || mayBeYahoo && (isCoin || !sample.hasWeekdaysOnly()))
         {
             throw failure(VolumeConverter.question(symbol.symbol(), "as in Yahoo's files of coins"));
         }
         return new VolumeConverter(VolumeAsset.BASE, Evidence.NONE, null, maxWorth);
+    }
+
+    private boolean mayHaveYahoosTimeTitle(final double intervalDays)
+    {
+        final String title = layout.title(Column.TIME);
+        return title.startsWith("Date") || intervalDays >= 1 && ("date".equals(title) && hasYahoosName() ||
+            !EXCHANGE_TIME_TITLE.matcher(HeaderParser.normalise(title)).matches());
     }
 
     private static VolumeConverter converter(final VolumeAsset asset, final Evidence evidence)

@@ -229,6 +229,42 @@ class SourceFilesTest
     }
 
     @Test
+    void shouldCorrectTheSideAlthoughAnotherColumnIsNamed() throws IOException
+    {
+        final Path file = write("BTC-USD.csv", "when,price,size,side", 60,
+            (i) -> BEGIN_S + i + (0 == i % 2 ? ",100,0.5,buy" : ",101,0.5,sell"));
+
+        try (FileScanner scanner =
+            FileScanner.scan(List.of(file), options(new String[]{"", "columns=time=when"}), System.out::println))
+        {
+            assertEquals("BTC/USD 2025-01-31T09:00:00Z 100 0.5 0", rows(scanner).get(0));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "200,2,100,1 | 200,2,7,1 | close, -, quantity, quote_quantity",
+        "100,2       | 100,7     | close, quantity, quote_quantity",
+        "0,0         | 3,7       | close, quantity, - "})
+    void shouldKeepALayoutDespiteOneOddRow(final String usual, final String odd, final String columns)
+        throws IOException
+    {
+        final Path file = write("BTCUSDT.csv", IntStream.range(0, 20)
+            .mapToObj((i) -> BEGIN_S + 60 * i + ",50,52,49,51," + (5 == i ? odd : usual)).toList());
+
+        assertContainsAll(List.of(columns), report(file));
+    }
+
+    @Test
+    void shouldNoteWhereOneTimeHasTooManyTradesToFindEveryRepeat() throws IOException
+    {
+        final Path file =
+            write("BTCUSDT.csv", "id,time,price,qty", 10_003, (i) -> i % 10_002 + "," + BEGIN_S + ",5,1");
+
+        assertContainsAll(List.of("10003 trades", "1 row compared for a repeated id with only the last"), report(file));
+    }
+
+    @Test
     void shouldTakeCoinMarketCapsVolumeAsDollarsWithoutAMarketCap() throws IOException
     {
         final Path file = write("ZIL-USD.csv", List.of(
