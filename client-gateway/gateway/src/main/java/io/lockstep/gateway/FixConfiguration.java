@@ -62,7 +62,7 @@ record FixConfiguration(
                 "PEM private key of that certificate, PKCS#8");
             maxSessions = keys.add("fix.max.sessions", Rule.number(1, 65_535, ""), "256",
                 "maximum FIX sessions; they also count towards http.max.connections");
-            reservedSessions = keys.add("fix.reserved.sessions", Rule.number(0, 65_535, ""), "256",
+            reservedSessions = keys.add("fix.reserved.sessions", Rule.number(0, 65_535, ""), "128",
                 "FIX sessions beyond that maximum, each for an account's first session of a kind");
             maxSessionsPerAccount = keys.add("fix.max.sessions.per.account", Rule.number(1, 65_535, ""), "32",
                 "maximum FIX sessions of each kind per account");

@@ -9,10 +9,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -60,6 +62,16 @@ class GatewayConfigurationTest
         Files.writeString(file, "bridge");
         assertEquals(file + ": must hold host:port,host:port,..., not bridge",
             assertThrows(IllegalArgumentException.class, () -> new GatewayConfiguration(properties)).getMessage());
+    }
+
+    @Test
+    void shouldLeaveConnectionsForHttpWhenFixAndWebSocketAreFull() throws IOException
+    {
+        final Properties values = new Properties();
+        values.load(new StringReader(new GatewayConfiguration(properties).describe()));
+        final int sessions = Stream.of("fix.max.sessions", "fix.reserved.sessions", "websocket.max.connections")
+            .mapToInt((key) -> Integer.parseInt(values.getProperty(key))).sum();
+        assertTrue(sessions < Integer.parseInt(values.getProperty("http.max.connections")), sessions + " sessions");
     }
 
     @Test
