@@ -59,10 +59,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Entry point of {@code deploy/lockstep COMMAND}. Exit codes: 0 success, 1 failure, 2 usage error. */
-@Command(
-    name = "lockstep",
-    version = "lockstep 0.7.0",
-    subcommands = {
+@Command(name = "lockstep", version = "lockstep 0.7.0")
+public final class Lockstep extends BaseCommand implements Runnable
+{
+    /** A plain file, because deploy/lockstep also prints it in a checkout that has never been built. */
+    private static final String HELP = "help.txt";
+    private static final String ADMIN = "admin";
+    private static final List<Class<?>> COMMANDS = List.of(
         UpCommand.class, StatusCommand.class, DemoCommand.class, DownCommand.class, CqlCommand.class,
         TopicCommand.class, VerifyCommand.class, ArchiveCommand.class, CheckStoresCommand.class, RunCommand.class,
         LoadCommand.class, PlayCommand.class, LogsCommand.class, NodeCommand.class,
@@ -71,29 +74,40 @@ import java.util.Map;
         SmokeCommand.class, KeysCommand.class, ReplayCommand.class, BenchCommand.class, SoakCommand.class,
         DrillCommand.class, PromoteCommand.class, LossCommand.class, HaltCommand.class, ResumeCommand.class,
         RestoreCommand.class, CloseCommand.class, OpenCommand.class,
-        BadDayCommand.class, ClusterCommand.class, PreflightCommand.class, UnbarCommand.class})
-public final class Lockstep extends BaseCommand implements Runnable
-{
-    /** A plain file, because deploy/lockstep also prints it in a checkout that has never been built. */
-    private static final String HELP = "help.txt";
+        BadDayCommand.class, ClusterCommand.class, PreflightCommand.class, UnbarCommand.class);
 
     public static void main(final String[] arguments)
     {
         // Rendered configuration and command lines must not depend on the user's locale.
         Locale.setDefault(Locale.ROOT);
+        final String command = arguments.length > 0 ? arguments[0] : "";
         // A reason such as @alice is text, and must not be replaced by the content of a file.
-        final boolean hasUsersText = arguments.length > 0 && "admin".equals(arguments[0]);
-        System.exit(commandLine().setExpandAtFiles(!hasUsersText).execute(arguments));
+        System.exit(commandLine(command).setExpandAtFiles(!ADMIN.equals(command)).execute(arguments));
     }
 
     /** Builds the command with all its subcommands. */
     public static CommandLine commandLine()
     {
+        return commandLine("");
+    }
+
+    /** Builds only the subcommand of that name, or else all, whose reflection takes a quarter of a second. */
+    public static CommandLine commandLine(final String name)
+    {
+        final List<Class<?>> named =
+            COMMANDS.stream().filter((type) -> name.equals(type.getAnnotation(Command.class).name())).toList();
         final CommandLine lockstep = new CommandLine(new Lockstep());
+        if (!ADMIN.equals(name))
+        {
+            (named.isEmpty() ? COMMANDS : named).forEach(lockstep::addSubcommand);
+        }
+        if (named.isEmpty())
+        {
+            lockstep.addSubcommand(AdminCommand.create());
+        }
         lockstep.getCommandSpec().usageMessage()
             .sectionKeys(List.of(HELP)).sectionMap(Map.of(HELP, (help) -> UncheckedIo.get(Lockstep::readHelp)));
         return lockstep
-            .addSubcommand(AdminCommand.create())
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setExecutionExceptionHandler((failure, commandLine, parsed) ->
             {

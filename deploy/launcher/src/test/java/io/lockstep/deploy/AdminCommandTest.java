@@ -100,7 +100,7 @@ class AdminCommandTest
             "admin", "--url", "http://127.0.0.1:" + gateway.getAddress().getPort(),
             "--key-file", dir.resolve("staff.key").toString());
 
-        return Lockstep.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err, true))
+        return Lockstep.commandLine("admin").setOut(new PrintWriter(out)).setErr(new PrintWriter(err, true))
             .execute(Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));
     }
 
@@ -176,7 +176,7 @@ class AdminCommandTest
         assertEquals(2, admin("audit", "--limit", "0"));
         assertEquals(2, admin("create-key", "7", "READ", "--out", dir.resolve("staff.key").toString()));
         assertEquals(2, admin("request", "GET", "no-path"));
-        assertEquals(2, Lockstep.commandLine().setErr(new PrintWriter(err))
+        assertEquals(2, Lockstep.commandLine("admin").setErr(new PrintWriter(err))
             .execute("admin", "accounts", "--url", "http://127.0.0.1:" + gateway.getAddress().getPort()));
         assertEquals(List.of(), requests);
     }
@@ -255,7 +255,7 @@ class AdminCommandTest
         final Map<String, Set<String>> described = routes();
         described.values().forEach((names) -> names.addAll(
             Set.of("reason", "limit", "cursor", "timestamp", "recvWindow", "signature", "routeSignature")));
-        Lockstep.commandLine().getSubcommands().get("admin").getSubcommands().forEach((name, command) ->
+        Lockstep.commandLine("admin").getSubcommands().get("admin").getSubcommands().forEach((name, command) ->
         {
             if (!"request".equals(name))
             {

@@ -96,8 +96,8 @@ final class BackOfficeTour
         {
             final StringWriter out = new StringWriter();
             final StringWriter err = new StringWriter();
-            final int actual =
-                Lockstep.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(arguments);
+            final int actual = Lockstep.commandLine(arguments[0])
+                .setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(arguments);
             if (INCOMPLETE != actual || System.nanoTime() - deadlineNs > 0)
             {
                 System.out.println("$ " + String.join(" ", words) + System.lineSeparator() + out + err);

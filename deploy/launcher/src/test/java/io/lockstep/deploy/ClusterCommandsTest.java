@@ -106,7 +106,7 @@ class ClusterCommandsTest
     {
         final StringWriter output = new StringWriter();
         final PrintWriter writer = new PrintWriter(output, true);
-        final int code = Lockstep.commandLine().setOut(writer).setErr(writer).execute(
+        final int code = Lockstep.commandLine(command.split(" ")[0]).setOut(writer).setErr(writer).execute(
             Arrays.stream(command.split(" ")).map((word) -> word.replace("DIR", "" + dir)).toArray(String[]::new));
         assertEquals(exitCode, code, output.toString());
         return output.toString();

@@ -106,6 +106,14 @@ class LockstepTest
     }
 
     @Test
+    void shouldSuggestACommandForAMisspeltOne()
+    {
+        final StringWriter err = new StringWriter();
+        assertEquals(2, Lockstep.commandLine("stauts").setErr(new PrintWriter(err, true)).execute("stauts"));
+        assertTrue(err.toString().contains("lockstep status"), err.toString());
+    }
+
+    @Test
     void shouldPassOnOptionsThatPrecedeTheNameOfABenchmark()
     {
         assertEquals(7, bench("--rounds=7 regression old").matchedOptionValue("--rounds", 0));
@@ -124,7 +132,8 @@ class LockstepTest
     private static void explain(final String name)
     {
         final StringWriter out = new StringWriter();
-        final CommandLine lockstep = Lockstep.commandLine().setOut(new PrintWriter(out, true));
+        final CommandLine lockstep = Lockstep.commandLine(name).setOut(new PrintWriter(out, true));
+        assertEquals(Set.of(name), lockstep.getSubcommands().keySet());
         assertEquals(0, lockstep.execute(name, "--help"), name);
         assertTrue(out.toString().contains("Usage: lockstep " + name), out.toString());
     }

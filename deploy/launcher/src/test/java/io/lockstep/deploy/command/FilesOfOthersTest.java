@@ -34,7 +34,7 @@ class FilesOfOthersTest
 
     private static int run(final StringWriter said, final String... arguments)
     {
-        return new CommandLine(Lockstep.class).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+        return Lockstep.commandLine().setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
             .execute(arguments);
     }
 

@@ -31,7 +31,7 @@ class RunnersTest
             Files.writeString(Files.createDirectories(dir.resolve("metrics")).resolve("letter.txt"), "Dear Ada");
         final StringWriter output = new StringWriter();
 
-        final int code = new CommandLine(Lockstep.class).setErr(new PrintWriter(output))
+        final int code = Lockstep.commandLine().setErr(new PrintWriter(output))
             .execute((command + " " + dir).split(" "));
 
         assertEquals(CommandLine.ExitCode.USAGE, code, output.toString());
