@@ -84,6 +84,7 @@
     <test.jvmArgs></test.jvmArgs>
     <!-- Many tests wait for a timeout or a process, so two JVMs share a module's test classes. -->
     <test.forks>2</test.forks>
+    <test.forks.launcher>2</test.forks.launcher>
     <!-- Most tests end before C2 repays its processor time. Those of the off-heap and allocation-free code keep it. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <test.jit.hot></test.jit.hot>
@@ -207,7 +208,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dlockstep.fork=${surefire.forkNumber} ${test.jit} ${test.jvmArgs}</argLine>
+            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dsun.net.httpserver.nodelay=true -Dlockstep.fork=${surefire.forkNumber} ${test.jit} ${test.jvmArgs}</argLine>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <groups>${test.groups}</groups>
             <forkCount>${test.forks}</forkCount>
@@ -283,12 +284,14 @@
 
   <profiles>
     <profile>
-      <!-- Only the tests that start nodes, stores or a browser. -->
+      <!-- Only the tests that start nodes, stores or a browser, or that take long. -->
       <id>system</id>
       <properties>
         <test.groups>system</test.groups>
         <test.excludedGroups></test.excludedGroups>
         <test.jit.hot>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit.hot>
+        <!-- Two cores carry only one whole exchange. -->
+        <test.forks.launcher>1</test.forks.launcher>
         <skipITs>true</skipITs>
       </properties>
     </profile>

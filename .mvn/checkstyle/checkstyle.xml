@@ -8,7 +8,7 @@
   <module name="FileTabCharacter"/>
   <module name="NewlineAtEndOfFile"><property name="lineSeparator" value="lf"/></module>
   <module name="LineLength"><property name="max" value="120"/><property name="ignorePattern" value="^import |https?://|^\s*=> "/></module>
-  <module name="RegexpSingleline"><property name="format" value="\s+$"/><property name="message" value="trailing whitespace: remove it"/></module>
+  <module name="RegexpSingleline"><property name="format" value="\s$"/><property name="message" value="trailing whitespace: remove it"/></module>
   <module name="RegexpSingleline">
     <property name="format" value="\b(TODO|FIXME|XXX|HACK)\b"/><property name="message" value="open work belongs in an issue, not in a comment"/>
   </module>

@@ -7,8 +7,9 @@
   <artifactId>launcher</artifactId>
   <name>Lockstep :: Deploy :: Launcher</name>
   <properties>
-    <!-- Two JVMs could pick the same port range for their instances. -->
-    <test.forks>1</test.forks>
+    <test.forks>${test.forks.launcher}</test.forks>
+    <!-- Starts the longest test, TradeThroughStoresTest, before those of the subpackages. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

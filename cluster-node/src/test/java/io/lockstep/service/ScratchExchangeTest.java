@@ -3,6 +3,7 @@ package io.lockstep.service;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.service.ingress.CommandKind;
 import io.lockstep.service.ingress.CommandScript;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.EnumSet;
@@ -38,6 +39,7 @@ class ScratchExchangeTest
 
     /** Any unexpected reject throws. The rounds span more than a week, so transfers expire too. */
     @Test
+    @Tag("system")
     void shouldStopAtTheDeadlineOrAfterTheLastUsefulRound()
     {
         final long commands = new CommandScript().round().size();

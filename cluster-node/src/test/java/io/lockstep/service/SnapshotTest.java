@@ -23,6 +23,7 @@ import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -284,6 +285,7 @@ class SnapshotTest
 
     /** All but the sequence of an account's reports, which is no part of the state that is hashed. */
     @Test
+    @Tag("system")
     void shouldRefuseARecordOfWhichAnyByteIsNotWhatWasSaved()
     {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

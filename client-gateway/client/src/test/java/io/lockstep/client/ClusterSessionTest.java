@@ -5,6 +5,7 @@ import io.aeron.security.AuthenticationException;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +90,7 @@ class ClusterSessionTest
     }
 
     @Test
+    @Tag("system")
     void shouldOpenNewSessionWhenWholeClusterWasDown()
     {
         cluster.start();

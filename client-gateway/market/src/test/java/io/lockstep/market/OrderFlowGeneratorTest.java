@@ -1,6 +1,7 @@
 package io.lockstep.market;
 
 import io.lockstep.sbe.common.Side;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class OrderFlowGeneratorTest
 
     /** Twelve hours of trading. */
     @ParameterizedTest
+    @Tag("system")
     @ValueSource(longs = {1, 2, Long.MIN_VALUE})
     void staysSaneForHours(final long seed)
     {

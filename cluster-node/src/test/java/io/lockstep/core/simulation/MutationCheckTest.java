@@ -50,6 +50,7 @@ class MutationCheckTest
     }
 
     @Test
+    @Tag("system")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldFindNothingInTheCoreThatShips()
     {

@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.compare;
 
 import io.lockstep.benchmarks.replay.RunTimer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ class MeasurementRunnerTest
     }
 
     @Test
+    @Tag("system")
     void shouldLetWorkersTakeTurns() throws IOException
     {
         measurements(EXCERPT).interleave(

@@ -3,6 +3,7 @@ package io.lockstep.deploy.monitoring;
 import io.lockstep.settings.testing.ManualTable;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -77,6 +78,7 @@ class MonitoringTest
     }
 
     @Test
+    @Tag("system")
     void shouldFireWhenItMustAndOnlyThen() throws IOException, InterruptedException
     {
         Assumptions.assumeTrue(isInstalled(), "promtool is not installed: apt-get install prometheus");
