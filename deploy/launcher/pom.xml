@@ -7,6 +7,7 @@
   <artifactId>launcher</artifactId>
   <name>Lockstep :: Deploy :: Launcher</name>
   <properties>
+    <!-- Ports.pickFree skips a range in which the other JVM has bound a port. -->
     <test.forks>${test.forks.launcher}</test.forks>
     <!-- Starts the longest test, TradeThroughStoresTest, before those of the subpackages. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>

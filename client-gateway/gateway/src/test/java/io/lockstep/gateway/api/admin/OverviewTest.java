@@ -7,12 +7,15 @@ import io.lockstep.settings.Endpoint;
 import io.lockstep.testing.TestPorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -70,12 +73,19 @@ class OverviewTest
         return IntStream.of(ports).mapToObj((port) -> new Endpoint("127.0.0.1", port)).toList();
     }
 
-    @Test
-    void shouldAnswerWhenTheExecutorIsFull() throws IOException
+    /** It may be full before the list of processes is read, or after they have answered. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldAnswerWhenTheExecutorIsFull(final int acceptedTasks) throws IOException
     {
+        final AtomicInteger tasks = new AtomicInteger();
         final Executor full = (task) ->
         {
-            throw new RejectedExecutionException("full");
+            if (tasks.getAndIncrement() >= acceptedTasks)
+            {
+                throw new RejectedExecutionException("full");
+            }
+            task.run();
         };
         try (HttpFixture http = new HttpFixture(directory))
         {
