@@ -108,7 +108,10 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
                 new Symbol(symbol.quote(), symbol.base()), origin + ", which has the quote asset first", cell, parser,
                 true);
         }
-        if (FILE_NAME.equals(origin) && isInDearCoin() && null == Assets.coin(symbol.base()) &&
+        // Some coins have cost far more in BNB, so a name in capitals is believed.
+        final boolean isBnbPair =
+            "BNB".equals(symbol.quote()) && source.names().stream().anyMatch((name) -> name.contains(symbol.base()));
+        if (FILE_NAME.equals(origin) && isInDearCoin() && !isBnbPair && null == Assets.coin(symbol.base()) &&
             price > MAX_PRICE_IN_COINS)
         {
             throw new ToolException(source.name() + ": its name reads as " + symbol.separated() + ", but a price of " +
