@@ -82,8 +82,9 @@
     <test.excludedGroups>system,alerts,long</test.excludedGroups>
     <test.groups></test.groups>
     <test.jvmArgs></test.jvmArgs>
-    <!-- Many tests wait for a timeout or a process, so two JVMs share a module's test classes. -->
+    <!-- Many tests wait for a timeout or a process, so several JVMs share a module's test classes. -->
     <test.forks>2</test.forks>
+    <test.forks.bridge>3</test.forks.bridge>
     <test.forks.launcher>2</test.forks.launcher>
     <!-- Most tests end before C2 repays its processor time. Those of the off-heap and allocation-free code keep it. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
@@ -208,7 +209,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dsun.net.httpserver.nodelay=true -Dlockstep.fork=${surefire.forkNumber} ${test.jit} ${test.jvmArgs}</argLine>
+            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dsun.net.httpserver.nodelay=true -Dlockstep.fork=${surefire.forkNumber} -Dlockstep.forks=${test.forks} ${test.jit} ${test.jvmArgs}</argLine>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <groups>${test.groups}</groups>
             <forkCount>${test.forks}</forkCount>
@@ -290,7 +291,8 @@
         <test.groups>system</test.groups>
         <test.excludedGroups></test.excludedGroups>
         <test.jit.hot>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit.hot>
-        <!-- Two cores carry only one whole exchange. -->
+        <!-- Two cores carry only two stores, or one whole exchange. -->
+        <test.forks.bridge>2</test.forks.bridge>
         <test.forks.launcher>1</test.forks.launcher>
         <skipITs>true</skipITs>
       </properties>

@@ -6,6 +6,9 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.7.0</version></parent>
   <artifactId>settlement-bridge</artifactId>
   <name>Lockstep :: Settlement Bridge</name>
+  <properties>
+    <test.forks>${test.forks.bridge}</test.forks>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>

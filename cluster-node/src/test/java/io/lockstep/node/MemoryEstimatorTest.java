@@ -20,6 +20,7 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,7 @@ class MemoryEstimatorTest
     }
 
     @Test
+    @Tag("system")
     void shouldSayNoLessThanTheStateTakes() throws JMException
     {
         final long heapBefore = settledBytes();

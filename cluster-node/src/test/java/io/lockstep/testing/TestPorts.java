@@ -18,7 +18,7 @@ public final class TestPorts
     private static final int FIRST = 20_000;
     private static final int LAST = 32_000;
     private static final int BLOCK = 10;
-    private static final int MAX_FORKS = 2;
+    private static final int FORKS = Integer.getInteger("lockstep.forks", 1);
     /** Each test JVM draws from its own blocks, because it cannot see a stopped node of another. */
     private static final int FORK = Integer.getInteger("lockstep.fork", 0);
     private static final Set<Integer> GIVEN_BASES = ConcurrentHashMap.newKeySet();
@@ -29,7 +29,7 @@ public final class TestPorts
     {
     }
 
-    /** One free port. A JVM has only 600 blocks. */
+    /** One free port. All test JVMs together have only 1,200 blocks. */
     public static synchronized int findPort()
     {
         if (0 == nextPort % BLOCK)
@@ -44,8 +44,8 @@ public final class TestPorts
     {
         while (true)
         {
-            final int block = ThreadLocalRandom.current().nextInt((LAST - FIRST) / BLOCK / MAX_FORKS) * MAX_FORKS;
-            final int base = FIRST + BLOCK * (block + FORK % MAX_FORKS);
+            final int block = ThreadLocalRandom.current().nextInt((LAST - FIRST) / BLOCK / FORKS) * FORKS;
+            final int base = FIRST + BLOCK * (block + FORK % FORKS);
             // The nodes of an earlier test may be down for a while, and need theirs again.
             if (isFree(base) && GIVEN_BASES.add(base))
             {

@@ -1,6 +1,7 @@
 package io.lockstep.core.simulation;
 
 import io.lockstep.core.simulation.CoreBuild.Patch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -44,6 +45,7 @@ class SmallLimitsTest
     }
 
     @Test
+    @Tag("system")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldRefuseAtEveryBoundAndGoOn()
     {
@@ -54,6 +56,7 @@ class SmallLimitsTest
     }
 
     @Test
+    @Tag("system")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldRefuseWhatMayNeedABalanceWhenThereIsNoRoomForOne()
     {

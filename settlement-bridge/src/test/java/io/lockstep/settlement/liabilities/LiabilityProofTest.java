@@ -5,6 +5,7 @@ import io.lockstep.settlement.export.RecordedEvent;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.collections.Long2LongHashMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,7 @@ class LiabilityProofTest
 
     /** Whatever is changed in a customer's file, it no longer leads to the root. */
     @Test
+    @Tag("system")
     void shouldNoticeEveryChangedNumber() throws IOException
     {
         final BalanceProof proof = LiabilityFiles.read(directory).of(accounts().iterator().next());

@@ -19,6 +19,7 @@ import io.lockstep.sbe.event.AccountCreatedDecoder;
 import io.lockstep.service.RandomExchange;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -262,6 +263,7 @@ class StreamPublisherTest
     }
 
     @Test
+    @Tag("system")
     void shouldPublishAHugeOrderInBoundedStepsAndServeOthersMeanwhile()
     {
         final int fills = 80_000;
