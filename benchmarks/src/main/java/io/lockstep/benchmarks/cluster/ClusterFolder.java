@@ -1,8 +1,10 @@
 package io.lockstep.benchmarks.cluster;
 
+import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,6 +34,7 @@ final class ClusterFolder implements AutoCloseable
     private final Path dir;
     private final Path shared;
     private final Path principals;
+    private final ServerSocket reservation;
     private final int basePort;
 
     ClusterFolder(final int nodeCount) throws IOException
@@ -40,7 +43,8 @@ final class ClusterFolder implements AutoCloseable
         dir = Files.createTempDirectory("lockstep-bench-");
         final Path memory = Path.of("/dev/shm");
         shared = Files.createTempDirectory(Files.isWritable(memory) ? memory : dir, "lockstep-bench-");
-        basePort = findPorts();
+        reservation = reserveBlock(nodeCount * PORTS_PER_NODE);
+        basePort = reservation.getLocalPort() + 1 - nodeCount * PORTS_PER_NODE;
         principals = writeKeys();
     }
 
@@ -115,16 +119,25 @@ final class ClusterFolder implements AutoCloseable
         return basePort + PORTS_PER_NODE * nodeId;
     }
 
-    private int findPorts()
+    /** Binds the last TCP port of a free block, which no node uses, so that no concurrent run picks the block. */
+    private static ServerSocket reserveBlock(final int block) throws IOException
     {
-        final int block = nodeCount * PORTS_PER_NODE;
-        int port;
-        do
+        while (true)
         {
-            port = FIRST_PORT + block * ThreadLocalRandom.current().nextInt((LAST_PORT - FIRST_PORT) / block);
+            final int first =
+                FIRST_PORT + block * ThreadLocalRandom.current().nextInt((LAST_PORT - FIRST_PORT) / block);
+            if (areFree(first, block))
+            {
+                try
+                {
+                    return new ServerSocket(first + block - 1, 1, InetAddress.getLoopbackAddress());
+                }
+                catch (final BindException ignored)
+                {
+                    // The other run was faster.
+                }
+            }
         }
-        while (!areFree(port, block));
-        return port;
     }
 
     private static boolean areFree(final int first, final int count)
@@ -147,6 +160,7 @@ final class ClusterFolder implements AutoCloseable
     @Override
     public void close()
     {
+        CloseHelper.quietClose(reservation);
         IoUtil.delete(shared.toFile(), true);
         IoUtil.delete(dir.toFile(), true);
     }

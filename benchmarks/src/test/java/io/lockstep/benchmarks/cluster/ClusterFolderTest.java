@@ -1,0 +1,34 @@
+package io.lockstep.benchmarks.cluster;
+
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class ClusterFolderTest
+{
+    /** Without a reservation, some of this many random blocks would almost certainly be equal. */
+    private static final int FOLDERS = 150;
+
+    @Test
+    void shouldKeepItsPortsFromOthersBeforeANodeBindsThem() throws IOException
+    {
+        final List<ClusterFolder> folders = new ArrayList<>();
+        try
+        {
+            while (folders.size() < FOLDERS)
+            {
+                folders.add(new ClusterFolder(1));
+            }
+            assertEquals(FOLDERS, folders.stream().map((folder) -> folder.statusPage(0)).distinct().count());
+        }
+        finally
+        {
+            CloseHelper.closeAll(folders);
+        }
+    }
+}
