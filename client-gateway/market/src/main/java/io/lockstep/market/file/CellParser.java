@@ -54,6 +54,7 @@ final class CellParser
         Pattern.compile("(?<day>\\d{1,2})[- ]" + MONTH_NAME + "[- ]" + YEAR + CLOCK),
         Pattern.compile(MONTH_NAME + "[- ](?<day>\\d{1,2}),?[- ](?<year>\\d{4})" + CLOCK),
         COMPACT);
+    private static final Pattern UTC_MARK = Pattern.compile("(?i)Z|UTC|GMT");
     private static final int COMPACT_DATE_DIGITS = 8;
     private static final int COMPACT_TIME_DIGITS = 14;
     private static final int FIRST_TWO_DIGIT_YEAR = 1970;
@@ -292,6 +293,20 @@ final class CellParser
     boolean looksLikeTime(final String text)
     {
         return isEpoch(text) ? epochDigits(number(text)) >= 0 : null != matchDate(text, null);
+    }
+
+    boolean isDateOnly(final String text, final DateOrder order)
+    {
+        final Matcher date = isEpoch(text) ? null : matchDate(text, order);
+        return null != date && null == date.group("hour");
+    }
+
+    /** Whether the text is a date with a time of day, but without an offset or a mark of UTC. */
+    boolean isLocalTime(final String text, final DateOrder order)
+    {
+        final Matcher date = isEpoch(text) ? null : matchDate(text, order);
+        return null != date && null != date.group("hour") && null == date.group("offset") &&
+            !UTC_MARK.matcher(text).find();
     }
 
     /** Names the form of a valid time. */

@@ -212,7 +212,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         final int chosen = layout.indexes().get(Column.TIME);
         // Beside an open time, a time that is an hour later is the close.
         if (layout.has(Column.DATE) || layout.title(Column.TIME).matches("(?i).*(open|start|utc).*") ||
-            parser.isNumber(sample.get(0).cell(chosen)))
+            layout.hasEndTimes() || parser.isNumber(sample.get(0).cell(chosen)))
         {
             return layout;
         }

@@ -26,6 +26,13 @@ record ColumnLayout(Map<Column, Integer> indexes, List<String> titles, int width
         return indexes.containsKey(column);
     }
 
+    /** Whether the time column is known to give the candles' ends. It is then also the column of the close time. */
+    boolean hasEndTimes()
+    {
+        return hasCandles() && has(Column.CLOSE_TIME) &&
+            indexes.get(Column.CLOSE_TIME).equals(indexes.get(Column.TIME));
+    }
+
     boolean hasHeader()
     {
         return !titles.isEmpty();
@@ -93,7 +100,7 @@ record ColumnLayout(Map<Column, Integer> indexes, List<String> titles, int width
         {
             final int index = i;
             final String title = i < titles.size() ? titles.get(i) : "";
-            final Column column =
+            final Column column = hasEndTimes() && index == indexes.get(Column.TIME) ? Column.CLOSE_TIME :
                 indexes.keySet().stream().filter((each) -> index == indexes.get(each)).findFirst().orElse(null);
             if (null != column)
             {

@@ -60,12 +60,16 @@ record ColumnsOption(Map<Column, Integer> inOrder, int count, Map<Column, String
         {
             indexes.put(Column.TIME, indexes.remove(Column.DATE));
         }
+        if (indexes.containsKey(Column.CLOSE_TIME) && indexes.containsKey(Column.CLOSE))
+        {
+            indexes.putIfAbsent(Column.TIME, indexes.get(Column.CLOSE_TIME));
+        }
         final ColumnLayout layout = new ColumnLayout(indexes, List.of(), items.size(), "");
         if (!layout.has(Column.TIME) || !layout.prices().stream().allMatch(layout::has) ||
             !layout.hasCandles() && !layout.has(layout.quantity()))
         {
-            throw new ToolException("--columns must have time, price and quantity, or time, open, high, low and " +
-                "close, but is " + String.join(",", items));
+            throw new ToolException("--columns must have time, price and quantity, or time (or close_time), open, " +
+                "high, low and close, but is " + String.join(",", items));
         }
         return new ColumnsOption(indexes, items.size(), Map.of());
     }

@@ -2,6 +2,7 @@ package io.lockstep.market.file;
 
 import io.lockstep.market.file.ReadOptions.DateOrder;
 
+import java.time.ZoneId;
 import java.util.List;
 
 /**
@@ -10,6 +11,7 @@ import java.util.List;
  * @param headerLine the first line of the header, or of the data if there is no header. Titles stand before it.
  * @param dataLine the line of the first row of data.
  * @param dateOrder null if no date needs one.
+ * @param zone of the times of day that have no offset; null if the header names none.
  * @param advice for the report, where the reading is in doubt.
  */
 record FileFormat(
@@ -20,6 +22,7 @@ record FileFormat(
     ColumnLayout layout,
     char decimalMark,
     DateOrder dateOrder,
+    ZoneId zone,
     FileSymbol symbol,
     VolumeConverter volume,
     List<String> advice)

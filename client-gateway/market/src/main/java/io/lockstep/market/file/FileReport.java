@@ -102,7 +102,8 @@ final class FileReport
         lines.add("  columns: " + format.layout().describe());
         lines.add("  symbol:  " + segments.stream().map((segment) -> segment.first().symbol().separated())
             .collect(Collectors.joining(", ")) + " (from " + format.symbol().origin() + ")");
-        lines.add("  time:    " + String.join("; ", timeForms));
+        lines.add("  time:    " + String.join("; ", timeForms) +
+            (segments.stream().anyMatch(Segment::hasEndTimes) ? "; the times are the candles' ends" : ""));
         lines.add("  volume:  " + (segments.size() > 1 ?
             format.volume().describe(new Symbol("the base asset", "the quote asset"), format.layout().hasCandles()) :
             format.volume().describe(format.symbol().symbol(), format.layout().hasCandles())));

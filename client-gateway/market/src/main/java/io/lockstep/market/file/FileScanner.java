@@ -157,7 +157,7 @@ public final class FileScanner implements AutoCloseable
 
     private static Segment segment(final Map<Symbol, Segment> segments, final FileFormat format, final MarketRow row)
     {
-        return segments.computeIfAbsent(row.symbol(), (symbol) -> new Segment(format.layout().hasCandles(), row));
+        return segments.computeIfAbsent(row.symbol(), (symbol) -> new Segment(format.layout(), row));
     }
 
     private void keep(final Collection<Segment> segments, final FileReport report, final String order)

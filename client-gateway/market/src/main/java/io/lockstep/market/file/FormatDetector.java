@@ -74,18 +74,28 @@ final class FormatDetector
         {
             readHeader();
         }
-        final List<String> advice = isByHeader ? correctColumns(parser, order) : List.of();
+        final List<String> advice = new ArrayList<>(isByHeader ? correctColumns(parser, order) : List.of());
+        final TimeDetector times = new TimeDetector(layout, head.sample(), parser, order);
+        times.zoneAdvice().ifPresent(advice::add);
+        advice.addAll(new ValueAdvisor(layout, head.sample(), parser).advice(symbol.symbol(), options));
         return new FileFormat(
-            source, head.separator(), head.headerLine(), head.sample().get(0).line(), layout, mark, order, symbol,
-            new VolumeDetector(source, head, layout, symbol, parser, order).detect(options), advice);
+            source, head.separator(), head.headerLine(), head.sample().get(0).line(), layout, mark, order, times.zone(),
+            symbol, new VolumeDetector(source, head, layout, symbol, parser, order).detect(options), advice);
     }
 
     /** Corrects the columns that the user did not name, and returns advice on those that remain in doubt. */
     private List<String> correctColumns(final CellParser parser, final DateOrder order)
     {
         final List<String> advice = new ArrayList<>();
+        if (!isNamed(Column.CLOSE_TIME) && new TimeDetector(layout, head.sample(), parser, order).hasEndDatesOnly())
+        {
+            final String title = layout.name(Column.TIME);
+            throw source.failure(head.headerLine(), title + " has no time of day; say --columns time=" + title +
+                " if a candle covers that day, or --columns close_time=" + title + " if it ends as that day begins");
+        }
         if (!isNamed(Column.TIME, Column.DATE))
         {
+            layout = new TimeDetector(layout, head.sample(), parser, order).withBitmexEndTimes();
             layout = detector(parser).withEpochTime(order);
         }
         if (!isNamed(Column.SIDE, Column.MAKER_SIDE, Column.IS_BUYER_MAKER))

@@ -25,6 +25,10 @@ final class HeaderParser
     /** A spreadsheet saves an epoch time as 1.64395E+12, but keeps a date beside it. */
     private static final Pattern SHORTENED_TIME = Pattern.compile("\\d([.,]\\d{1,5})?E\\+1\\d");
     private static final Pattern INDEX_NAME = Pattern.compile("|index|unnamed0");
+    private static final Pattern NUMBERED_TITLE = Pattern.compile(".*[(\\[]\\d+[)\\]]");
+    private static final Pattern END_NAME = Pattern.compile(
+        "(candle|bar|period|interval|window)?(end(ing)?|(close|closing|closed|end|ended)(time|timestamp|ts|date|" +
+        "datetime|at))|(time|timestamp|date|datetime|timeperiod)(end|close)");
     private static final List<Column> OF_CANDLES =
         List.of(Column.OPEN, Column.HIGH, Column.LOW, Column.CLOSE, Column.CLOSE_TIME, Column.TAKER_BUY_QUANTITY);
     private static final List<Column> OF_TRADES =
@@ -41,6 +45,7 @@ final class HeaderParser
         this.titles = titles;
         this.chosen = chosen;
         names = new ArrayList<>(normalise(titles));
+        removeNumberedCopies();
         removeAffixes();
         // Upbit's market is the symbol. Elsewhere it may be the market cap.
         if (names.contains("candledatetime"))
@@ -71,6 +76,20 @@ final class HeaderParser
     {
         final Matcher matcher = VOLUME_OF_ASSET.matcher(title.toUpperCase(Locale.ROOT));
         return matcher.matches() ? matcher.group(1) : null;
+    }
+
+    /** Ignores close(2) beside close. Copies such as close.1 and close_1 have other names anyway. */
+    private void removeNumberedCopies()
+    {
+        final List<String> originals = normalise(
+            titles.stream().filter(NUMBERED_TITLE.asMatchPredicate().negate()).toList());
+        for (int i = 0; i < titles.size(); i++)
+        {
+            if (NUMBERED_TITLE.matcher(titles.get(i)).matches() && originals.contains(names.get(i)))
+            {
+                names.set(i, "");
+            }
+        }
     }
 
     /** Reads btc_open or BTC-USD.Open as open, if just one set of four prices has such names. */
@@ -162,6 +181,10 @@ final class HeaderParser
         {
             indexes.put(Column.TIME, 0);
         }
+        if (hasCandles && !has(Column.TIME))
+        {
+            useEndTime();
+        }
         if (hasCandles && has(Column.DATE) && has(Column.TIME) && !chosen.containsKey(Column.TIME) &&
             sample.stream().anyMatch((row) -> SHORTENED_TIME.matcher(row.cell(indexes.get(Column.TIME))).matches()))
         {
@@ -218,8 +241,21 @@ final class HeaderParser
     private boolean hasTimeIndex(final boolean hasCandles, final List<TextRow> sample)
     {
         return !sample.isEmpty() && !indexes.containsValue(0) && !chosen.containsKey(Column.TIME) &&
-            (hasCandles || INDEX_NAME.matcher(names.get(0)).matches()) &&
+            (hasCandles ? !END_NAME.matcher(names.get(0)).matches() : INDEX_NAME.matcher(names.get(0)).matches()) &&
             CellParser.of('.').looksLikeTime(sample.get(0).cell(0));
+    }
+
+    private void useEndTime()
+    {
+        if (!has(Column.CLOSE_TIME) && !chosen.containsKey(Column.CLOSE_TIME))
+        {
+            names.stream().filter(END_NAME.asMatchPredicate()).findFirst()
+                .ifPresent((name) -> indexes.put(Column.CLOSE_TIME, names.indexOf(name)));
+        }
+        if (has(Column.CLOSE_TIME))
+        {
+            indexes.put(Column.TIME, indexes.get(Column.CLOSE_TIME));
+        }
     }
 
     private boolean isTimeOfDay(final List<TextRow> sample)
@@ -247,10 +283,12 @@ final class HeaderParser
         {
             final String name = names.get(index);
             if (!chosen.containsKey(column) && Column.QUOTE_QUANTITY != column && !name.isEmpty() &&
+                !(Column.TIME == column && index.equals(indexes.get(Column.CLOSE_TIME))) &&
                 names.lastIndexOf(name) != index)
             {
                 throw new IllegalArgumentException("the header has two columns named " + name +
-                    "; name all columns in order, as in --columns time,-,price,quantity");
+                    "; name all columns in order, as in --columns " +
+                    (hasCandles ? "time,open,high,low,close,-,volume" : "time,-,price,quantity"));
             }
         });
     }

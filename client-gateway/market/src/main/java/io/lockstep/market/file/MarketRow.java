@@ -10,7 +10,8 @@ import java.util.Objects;
  * A candle or a trade of a file. A trade's four prices are equal. Numbers have no trailing zeros.
  *
  * @param id of a trade; empty if the file has none.
- * @param timeUs epoch time of the trade, or of the candle's open.
+ * @param timeUs epoch time of the trade, or of the candle's open. Until a {@link Segment} has converted it, a
+ *     candle's time may be its end.
  * @param lengthUs of a candle; 0 for a trade, or if it is not known yet.
  * @param takerBuyQuantity null if the file does not name the taker's side.
  */
@@ -53,6 +54,12 @@ public record MarketRow(
         return timeUs == other.timeUs && open.equals(other.open) && high.equals(other.high) && low.equals(other.low) &&
             close.equals(other.close) && quantity.equals(other.quantity) &&
             Objects.equals(takerBuyQuantity, other.takerBuyQuantity);
+    }
+
+    MarketRow withTime(final long otherTimeUs)
+    {
+        return new MarketRow(
+            source, line, id, symbol, otherTimeUs, lengthUs, open, high, low, close, quantity, takerBuyQuantity);
     }
 
     MarketRow withLength(final long otherLengthUs)

@@ -6,6 +6,8 @@ import io.lockstep.tools.ToolException;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +18,7 @@ import java.util.function.Function;
 final class MarketRowReader implements RowStream
 {
     private static final long SECOND_US = 1_000_000;
+    private static final long MINUTE_US = 60 * SECOND_US;
     private static final int MAX_MARKET_DECIMALS = 8;
     private static final int MAX_CACHED_SYMBOLS = 1_000;
     /** The most by which the oldest candle's open, which no row confirms, may lie outside its range. */
@@ -223,10 +226,11 @@ final class MarketRowReader implements RowStream
     private MarketRow candle()
     {
         final long timeUs = timeUs();
-        // A close time is the candle's last millisecond or microsecond.
-        final long closeUs = !layout.has(Column.CLOSE_TIME) ? timeUs :
-            parse(Column.CLOSE_TIME, (text) -> parser.timeUs(text, format.dateOrder()));
-        final long lengthUs = Math.max(0, closeUs - timeUs + SECOND_US - 1) / SECOND_US * SECOND_US;
+        // A close time is the candle's last second, millisecond or microsecond.
+        final long closeUs = !layout.has(Column.CLOSE_TIME) || layout.hasEndTimes() ? timeUs :
+            parse(Column.CLOSE_TIME, this::closeUs);
+        final long roundedUs = Math.max(0, closeUs - timeUs + SECOND_US - 1) / SECOND_US * SECOND_US;
+        final long lengthUs = 0 == (roundedUs + SECOND_US) % MINUTE_US ? roundedUs + SECOND_US : roundedUs;
         final BigDecimal open = price(Column.OPEN);
         final BigDecimal givenHigh = price(Column.HIGH);
         final BigDecimal givenLow = price(Column.LOW);
@@ -368,13 +372,27 @@ final class MarketRowReader implements RowStream
     {
         final String text = layout.time(row);
         final long timeUs = parse(Column.TIME, (cell) -> parser.timeUs(text, format.dateOrder()));
+        final boolean isInZone = null != format.zone() && parser.isLocalTime(text, format.dateOrder());
         // Some files change their unit midway, which also changes the length.
         if (text.length() != timeLength)
         {
             timeLength = text.length();
-            report.addTimeForm(parser.describeTime(text, format.dateOrder()));
+            final String form = parser.describeTime(text, format.dateOrder());
+            report.addTimeForm(isInZone ? form.replace("as UTC", "in the title's zone " + format.zone()) : form);
         }
-        return timeUs;
+        return isInZone ? fromZone(timeUs) : timeUs;
+    }
+
+    private long closeUs(final String text)
+    {
+        final long timeUs = parser.timeUs(text, format.dateOrder());
+        return null != format.zone() && parser.isLocalTime(text, format.dateOrder()) ? fromZone(timeUs) : timeUs;
+    }
+
+    private long fromZone(final long localUs)
+    {
+        final LocalDateTime local = LocalDateTime.ofInstant(Segment.instant(localUs), ZoneOffset.UTC);
+        return localUs - SECOND_US * format.zone().getRules().getOffset(local).getTotalSeconds();
     }
 
     private Symbol symbol()

@@ -3,6 +3,8 @@ package io.lockstep.market.file;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -12,20 +14,27 @@ final class Segment
     private static final long DEFAULT_CANDLE_US = TimeUnit.MINUTES.toMicros(1);
     private static final double PRICE_TOLERANCE = 0.001;
     private static final double VOLUME_TOLERANCE = 0.05;
+    private static final int MAX_SAMPLED_TIMES = 1_000;
 
     private final boolean hasCandles;
-    private final RowStatistics statistics = new RowStatistics();
+    private final boolean isDeclaredEnd;
     private final CandleIntervals intervals = new CandleIntervals();
-    private final MarketRow first;
+    private RowStatistics statistics = new RowStatistics();
+    private MarketRow first;
+    /** Of the oldest candles. Null once all rows are added. */
+    private List<Long> times = new ArrayList<>();
+    /** Null unless the file's times are the candles' ends. */
+    private EndTimeConverter endTimes;
     /** Null once all rows are added, because a segment is kept for each file. */
     private RepeatDetector repeats = new RepeatDetector();
     private Supplier<RowStream> origin;
     private MarketRow last;
     private long maxLengthUs;
 
-    Segment(final boolean hasCandles, final MarketRow first)
+    Segment(final ColumnLayout layout, final MarketRow first)
     {
-        this.hasCandles = hasCandles;
+        hasCandles = layout.hasCandles();
+        isDeclaredEnd = layout.hasEndTimes();
         this.first = first;
     }
 
@@ -52,6 +61,10 @@ final class Segment
             if (hasCandles && null != last)
             {
                 intervals.add(row.timeUs() - last.timeUs(), last.line());
+            }
+            if (hasCandles && times.size() < MAX_SAMPLED_TIMES)
+            {
+                times.add(row.timeUs());
             }
             maxLengthUs = Math.max(maxLengthUs, row.lengthUs());
             statistics.add(row);
@@ -104,6 +117,32 @@ final class Segment
     {
         origin = rows;
         repeats = null;
+        endTimes = hasCandles && 0 == maxLengthUs ? EndTimeConverter.detect(times, candleUs(), isDeclaredEnd) : null;
+        times = null;
+        if (hasEndTimes())
+        {
+            moveToStarts();
+        }
+    }
+
+    /** A candle's start is known only once the gaps have shown its length, so this takes another pass. */
+    private void moveToStarts()
+    {
+        statistics = new RowStatistics();
+        try (RowStream rows = open())
+        {
+            first = rows.next();
+            for (MarketRow row = first; null != row; row = rows.next())
+            {
+                statistics.add(row);
+                last = row;
+            }
+        }
+    }
+
+    boolean hasEndTimes()
+    {
+        return null != endTimes;
     }
 
     void reportIntervals(final FileReport report)
@@ -116,6 +155,7 @@ final class Segment
     {
         final RowStream rows = origin.get();
         final long candleUs = candleUs();
+        final long lastLine = last.line();
         return new RowStream()
         {
             private final RepeatDetector detector = new RepeatDetector();
@@ -133,7 +173,7 @@ final class Segment
 
             private MarketRow read()
             {
-                if (null != previous && previous.line() == last.line())
+                if (null != previous && previous.line() == lastLine)
                 {
                     return null;
                 }
@@ -147,8 +187,9 @@ final class Segment
                     }
                 }
                 while (!row.symbol().equals(first.symbol()) || isDuplicate(previous, row, detector));
+                final MarketRow started = hasEndTimes() ? endTimes.toStart(row, previous) : row;
                 previous = row;
-                return row;
+                return started;
             }
 
             @Override

@@ -6,6 +6,7 @@ import io.lockstep.market.file.VolumeConverter.Evidence;
 import io.lockstep.tools.ToolException;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +25,15 @@ record VolumeDetector(
     private static final Pattern DOLLAR_CONTRACT = Pattern.compile("bitmex XBT/USD|(deribit|bybit) .*/USD");
     private static final Pattern OTHER_CONTRACT =
         Pattern.compile("(bitmex|binance-delivery|huobi-dm.*|okex-(swap|futures)|(gate-io|kucoin)-futures) .*");
+    /** These count the base asset. A coin may have the name of its exchange, as Huobi Token has. */
+    private static final Pattern EXCHANGE_NAME = Pattern.compile(
+        "(?i)(?<![a-z])(binance|bitstamp|bitfinex|bitflyer|bitget|bithumb|bybit|coinbase|gdax|gemini|huobi|kraken|" +
+        "kucoin|mexc|okx|okex|upbit|tradingview)(?![-_ ]?(coin|token|shares|dollar))");
+    /** TradingView names an export after the venue, the symbol and the interval, and titles its indicators so. */
+    private static final Pattern TRADING_VIEW_NAME = Pattern.compile("[A-Z0-9_]+_[A-Z0-9.]+, \\d+[SDWM]?(?![A-Za-z])");
+    private static final List<String> TRADING_VIEW_TITLES = List.of("Volume MA", "Plot");
+    /** An index may count dollars, whichever program exported it. */
+    private static final Pattern INDEX_NAME = Pattern.compile("^(CRYPTO|CRYPTOCAP|INDEX)_|(?i:yahoo|marketcap|gecko)");
     private static final String CONTRACT_ADVICE =
         "give the size of one, as in --contract-size 0.01 --volume-in base, or --contract-size 100 --volume-in quote";
     /** The mean trade of a spot market is worth far fewer dollars. */
@@ -157,13 +167,24 @@ record VolumeDetector(
             return new VolumeConverter(VolumeAsset.BASE, Evidence.INVESTING, null, maxWorth);
         }
         // People drop the columns by which Yahoo and CoinMarketCap are known.
-        final boolean mayBeIndex = isInFiat && isCoin && layout.hasHeader() &&
-            (sample.hasComputedPrices() || sample.hasWholeVolumes() && mayHaveYahoosTimeTitle(days));
+        final boolean mayBeIndex = isInFiat && isCoin && layout.hasHeader() && (sample.hasWholeVolumes() ?
+            sample.hasComputedPrices() || mayHaveYahoosTimeTitle(days) :
+            sample.hasComputedPrices() && !isFromExchange());
         if (mayBeIndex || mayBeYahoo && (isCoin || !sample.hasWeekdaysOnly()))
         {
             throw failure(VolumeConverter.question(symbol.symbol(), "as in Yahoo's files of coins"));
         }
         return new VolumeConverter(VolumeAsset.BASE, Evidence.NONE, null, maxWorth);
+    }
+
+    private boolean isFromExchange()
+    {
+        final int exchange = HeaderParser.normalise(layout.titles()).indexOf("exchange");
+        final List<String> names = Stream.concat(source.names().stream(),
+            Stream.of(symbol.cell(), exchange < 0 ? "" : head.sample().get(0).cell(exchange))).toList();
+        return names.stream().noneMatch(INDEX_NAME.asPredicate()) &&
+            (names.stream().anyMatch(EXCHANGE_NAME.asPredicate().or(TRADING_VIEW_NAME.asPredicate())) ||
+            layout.titles().stream().anyMatch(TRADING_VIEW_TITLES::contains));
     }
 
     private boolean mayHaveYahoosTimeTitle(final double intervalDays)

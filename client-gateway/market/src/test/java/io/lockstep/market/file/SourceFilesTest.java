@@ -187,6 +187,81 @@ class SourceFilesTest
             "12 rows at intervals of 15m, where each is played within 1m (first: line 2)"), report(file));
     }
 
+    /** Each case gives the title, the file's times, and the starts that they stand for. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "Date       | 2025-01-30T23:59:59 2025-01-31T23:59:59                 | 2025-01-30 2025-01-31",
+        "Date       | 2025-02-03T23:59:59 2025-01-31T23:59:59 2025-01-30T23:59:59 | 2025-02-03 2025-01-31 2025-01-30",
+        "Date       | 2025-01-30T23:59 2025-01-31T23:59                       | 2025-01-30 2025-01-31",
+        "time       | 1738314059999 1738314119999                             | 1738314000 1738314060",
+        "time       | 1738314000999999 1738314001999999                       | 1738314000 1738314001",
+        "time       | 1738314000099 1738314000199                             | 1738314000000 1738314000100",
+        "time       | 1738314004 1738314009                                   | 1738314000 1738314005",
+        "time       | 2025-01-12T23:59:59+05:45 2025-01-19T23:59:59+05:45     | 2025-01-05T18:15 2025-01-12T18:15",
+        "time       | 2024-01-31T23:59:59 2024-02-29T23:59:59 2024-04-30T23:59:59 | 2024-01-01 2024-02-01 2024-04-01",
+        "time       | 2024-12-31T23:59:59+09 2025-03-31T23:59:59+09           | 2024-09-30T15:00 2024-12-31T15:00",
+        "time       | 2025-01-31 2025-02-28 2025-03-31                        | 2025-01-01 2025-02-01 2025-03-01",
+        "time       | 2025-01-31T23:59:59 2025-03-02T23:59:59                 | 2025-01-02 2025-02-01",
+        "time       | 2025-01-29T23:59:59 2025-01-30T23:59:59 2025-02-01      | 2025-01-29 2025-01-30 2025-02-01",
+        "time       | 1761343199 1761429599 1761519599                        | 1761256800 1761343200 1761429600",
+        "Close time | 1738314059999 1738314119999                             | 1738314000 1738314060",
+        "time_close | 1738314060 1738314120 1738314300                        | 1738314000 1738314060 1738314240",
+        "end        | 2025-02-01T00:00 2025-03-01T00:00                       | 2025-01-01 2025-02-01",
+        "period_end | 2025-01-31T10:00 2025-01-31T11:00                       | 1738314000 1738317600"})
+    void shouldPlayCandlesThatAreStampedAtTheirEnds(final String title, final String ends, final String starts)
+        throws IOException
+    {
+        try (FileScanner actual = scanTimes("BTCUSDT-a.csv", title, ends);
+            FileScanner expected = scanTimes("BTCUSDT-b.csv", "time", starts))
+        {
+            assertEquals(rows(expected), rows(actual));
+            assertEquals(expected.histories().get(0).first().timeUs(), actual.histories().get(0).first().timeUs());
+            assertEquals(checksum(expected), checksum(actual));
+            assertContainsAll(List.of("the times are the candles' ends"), String.join("\n", actual.readings()));
+        }
+    }
+
+    private static String checksum(final FileScanner scanner)
+    {
+        return scanner.histories().get(0).statistics().describe();
+    }
+
+    private FileScanner scanTimes(final String name, final String title, final String times) throws IOException
+    {
+        final String[] cells = times.split(" ");
+        final Path file = write(name, CANDLES.replace("time", title), cells.length, (i) -> cells[i] + ",5,6,4,5,1");
+        return FileScanner.scan(List.of(file), ReadOptions.NONE, System.out::println);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1738314059 1738314060", "1738367940 1738368000", "1738314059 1738317659", "1738252800 1740672000"})
+    void shouldKeepStartsThatResembleEnds(final String times) throws IOException
+    {
+        try (FileScanner scanner = scanTimes("BTCUSDT.csv", "time", times))
+        {
+            assertEquals(times.split(" ")[0] + "000000", Long.toString(scanner.histories().get(0).first().timeUs()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "BITSTAMP_BTCUSD, 1D.csv | note      | 2.5 | taken as BTC",
+        "NEWVENUE_BTCUSD, 1D.csv | note      | 2.5 | taken as BTC",
+        "kraken-btcusd.csv       | note      | 2.5 | Heikin-Ashi",
+        "BTCUSD.csv              | Volume MA | 2.5 | taken as BTC",
+        "BTCUSD.csv              | note      | 2.5 | choose with --volume-in",
+        "CRYPTO_BTCUSD, 1D.csv   | Volume MA | 2.5 | choose with --volume-in",
+        "BITSTAMP_BTCUSD, 1D.csv | note      | 25  | choose with --volume-in"})
+    void shouldAskAboutComputedPricesOnlyWithoutAnExchange(
+        final String name, final String title, final String volume, final String answer) throws IOException
+    {
+        final Path file = write(name, CANDLES + "," + title, 14,
+            (i) -> BEGIN_S + 86_400 * i + "," + (100 + i) + ".123456789,120,90," + (102 + i) + ".123456789," + volume);
+
+        assertContainsAll(List.of(answer), answer.startsWith("choose") ?
+            assertThrows(ToolException.class, () -> report(file)).getMessage() : report(file));
+    }
+
     /** A day has 23 hours where daylight saving time begins. */
     @Test
     void shouldShortenOnlyTheCandleBeforeAStrayTime() throws IOException
