@@ -119,10 +119,16 @@ final class ReplayRules
         }
         final long partLots = Math.min(Long.MAX_VALUE / MAX_PARTS, maxLots(ticks(row.high())));
         final BigDecimal most = lot.multiply(BigDecimal.valueOf(MAX_PARTS * partLots));
-        return row.quantity().compareTo(most) <= 0 ? null : "quantity " + row.quantity().toPlainString() +
+        if (row.quantity().compareTo(most) <= 0)
+        {
+            return null;
+        }
+        // A row this large would not be worth less than one coin.
+        final boolean mayCountQuote = row.quantity().compareTo(row.high()) > 0;
+        return "quantity " + row.quantity().toPlainString() +
             " is above the limit of " + symbol + ", " + most.stripTrailingZeros().toPlainString() +
-            ", which is " + MAX_PARTS + " of its largest orders; play shorter candles, or if the file " +
-            "counts " + market.quote() + ", say --volume-in quote";
+            ", which is " + MAX_PARTS + " of its largest orders; play shorter candles" +
+            (mayCountQuote ? ", or if the file counts " + market.quote() + ", say --volume-in quote" : "");
     }
 
     private static boolean isOffStep(final BigDecimal value, final BigDecimal step)

@@ -68,6 +68,17 @@ class ReplayFilesTest
         assertTrue(message.contains(expected) && message.contains(files[0].getFileName().toString()), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"100000, false", "1E12, true"})
+    void shouldSuggestTheQuoteAssetOnlyForAVolumeThatWouldBuyACoin(final String volume, final boolean isSuggested)
+        throws IOException
+    {
+        final Path file = write("BTC-KRW.csv", HEADER + "1738314000,12000000," + volume);
+        final String message = assertThrows(ToolException.class, () -> summary(file)).getMessage();
+        assertTrue(message.contains("of its largest orders"), message);
+        assertEquals(isSuggested, message.contains("--volume-in quote"), message);
+    }
+
     @Test
     void shouldReadTheSameTradesFromTenForms() throws IOException
     {

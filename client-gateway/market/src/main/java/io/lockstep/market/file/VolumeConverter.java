@@ -32,7 +32,7 @@ record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contract
         YAHOO(", as in Yahoo's files of coins"),
         YAHOO_PRICES(", as in Yahoo's files of coins, which have such 32-bit prices and whole volumes"),
         FTX(", as in FTX's candles"),
-        INVESTING(", as in Investing.com's files"),
+        INVESTING(", as in Investing.com's files (--volume-in quote says otherwise)"),
         INVERSE_CONTRACT(", as in the trades of this inverse contract"),
         COIN_MARGINED(", as in Binance's COIN-M futures"),
         COIN_COLUMN(", from the column beside the contracts of Binance's COIN-M futures"),
