@@ -123,7 +123,7 @@ final class ReplayRules
         {
             return null;
         }
-        // A row this large would not be worth less than one coin.
+        // As an amount of the quote asset, a quantity below the price would buy less than one coin.
         final boolean mayCountQuote = row.quantity().compareTo(row.high()) > 0;
         return "quantity " + row.quantity().toPlainString() +
             " is above the limit of " + symbol + ", " + most.stripTrailingZeros().toPlainString() +

@@ -91,7 +91,7 @@ public final class Lockstep extends BaseCommand implements Runnable
         return commandLine("");
     }
 
-    /** Builds only the subcommand of that name, or else all, whose reflection takes a quarter of a second. */
+    /** Builds only the named subcommand, because reflection over all is slow. An unknown name gets all. */
     public static CommandLine commandLine(final String name)
     {
         final List<Class<?>> named =

@@ -108,7 +108,7 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
                 new Symbol(symbol.quote(), symbol.base()), origin + ", which has the quote asset first", cell, parser,
                 true);
         }
-        // Some coins have cost far more in BNB, so a name in capitals is believed.
+        // Coins such as YFI have cost over 1,000 BNB, so the price does not rule out a pair in upper case.
         final boolean isBnbPair =
             "BNB".equals(symbol.quote()) && source.names().stream().anyMatch((name) -> name.contains(symbol.base()));
         if (FILE_NAME.equals(origin) && isInDearCoin() && !isBnbPair && null == Assets.coin(symbol.base()) &&
