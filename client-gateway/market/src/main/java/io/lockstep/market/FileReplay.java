@@ -68,7 +68,7 @@ public final class FileReplay implements AutoCloseable
         for (int i = 0; i < histories.size(); i++)
         {
             lines.add(histories.get(i).describe());
-            final ReplayRules rules = new ReplayRules(planned.get(i), Asset.SCALE);
+            final ReplayRules rules = new ReplayRules(planned.get(i), planned.get(i).quote().scale());
             lines.add("  on a new exchange, " + rules.describe());
             rules.roundings(histories.get(i)).forEach((rounding) -> lines.add("  " + rounding));
         }

@@ -124,6 +124,12 @@ final class MarketProvisioner
         {
             return catalogue().market(wanted, baseAssetId, quoteAssetId);
         }
+        final Asset quote = assets.get(wanted.quote());
+        if (wanted.priceScale() + wanted.quantityScale() > quote.scale())
+        {
+            throw new ToolException(wanted.quote() + " has " + quote.scale() + " decimals on this exchange, too few " +
+                "for the tick and the lot of " + wanted.httpSymbol() + "; use a new --dir");
+        }
         // The catalogue lacks the markets that were created after it was read.
         Market other;
         do

@@ -13,10 +13,15 @@ import java.util.Map;
 final class ReplayPlanner
 {
     private static final int MAX_SYMBOL_LENGTH = 16;
-    /** In minor units. Any other quote asset is taken to be worth about a dollar. */
+    /** In minor units. Any other quote asset is taken to have as many minor units in a dollar as USDT. */
     private static final Map<String, Long> MIN_NOTIONALS =
         Map.of("BTC", 10_000L, "XBT", 10_000L, "ETH", 100_000L, "BNB", 1_000_000L, "SOL", 1_000_000L);
     private static final long DEFAULT_MIN_NOTIONAL = 500_000_000;
+    /** The decimals that give a currency of small units about as many minor units in a dollar as USDT has. */
+    private static final Map<String, Integer> SMALL_UNIT_SCALES = Map.of(
+        "IDR|VND", 4, "KRW|ARS|CLP|COP|NGN", 5, "JPY|INR|RUB|HUF|KZT|PKR", 6, "TRY|MXN|ZAR|THB|UAH|PHP|TWD|CZK", 7);
+    /** In whole quote coins: 10,000 of the largest orders, if the quote asset has all decimals. */
+    private static final double MAX_WORTH_AT_FULL_SCALE = 1e4 * Market.MAX_NOTIONAL / Market.powerOfTen(Asset.SCALE);
     /** Funds, as multiples of the minimum notional. */
     private static final double HOUSE_ORDERS = 400_000_000;
     private static final double PERSON_ORDERS = 200_000;
@@ -29,6 +34,8 @@ final class ReplayPlanner
     private static final double MAX_MANTISSA = 1e17;
 
     private final Map<String, Coin> coins = new HashMap<>();
+    /** Of the quote assets that get fewer than {@link Asset#SCALE} decimals. */
+    private final Map<String, Integer> quoteScales = new HashMap<>();
 
     private ReplayPlanner()
     {
@@ -43,17 +50,38 @@ final class ReplayPlanner
     static List<Market> plan(final List<SymbolHistory> histories)
     {
         final ReplayPlanner planner = new ReplayPlanner();
-        // Quote assets come first, because they need all decimals even if they are also a base asset.
+        histories.forEach(planner::chooseQuoteScale);
+        // Quote assets come first, because they need their decimals even if they are also a base asset.
         histories.forEach((history) -> planner.addCoin(history.first().symbol().quote(), history, 1));
         final List<Market> markets = new ArrayList<>();
         for (final SymbolHistory history : histories)
         {
             planner.addCoin(history.first().symbol().base(), history, history.statistics().low().doubleValue());
             final Market market = planner.market(history);
-            new ReplayRules(market, Asset.SCALE).requireFit(history);
+            new ReplayRules(market, market.quote().scale()).requireFit(history);
             markets.add(market);
         }
         return markets;
+    }
+
+    /**
+     * An order is limited in minor units, so with all decimals the largest is worth only some thousand dollars in KRW.
+     * Fewer decimals raise that limit, but round the quantities more, so only a file with large rows gets them.
+     */
+    private void chooseQuoteScale(final SymbolHistory history)
+    {
+        final String quote = history.first().symbol().quote();
+        if (history.statistics().criticalRows().stream()
+            .anyMatch((row) -> row.quantity().multiply(row.high()).doubleValue() > MAX_WORTH_AT_FULL_SCALE))
+        {
+            SMALL_UNIT_SCALES.entrySet().stream().filter((entry) -> quote.matches(entry.getKey()))
+                .forEach((entry) -> quoteScales.put(quote, entry.getValue()));
+        }
+    }
+
+    private int quoteScale(final Symbol symbol)
+    {
+        return quoteScales.getOrDefault(symbol.quote(), Asset.SCALE);
     }
 
     private void addCoin(final String name, final SymbolHistory history, final double price)
@@ -71,9 +99,9 @@ final class ReplayPlanner
     }
 
     /** In whole quote coins. */
-    private static double smallestOrder(final Symbol symbol)
+    private double smallestOrder(final Symbol symbol)
     {
-        return (double)minNotional(symbol) / Market.powerOfTen(Asset.SCALE);
+        return (double)minNotional(symbol) / Market.powerOfTen(quoteScale(symbol));
     }
 
     private Market market(final SymbolHistory history)
@@ -96,14 +124,15 @@ final class ReplayPlanner
         final Coin base = coins.get(symbol.base());
         final double low = statistics.low().doubleValue();
         final double high = statistics.high().doubleValue();
+        final int quoteScale = quoteScale(symbol);
         int priceScale = priceDecimals(symbol, statistics);
-        int quantityScale = Math.min(Math.min(statistics.quantityDecimals(), base.scale()), Asset.SCALE - priceScale);
+        int quantityScale = Math.min(Math.min(statistics.quantityDecimals(), base.scale()), quoteScale - priceScale);
         // A file of round numbers does not mean that bots should get a coarse tick or lot.
-        while (priceScale + quantityScale < Asset.SCALE && low * Market.powerOfTen(priceScale) < MIN_TICKS)
+        while (priceScale + quantityScale < quoteScale && low * Market.powerOfTen(priceScale) < MIN_TICKS)
         {
             priceScale++;
         }
-        while (priceScale + quantityScale < Asset.SCALE && quantityScale < base.scale() &&
+        while (priceScale + quantityScale < quoteScale && quantityScale < base.scale() &&
             smallestOrder(symbol) / high * Market.powerOfTen(quantityScale) < MIN_LOTS_PER_ORDER)
         {
             quantityScale++;
@@ -119,15 +148,16 @@ final class ReplayPlanner
      * together. Where a file has more, the quantities are rounded. The prices give up decimals only while the lot would
      * be too large for the smallest order, and they keep five digits.
      */
-    private static int priceDecimals(final Symbol symbol, final RowStatistics statistics)
+    private int priceDecimals(final Symbol symbol, final RowStatistics statistics)
     {
-        if (statistics.priceDecimals() + statistics.quantityDecimals() <= Asset.SCALE)
+        final int quoteScale = quoteScale(symbol);
+        if (statistics.priceDecimals() + statistics.quantityDecimals() <= quoteScale)
         {
             return statistics.priceDecimals();
         }
         final double maxLot = smallestOrder(symbol) / MIN_LOTS_PER_ORDER / statistics.high().doubleValue();
-        int decimals = Math.min(Asset.SCALE, statistics.priceDecimals());
-        while (decimals > 0 && maxLot * Market.powerOfTen(Asset.SCALE - decimals) < 1 &&
+        int decimals = Math.min(quoteScale, statistics.priceDecimals());
+        while (decimals > 0 && maxLot * Market.powerOfTen(quoteScale - decimals) < 1 &&
             statistics.low().doubleValue() * Market.powerOfTen(decimals - 1) >= MIN_TICKS_AFTER_ROUNDING)
         {
             decimals--;

@@ -19,6 +19,7 @@ final class ReplayRules
     private static final double FUNDS_PER_ORDER = 1 / 16.0;
 
     private final Market market;
+    private final int quoteScale;
     private final BigDecimal tick;
     private final BigDecimal lot;
     private final long quotePerTickLot;
@@ -29,6 +30,7 @@ final class ReplayRules
     ReplayRules(final Market market, final int quoteScale)
     {
         this.market = market;
+        this.quoteScale = quoteScale;
         tick = BigDecimal.valueOf(market.tickSize(), market.priceScale());
         lot = BigDecimal.valueOf(market.lotSize(), market.quantityScale());
         quotePerTickLot = tick.multiply(lot).movePointRight(quoteScale).longValueExact();
@@ -109,7 +111,8 @@ final class ReplayRules
             {
                 return "price " + price.toPlainString() + " is not a multiple of the tick of " + symbol + ", " +
                     tick.toPlainString() + ", which is too coarse for the lowest price, " + low.toPlainString() +
-                    "; round anyway with --price-decimals " + market.priceScale() + (market.priceScale() < Asset.SCALE ?
+                    "; round anyway with --price-decimals " + market.priceScale() +
+                    (market.priceScale() < market.quote().scale() ?
                     ", or use a new --dir, where the market is created to fit" : "");
             }
             if (price.compareTo(maxPrice) > 0 || !isTradable(ticks(price)))
@@ -123,12 +126,23 @@ final class ReplayRules
         {
             return null;
         }
+        return "quantity " + row.quantity().toPlainString() + " is above the limit of " + symbol + ", " +
+            most.stripTrailingZeros().toPlainString() + ", which is " + MAX_PARTS + " of its largest orders; " +
+            sizeAdvice(row, most);
+    }
+
+    private String sizeAdvice(final MarketRow row, final BigDecimal most)
+    {
+        if (quoteScale > market.quote().scale())
+        {
+            return "use a new --dir, where " + market.quote() + " is created with fewer decimals and larger orders";
+        }
+        final int digits = (int)Math.ceil(Math.log10(row.quantity().doubleValue() / most.doubleValue()));
         // As an amount of the quote asset, a quantity below the price would buy less than one coin.
         final boolean mayCountQuote = row.quantity().compareTo(row.high()) > 0;
-        return "quantity " + row.quantity().toPlainString() +
-            " is above the limit of " + symbol + ", " + most.stripTrailingZeros().toPlainString() +
-            ", which is " + MAX_PARTS + " of its largest orders; play shorter candles" +
-            (mayCountQuote ? ", or if the file counts " + market.quote() + ", say --volume-in quote" : "");
+        return (mayCountQuote ? "if the file counts " + market.quote() + ", say --volume-in quote; otherwise " : "") +
+            "play a part of each volume with --contract-size " +
+            BigDecimal.ONE.movePointLeft(Math.max(1, digits)).toPlainString() + " and the file's --volume-in";
     }
 
     private static boolean isOffStep(final BigDecimal value, final BigDecimal step)

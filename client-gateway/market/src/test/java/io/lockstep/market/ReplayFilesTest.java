@@ -43,8 +43,7 @@ class ReplayFilesTest
     {
         final List<Trade> trades = new ArrayList<>();
         try (FileScanner scanner = FileScanner.scan(List.of(files), options, System.out::println);
-            TradeFeed feed = new TradeFeed(scanner.histories().get(0),
-                new ReplayRules(ReplayPlanner.plan(scanner.histories()).get(0), Asset.SCALE)))
+            TradeFeed feed = new TradeFeed(scanner.histories().get(0), rules(scanner)))
         {
             while (null != feed.peek())
             {
@@ -52,6 +51,12 @@ class ReplayFilesTest
             }
         }
         return trades;
+    }
+
+    private static ReplayRules rules(final FileScanner scanner)
+    {
+        final Market market = ReplayPlanner.plan(scanner.histories()).get(0);
+        return new ReplayRules(market, market.quote().scale());
     }
 
     private static List<String> summary(final Path... files)
@@ -73,10 +78,61 @@ class ReplayFilesTest
     void shouldSuggestTheQuoteAssetOnlyForAVolumeThatWouldBuyACoin(final String volume, final boolean isSuggested)
         throws IOException
     {
-        final Path file = write("BTC-KRW.csv", HEADER + "1738314000,12000000," + volume);
+        final Path file = write("BTC-USD.csv", HEADER + "1738314000,12000000," + volume);
         final String message = assertThrows(ToolException.class, () -> summary(file)).getMessage();
         assertTrue(message.contains("of its largest orders"), message);
         assertEquals(isSuggested, message.contains("--volume-in quote"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BTC-KRW.csv, 140000000,  25000.12345678, 5, BTC/KRW has tick 1 and lot 0.00001",
+        "XRP-KRW.csv, 3500,       1800000000.5,   5, XRP/KRW has tick 1 and lot 0.1",
+        "SHIB-KRW.csv, 0.0412,    30000000000000.5, 5, SHIB/KRW has tick 0.0001 and lot 0.1",
+        "BTC-JPY.csv, 15000000,   90000.5,        6, BTC/JPY has tick 1 and lot 0.000001",
+        "BTC-KRW.csv, 140000000,  2.12345678,     8, BTC/KRW has tick 1 and lot 0.00000001"})
+    void shouldGiveACurrencyOfSmallUnitsFewerDecimalsForLargeCandles(
+        final String name, final String price, final String volume, final int scale, final String rules)
+        throws IOException
+    {
+        final Path file = write(name, "time,open,high,low,close,volume~1738281600," + (price + ",").repeat(4) + volume);
+
+        assertEquals("  on a new exchange, " + rules, summary(file).get(1));
+        try (FileScanner scanner = FileScanner.scan(List.of(file), ReadOptions.NONE, System.out::println))
+        {
+            final ReplayRules planned = rules(scanner);
+            final Market market = planned.market();
+            final long ticks = planned.ticks(new BigDecimal(price));
+            assertEquals(scale, market.quote().scale());
+            assertTrue(market.priceScale() + market.quantityScale() <= scale, market::toString);
+            assertTrue(market.quantityScale() <= market.base().scale(), market::toString);
+            assertTrue(planned.lots(scanner.histories().get(0).first()) / planned.maxLots(ticks) < 10_000);
+        }
+    }
+
+    @Test
+    void shouldNameAnOptionThatPlaysARowAboveTheLimit() throws IOException
+    {
+        final Path file = write("BTC-USD.csv", HEADER + "1738314000,100000,200000000");
+        final ReadOptions part =
+            new ReadOptions(null, null, null, null, null, null, new BigDecimal("0.01"), null, null, false);
+
+        assertRejected("--contract-size 0.01 ", file);
+        assertEquals(1, trades(part, file).size());
+    }
+
+    @Test
+    void shouldSuggestANewExchangeIfTheCurrencyExistsWithMoreDecimals() throws IOException
+    {
+        final Path file = write("BTC-KRW.csv", HEADER + "1738314000,140000000,25000.5");
+
+        try (FileScanner scanner = FileScanner.scan(List.of(file), ReadOptions.NONE, System.out::println))
+        {
+            final ReplayRules existing = new ReplayRules(rules(scanner).market(), Asset.SCALE);
+            final String message =
+                assertThrows(ToolException.class, () -> existing.requireFit(scanner.histories().get(0))).getMessage();
+            assertTrue(message.contains("use a new --dir"), message);
+        }
     }
 
     @Test
