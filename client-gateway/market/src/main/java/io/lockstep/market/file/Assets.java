@@ -17,7 +17,8 @@ final class Assets
         "SUI TON TRB TRX UNI USDC USDT VET WIF WLD XBT XLM XMR XRP XTZ ZEC").split(" "));
 
     /** Coins that have nearly always cost more than a dollar. */
-    static final String DEAR_COINS = "AAVE|APT|ATOM|AVAX|BCH|DASH|DOT|ETC|FIL|ICP|LTC|NEO|PAXG|QNT|SOL|TRB|UNI|XMR|ZEC";
+    static final String DEAR_COINS =
+        "AAVE|APT|ATOM|AVAX|BCH|BNB|BTC|DASH|DOT|ETC|ETH|FIL|ICP|LTC|NEO|PAXG|QNT|SOL|TRB|UNI|XBT|XMR|ZEC";
     /** Coins that have always cost less than a dollar. */
     static final String CHEAP_COINS = "DGB|DOGE|HBAR|PEPE|SHIB|TRX|VET|XLM";
 
@@ -52,6 +53,6 @@ final class Assets
     /** Whether one unit is worth about a dollar, so that a sum of it can be judged by its size. */
     static boolean isLikeDollar(final String asset)
     {
-        return asset.contains("USD") || "EUR".equals(asset) || "GBP".equals(asset);
+        return asset.contains("USD") || asset.matches("EUR|GBP|DAI");
     }
 }

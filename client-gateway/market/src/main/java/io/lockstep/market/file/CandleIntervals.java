@@ -72,10 +72,14 @@ final class CandleIntervals
         return gaps.isEmpty() ? Long.MAX_VALUE : gaps.firstKey();
     }
 
-    /** Notes the candles whose interval is not the one that the report names. */
-    void report(final long candleUs, final FileReport report)
+    /**
+     * Notes the candles whose interval is not the one that the report names.
+     *
+     * @param candleUs the shortest regular candle.
+     * @param length the interval's name.
+     */
+    void report(final long candleUs, final String length, final FileReport report)
     {
-        final String length = FileReport.length(candleUs);
         for (final Gap gap : gaps.values())
         {
             if (gap.lengthUs < candleUs)

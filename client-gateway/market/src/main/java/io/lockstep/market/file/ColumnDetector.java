@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -26,8 +25,6 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         "(?!.*(taker|buy|sell|bid|ask|last|ma\\d*$))(.*(vol|amount|value|turnover|notional|total|cost|qty|size).*)");
     private static final Pattern SIDE_TITLE = Pattern.compile("type|direction|.*side|tradetype|buysell");
     private static final Pattern SIDE_VALUE = Pattern.compile("(?i)b|s|buy|sell");
-    private static final long MAX_ZONE_OFFSET_US = TimeUnit.HOURS.toMicros(14);
-    private static final long ZONE_STEP_US = TimeUnit.MINUTES.toMicros(30);
     private static final double MIN_PAIRED_SHARE = 0.9;
     private static final int MIN_PRICE_CHANGES = 50;
     /** A taker's buy lifts the price far more often than it lowers it. */
@@ -47,7 +44,8 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
     double price(final String symbolCell)
     {
         final Column column = layout.hasCandles() ? Column.CLOSE : Column.PRICE;
-        final double[] prices = sample.stream().filter((row) -> layout.cell(row, Column.SYMBOL).equals(symbolCell))
+        final double[] prices = sample.stream()
+            .filter((row) -> layout.cell(row, Column.SYMBOL).equalsIgnoreCase(symbolCell))
             .mapToDouble((row) -> value(row, column)).filter((price) -> price > 0).sorted().toArray();
         return 0 == prices.length ? Double.NaN : prices[prices.length / 2];
     }
@@ -190,6 +188,19 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         return share(Pairing.UNRELATED) > MIN_PAIRED_SHARE;
     }
 
+    /** Whether there are two volumes, but no row with a first volume has a second. */
+    boolean hasEmptySecondVolume()
+    {
+        return layout.has(Column.QUOTE_QUANTITY) && rowsWithBothVolumes().isEmpty() &&
+            sample.stream().anyMatch((row) -> value(row, Column.QUANTITY) > 0);
+    }
+
+    double firstQuotePerUnit()
+    {
+        return rowsWithBothVolumes().stream().findFirst().map((row) -> VolumeConverter.quotePerUnit(
+            value(row, Column.QUANTITY), value(row, Column.QUOTE_QUANTITY), low(row), high(row))).orElse(0.0);
+    }
+
     /** Of the rows that have both volumes; NaN if there are none. */
     private double share(final Pairing... pairings)
     {
@@ -229,7 +240,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         {
             final long offsetUs = Math.abs(parser.timeUs(epoch, order) - parser.timeUs(date, order));
             return parser.describeTime(epoch, order).startsWith("epoch") && date.contains(":") &&
-                offsetUs <= MAX_ZONE_OFFSET_US && 0 == offsetUs % ZONE_STEP_US;
+                offsetUs <= TimeZones.MAX_OFFSET_US && 0 == offsetUs % TimeZones.STEP_US;
         }
         catch (final IllegalArgumentException ex)
         {

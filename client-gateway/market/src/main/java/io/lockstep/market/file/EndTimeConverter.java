@@ -1,7 +1,6 @@
 package io.lockstep.market.file;
 
 import java.math.BigInteger;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -14,10 +13,6 @@ final class EndTimeConverter
     private static final long DAY_US = TimeUnit.DAYS.toMicros(1);
     /** The last microsecond, millisecond or second of a candle stands for its end. */
     private static final long[] LAST_UNITS_US = {1, 1_000, 1_000_000};
-    private static final long ZONE_STEP_US = 15 * MINUTE_US;
-    private static final long MAX_ZONE_OFFSET_US = 14 * HOUR_US;
-    private static final double MEAN_MONTH_DAYS = 30.44;
-    private static final double MAX_MONTH_DEVIATION_DAYS = 3;
 
     private final long candleUs;
     private final boolean isDeclared;
@@ -32,7 +27,7 @@ final class EndTimeConverter
         this.isDeclared = isDeclared;
         this.months = months;
         gridUs = 0 != candleUs % MINUTE_US ? candleUs :
-            BigInteger.valueOf(candleUs).gcd(BigInteger.valueOf(ZONE_STEP_US)).longValue();
+            BigInteger.valueOf(candleUs).gcd(BigInteger.valueOf(TimeZones.STEP_US)).longValue();
     }
 
     /**
@@ -43,11 +38,9 @@ final class EndTimeConverter
      */
     static EndTimeConverter detect(final List<Long> sample, final long candleUs, final boolean isDeclared)
     {
-        final double days = (double)candleUs / DAY_US;
-        final long months = Math.round(days / MEAN_MONTH_DAYS);
+        final long months = CalendarMonths.inGaps(sample);
         final EndTimeConverter monthly = new EndTimeConverter(candleUs, isDeclared, months);
-        final boolean isMonthly = months > 0 && Math.abs(days - months * MEAN_MONTH_DAYS) <= MAX_MONTH_DEVIATION_DAYS &&
-            isUsual(sample, (timeUs) -> 1 == nearestDay(monthly.endUs(timeUs)).getDayOfMonth());
+        final boolean isMonthly = months > 0 && isUsual(sample, (timeUs) -> beginsMonth(monthly.endUs(timeUs)));
         final EndTimeConverter converter = isMonthly ? monthly : new EndTimeConverter(candleUs, isDeclared, 0);
         return isDeclared || isUsual(sample, (timeUs) -> converter.endUs(timeUs) != timeUs) ? converter : null;
     }
@@ -57,10 +50,14 @@ final class EndTimeConverter
         return 2 * sample.stream().filter(test).count() > sample.size();
     }
 
-    /** The day that begins at this time in some zone. */
-    private static LocalDate nearestDay(final long timeUs)
+    private static boolean beginsMonth(final long timeUs)
     {
-        return LocalDate.ofEpochDay(Math.floorDiv(timeUs + MAX_ZONE_OFFSET_US, DAY_US));
+        return 1 == TimeZones.nearestDay(timeUs).getDayOfMonth();
+    }
+
+    long months()
+    {
+        return months;
     }
 
     /** @param previous the candle before, with the file's time; null if there is none. */
@@ -93,9 +90,7 @@ final class EndTimeConverter
 
     private long startUs(final long endUs)
     {
-        final LocalDate day = nearestDay(endUs);
-        return 0 == months || 1 != day.getDayOfMonth() ? endUs - candleUs :
-            endUs - (day.toEpochDay() - day.minusMonths(months).toEpochDay()) * DAY_US;
+        return months > 0 ? CalendarMonths.plus(endUs, -months) : endUs - candleUs;
     }
 
     private long endUs(final long timeUs)
@@ -112,7 +107,6 @@ final class EndTimeConverter
             return timeUs + MINUTE_US;
         }
         // pandas labels a month with its last day.
-        return months > 0 && 0 == timeUs % DAY_US && 1 == nearestDay(timeUs + DAY_US).getDayOfMonth() ?
-            timeUs + DAY_US : timeUs;
+        return months > 0 && 0 == timeUs % DAY_US && beginsMonth(timeUs + DAY_US) ? timeUs + DAY_US : timeUs;
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
  * @param dataLine the line of the first row of data.
  * @param dateOrder null if no date needs one.
  * @param zone of the times of day that have no offset; null if the header names none.
+ * @param firstQuotePerUnit {@link VolumeConverter#quotePerUnit} of the first row that has both volumes, or 0.
  * @param advice for the report, where the reading is in doubt.
  */
 record FileFormat(
@@ -24,7 +25,9 @@ record FileFormat(
     DateOrder dateOrder,
     ZoneId zone,
     FileSymbol symbol,
+    KnownSource knownSource,
     VolumeConverter volume,
+    double firstQuotePerUnit,
     List<String> advice)
 {
 }

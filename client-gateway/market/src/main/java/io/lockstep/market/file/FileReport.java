@@ -81,8 +81,8 @@ final class FileReport
     String headline(final Collection<Segment> segments, final String order)
     {
         final long count = segments.stream().mapToLong((segment) -> segment.statistics().count()).sum();
-        final String lengths = segments.stream().map(Segment::candleUs).distinct().map(FileReport::length)
-            .collect(Collectors.joining(" and "));
+        final String lengths =
+            segments.stream().map(Segment::interval).distinct().collect(Collectors.joining(" and "));
         return format.source().name() + ": " +
             (format.layout().hasCandles() ? plural(count, "candle") + " of " + lengths : plural(count, "trade")) +
             ", " + order;
@@ -103,7 +103,7 @@ final class FileReport
         lines.add("  symbol:  " + segments.stream().map((segment) -> segment.first().symbol().separated())
             .collect(Collectors.joining(", ")) + " (from " + format.symbol().origin() + ")");
         lines.add("  time:    " + String.join("; ", timeForms) +
-            (segments.stream().anyMatch(Segment::hasEndTimes) ? "; the times are the candles' ends" : ""));
+            (segments.stream().anyMatch(Segment::hasEndTimes) ? "; the times are the candles' ends" : startsRemark()));
         lines.add("  volume:  " + (segments.size() > 1 ?
             format.volume().describe(new Symbol("the base asset", "the quote asset"), format.layout().hasCandles()) :
             format.volume().describe(format.symbol().symbol(), format.layout().hasCandles())));
@@ -123,6 +123,29 @@ final class FileReport
         return lines;
     }
 
+    /** No value tells a candle that is stamped exactly at its end from one that is stamped at its start. */
+    private String startsRemark()
+    {
+        final ColumnLayout layout = format.layout();
+        final String title = layout.title(Column.TIME);
+        if (!layout.hasCandles() || layout.has(Column.CLOSE_TIME) || title.matches("(?i).*(open|start).*"))
+        {
+            return "";
+        }
+        final String remark = "; taken as the candles' starts";
+        if (title.isEmpty() || layout.origin().equals("--columns"))
+        {
+            // The list cannot join a date to a close time.
+            return remark +
+                (layout.has(Column.DATE) ? "" : " (for ends, list all columns in --columns, with close_time for time)");
+        }
+        // Another time column would become the start.
+        final boolean hasOtherTime =
+            HeaderParser.normalise(layout.titles()).stream().filter(Column.TIME.names()::contains).count() > 1;
+        final String columns = (hasOtherTime ? "time=-," : "") + "close_time=" + layout.name(Column.TIME);
+        return remark + " (for ends, say --columns " + (title.matches("\\w+") ? columns : "'" + columns + "'") + ")";
+    }
+
     List<String> exceptions()
     {
         final List<String> lines = new ArrayList<>(tallies("  skipped: ", skipped));
@@ -138,7 +161,7 @@ final class FileReport
         return lines;
     }
 
-    private static String plural(final long count, final String noun)
+    static String plural(final long count, final String noun)
     {
         return count + " " + noun + (1 == count ? "" : "s");
     }

@@ -6,6 +6,8 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * The symbol of a file's first row, and where it was found.
@@ -20,12 +22,22 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
     private static final String OPTION = "--symbol";
     private static final String FILE_NAME = "the file's name";
     private static final String COLUMN = "the symbol column";
-    /** No coin has been worth more than this many BTC or ETH for long. */
+    /** Hardly any coin has been worth more than this many BTC, ETH or BNB. */
     private static final double MAX_PRICE_IN_COINS = 60;
-    /** One BTC or ETH has always bought more than this of any lesser coin. */
+    /** YFI has cost over 100 ETH, and over 1,000 BNB. */
+    private static final double MAX_PRICE_IN_ETH = 200;
+    /** One BTC or ETH buys more than this of nearly any lesser coin. */
     private static final double MIN_PRICE_OF_COIN = 0.5;
+    /** One BTC has always bought more than this of any coin. */
+    private static final double MIN_PRICE_OF_BTC = 0.2;
     /** No dear coin has cost fewer dollars. */
     private static final double MIN_PRICE_OF_DEAR_COIN = 0.2;
+
+    /** Where the quote asset stands in a name. */
+    private enum Order
+    {
+        BASE_FIRST, QUOTE_FIRST, EITHER
+    }
 
     /** @param assets those that the volume columns name. */
     static FileSymbol find(
@@ -91,84 +103,100 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         return new FileSymbol(other, otherOrigin, cell, parser, false);
     }
 
+    /** Notes another way to split a name without a separator, such as ARBUSD. */
+    void noteOtherSplit(final TextSource source, final ReadOptions options, final Consumer<String> advice)
+    {
+        final List<String> texts = OPTION.equals(origin) ? List.of(options.symbol()) :
+            FILE_NAME.equals(origin) ? source.names() : List.of(cell);
+        texts.stream().map((text) -> parser.otherReading(symbol, text)).filter(Objects::nonNull).findFirst().ifPresent(
+            (other) -> advice.accept(symbol + " can be split in two ways; for the other, say --symbol " +
+            other.separated()));
+    }
+
     /**
-     * Corrects a reading that the prices rule out. Upbit, Bittrex and Poloniex write the quote asset first, and
-     * train_BTC.csv names no pair.
+     * Corrects a reading that the source or the price rules out, and notes one that is only in doubt. Upbit, Bittrex
+     * and Poloniex write the quote asset first, and train_BTC.csv names no pair.
      */
-    FileSymbol checkAgainst(final double price, final TextSource source, final FileHead head)
+    FileSymbol checkAgainst(
+        final double price, final TextSource source, final FileHead head, final Consumer<String> advice)
     {
         if (null == symbol || OPTION.equals(origin) ||
             FILE_NAME.equals(origin) && source.names().stream().anyMatch(SymbolParser::isBinanceFile))
         {
             return this;
         }
-        if (isUpbitMarket(price, head) || isReversed(price, source))
+        final Symbol reversed = new Symbol(symbol.quote(), symbol.base());
+        final Order order = order(price);
+        if (Order.QUOTE_FIRST == order || Order.EITHER == order && isFromPoloniex(head) || isUpbitMarket(price, head))
         {
-            return new FileSymbol(
-                new Symbol(symbol.quote(), symbol.base()), origin + ", which has the quote asset first", cell, parser,
-                true);
+            return new FileSymbol(reversed, origin + ", which has the quote asset first", cell, parser, true);
         }
-        // Coins such as YFI have cost over 1,000 BNB, so the price does not rule out a pair in upper case.
-        final boolean isBnbPair =
-            "BNB".equals(symbol.quote()) && source.names().stream().anyMatch((name) -> name.contains(symbol.base()));
-        if (FILE_NAME.equals(origin) && isInDearCoin() && !isBnbPair && null == Assets.coin(symbol.base()) &&
-            price > MAX_PRICE_IN_COINS)
+        if (Order.EITHER == order)
         {
-            throw new ToolException(source.name() + ": its name reads as " + symbol.separated() + ", but a price of " +
-                BigDecimal.valueOf(price).stripTrailingZeros().toPlainString() + " " + symbol.quote() +
-                " is unlikely; confirm that symbol or name one, as in --symbol " + symbol.separated());
+            advice.accept("some sources write the quote asset first; if the prices are in " + symbol.base() +
+                ", say --symbol " + reversed.separated());
+        }
+        if (FILE_NAME.equals(origin) && symbol.quote().matches("BTC|XBT|ETH|BNB") &&
+            null == Assets.coin(symbol.base()) && price > MAX_PRICE_IN_COINS)
+        {
+            final String doubt = "its name reads as " + symbol.separated() + ", but a price of " +
+                BigDecimal.valueOf(price).stripTrailingZeros().toPlainString() + " " + symbol.quote() + " is unlikely";
+            if (symbol.quote().matches("BTC|XBT") || "ETH".equals(symbol.quote()) && price > MAX_PRICE_IN_ETH)
+            {
+                throw new ToolException(source.name() + ": " + doubt +
+                    "; confirm that symbol or name one, as in --symbol " + symbol.separated());
+            }
+            advice.accept(doubt + "; --symbol names another");
         }
         return this;
+    }
+
+    private static boolean isFromPoloniex(final FileHead head)
+    {
+        return HeaderParser.normalise(head.titles()).containsAll(List.of("quotevolume", "weightedaverage"));
     }
 
     /** The price rules out a column that someone has rewritten as BTC-USDT. */
     private boolean isUpbitMarket(final double price, final FileHead head)
     {
         return HeaderParser.normalise(head.titles()).contains("candledatetime") &&
-            cell.matches("(KRW|USDT|SGD|IDR|THB|BTC)-.+") && !Assets.isFiat(symbol.quote()) &&
+            cell.matches("(?i)(KRW|USDT|SGD|IDR|THB|BTC)-.+") && !Assets.isFiat(symbol.quote()) &&
             !("BTC".equals(symbol.base()) && price > MAX_PRICE_IN_COINS);
     }
 
-    private boolean isReversed(final double price, final TextSource source)
+    private Order order(final double price)
     {
-        if ("KRW".equals(symbol.base()))
+        // No market is quoted in an asset that is worth less than a won.
+        if ("KRW".equals(symbol.base()) && price > 1)
         {
-            return price > 1 || !Assets.isMoney(symbol.quote());
+            return Order.QUOTE_FIRST;
         }
         if (Assets.isMoney(symbol.quote()))
         {
-            return false;
+            return Order.BASE_FIRST;
         }
         if (Assets.isMoney(symbol.base()))
         {
-            return isInDearCoin() ? price > 1 : null != Assets.coin(symbol.quote()) && isPriceOfCoin(price, source);
+            final boolean fitsAsWritten = mayCost(1 / price);
+            return fitsAsWritten == mayCost(price) ? Order.EITHER :
+                fitsAsWritten ? Order.BASE_FIRST : Order.QUOTE_FIRST;
         }
-        return symbol.separated().matches("(BTC|XBT)/.*|ETH/(?!.*(BTC|XBT)).*") && price < MIN_PRICE_OF_COIN;
+        if (symbol.separated().matches("(BTC|XBT)/.*|ETH/(?!.*(BTC|XBT)).*") && price < MIN_PRICE_OF_COIN)
+        {
+            final double lowest = "ETH".equals(symbol.base()) ? 1 / MAX_PRICE_IN_ETH : MIN_PRICE_OF_BTC;
+            return price < lowest ? Order.QUOTE_FIRST : Order.EITHER;
+        }
+        return Order.BASE_FIRST;
     }
 
-    /** Whether the price in a pair such as USDC_SOL is that of the coin, and not that of the money. */
-    private boolean isPriceOfCoin(final double price, final TextSource source)
+    /** Whether the coin of a pair such as USDC_SOL can have cost so much of its money. */
+    private boolean mayCost(final double price)
     {
-        if (symbol.quote().matches(Assets.DEAR_COINS) && (price > 1 || price < MIN_PRICE_OF_DEAR_COIN))
+        if (symbol.quote().matches(Assets.DEAR_COINS))
         {
-            return price > 1;
+            return price >= MIN_PRICE_OF_DEAR_COIN;
         }
-        if (symbol.quote().matches(Assets.CHEAP_COINS) && Assets.isLikeDollar(symbol.base()))
-        {
-            return price < 1;
-        }
-        // The price does not tell, but Upbit, Bittrex and Poloniex name most of their markets so.
-        if ("USDT".equals(symbol.base()))
-        {
-            return true;
-        }
-        throw new ToolException(source.name() + ": its symbol may be " + symbol.separated() + " or " + symbol.quote() +
-            "/" + symbol.base() + ", because some sources write the quote asset first; choose with --symbol");
-    }
-
-    private boolean isInDearCoin()
-    {
-        return symbol.quote().matches("BTC|XBT|ETH|BNB");
+        return !symbol.quote().matches(Assets.CHEAP_COINS) || !Assets.isLikeDollar(symbol.base()) || price < 1;
     }
 
     /** Reads another value of the symbol column. Returns null if it names no pair. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Decides how a text is read. Where two readings fit, it rejects the text and names the option that decides. */
+/** Decides how a text is read. Where two readings fit, a note or the rejection names the option that decides. */
 final class FormatDetector
 {
     private static final String COLUMNS_ADVICE =
@@ -62,7 +62,8 @@ final class FormatDetector
         final char mark = null != options.decimalMark() ? options.decimalMark() : findDecimalMark();
         final DateOrder order = null != options.dateOrder() ? options.dateOrder() : findDateOrder();
         final CellParser parser = CellParser.of(mark);
-        symbol = symbol.checkAgainst(detector(parser).price(symbol.cell()), source, head);
+        final List<String> advice = new ArrayList<>();
+        symbol = symbol.checkAgainst(detector(parser).price(symbol.cell()), source, head, advice::add);
         if (null == symbol.symbol())
         {
             throw new ToolException(source.name() + (symbol.cell().isEmpty() ?
@@ -70,17 +71,20 @@ final class FormatDetector
                 ": its symbol " + TextRow.quote(symbol.cell()) + " does not name two assets; name them, as in " +
                 "--symbol BTC/USDT, or choose another symbol's rows with --select"));
         }
+        symbol.noteOtherSplit(source, options, advice::add);
         if (isByHeader && symbol.isQuoteFirst())
         {
             readHeader();
         }
-        final List<String> advice = new ArrayList<>(isByHeader ? correctColumns(parser, order) : List.of());
+        advice.addAll(isByHeader ? correctColumns(parser, order) : List.of());
         final TimeDetector times = new TimeDetector(layout, head.sample(), parser, order);
         times.zoneAdvice().ifPresent(advice::add);
         advice.addAll(new ValueAdvisor(layout, head.sample(), parser).advice(symbol.symbol(), options));
+        final VolumeConverter volume =
+            new VolumeDetector(source, head, layout, symbol, parser, order, advice::add).detect(options);
         return new FileFormat(
             source, head.separator(), head.headerLine(), head.sample().get(0).line(), layout, mark, order, times.zone(),
-            symbol, new VolumeDetector(source, head, layout, symbol, parser, order).detect(options), advice);
+            symbol, KnownSource.of(head), volume, detector(parser).firstQuotePerUnit(), advice);
     }
 
     /** Corrects the columns that the user did not name, and returns advice on those that remain in doubt. */

@@ -21,7 +21,7 @@ final class MarketRowReader implements RowStream
     private static final long MINUTE_US = 60 * SECOND_US;
     private static final int MAX_MARKET_DECIMALS = 8;
     private static final int MAX_CACHED_SYMBOLS = 1_000;
-    /** The most by which the oldest candle's open, which no row confirms, may lie outside its range. */
+    /** The most by which an open that no row confirms may lie outside its candle's range. */
     private static final double MAX_OPENING_GAP = 0.02;
     private static final BigDecimal QUARTER = new BigDecimal("0.25");
 
@@ -39,6 +39,8 @@ final class MarketRowReader implements RowStream
     /** Null unless the next row was read early. */
     private TextRow rowBelow;
     private int timeLength;
+    /** {@link VolumeConverter#quotePerUnit} of the last row that had both volumes. */
+    private double quotePerUnit;
 
     /** A fault of one row, which {@code --skip-bad-rows} turns into a skipped row. */
     private static final class BadRowException extends RuntimeException
@@ -59,6 +61,7 @@ final class MarketRowReader implements RowStream
         layout = format.layout();
         prices = layout.prices();
         quantityColumn = layout.quantity();
+        quotePerUnit = format.firstQuotePerUnit();
         parser = CellParser.of(format.decimalMark());
         reader = TextRowReader.open(format.source(), format.separator());
     }
@@ -120,7 +123,8 @@ final class MarketRowReader implements RowStream
         if (layout.hasCandles())
         {
             // Sources write 0 for a price that they lack, as before a market's first trade.
-            return !(isZero(Column.LOW) || isZero(Column.OPEN) || isZero(Column.CLOSE)) || skip("with a price of 0");
+            return !(isZero(Column.LOW) || isZero(Column.OPEN) && !lacksOpen() || isZero(Column.CLOSE)) ||
+                skip("with a price of 0");
         }
         return !isZero(quantityColumn) || skip("with a quantity of 0");
     }
@@ -231,7 +235,8 @@ final class MarketRowReader implements RowStream
             parse(Column.CLOSE_TIME, this::closeUs);
         final long roundedUs = Math.max(0, closeUs - timeUs + SECOND_US - 1) / SECOND_US * SECOND_US;
         final long lengthUs = 0 == (roundedUs + SECOND_US) % MINUTE_US ? roundedUs + SECOND_US : roundedUs;
-        final BigDecimal open = price(Column.OPEN);
+        final boolean lacksOpen = lacksOpen();
+        final BigDecimal open = price(lacksOpen ? Column.CLOSE : Column.OPEN);
         final BigDecimal givenHigh = price(Column.HIGH);
         final BigDecimal givenLow = price(Column.LOW);
         final BigDecimal close = price(Column.CLOSE);
@@ -254,6 +259,10 @@ final class MarketRowReader implements RowStream
             report.note(row.line(), high.equals(low) ? "without volume or movement, where nothing trades" :
                 "without volume, where each price trades one lot");
         }
+        if (lacksOpen)
+        {
+            report.note(row.line(), "without a usable open or a previous close, where the candle opens at its close");
+        }
         if (isWidened)
         {
             report.note(row.line(), "with the previous close as an open outside the high and low, which are widened");
@@ -272,7 +281,7 @@ final class MarketRowReader implements RowStream
         }
         if (Evidence.INVESTING != format.volume().evidence())
         {
-            throw failure(quantityColumn, VolumeConverter.question(symbol, "as its size suggests"));
+            throw failure(quantityColumn, VolumeConverter.question(symbol));
         }
         report.note(row.line(), "with a volume that is too large for coins, so it is taken as the quote asset");
         return true;
@@ -284,15 +293,53 @@ final class MarketRowReader implements RowStream
      */
     private boolean opensAtPreviousClose()
     {
-        rowBelow = reader.next();
         final double open = value(row, Column.OPEN);
-        if (open == value(rowAbove, Column.CLOSE) || open == value(rowBelow, Column.CLOSE))
+        if (open == value(rowAbove, Column.CLOSE) || open == value(below(), Column.CLOSE))
         {
             return true;
         }
-        final TextRow successor = null == rowAbove ? rowBelow : null == rowBelow ? rowAbove : null;
-        return value(row, Column.CLOSE) == value(successor, Column.OPEN) &&
-            Math.max(value(row, Column.LOW) / open, open / value(row, Column.HIGH)) <= 1 + MAX_OPENING_GAP;
+        // Investing.com's open is only close to the previous close, but its header leaves no doubt about the columns.
+        final boolean isConfirmed = KnownSource.INVESTING == format.knownSource() ||
+            value(row, Column.CLOSE) == value(onlyNeighbour(), Column.OPEN);
+        return isConfirmed && isNearRange(open, value(row, Column.LOW), value(row, Column.HIGH));
+    }
+
+    static boolean isNearRange(final double open, final double low, final double high)
+    {
+        return open > 0 && Math.max(low / open, open / high) <= 1 + MAX_OPENING_GAP;
+    }
+
+    /** Investing.com opens a candle at the previous close, which the oldest candle may lack. */
+    private boolean lacksOpen()
+    {
+        if (KnownSource.INVESTING != format.knownSource() ||
+            isNearRange(value(row, Column.OPEN), value(row, Column.LOW), value(row, Column.HIGH)))
+        {
+            return false;
+        }
+        final TextRow neighbour = onlyNeighbour();
+        try
+        {
+            return null == neighbour ? null == rowAbove :
+                timeUs() < parser.timeUs(layout.time(neighbour), format.dateOrder());
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            // The neighbour is reported in its turn.
+            return false;
+        }
+    }
+
+    /** Returns null unless the row is the first or the last of several. */
+    private TextRow onlyNeighbour()
+    {
+        return null == rowAbove ? below() : null == below() ? rowAbove : null;
+    }
+
+    private TextRow below()
+    {
+        rowBelow = null == rowBelow ? reader.next() : rowBelow;
+        return rowBelow;
     }
 
     /** Returns NaN if there is no such row or number. */
@@ -332,13 +379,26 @@ final class MarketRowReader implements RowStream
         {
             return volume.signum() > 0 ? coinsOfContracts() : volume;
         }
-        final double second = Evidence.COLUMN == format.volume().evidence() && volume.signum() > 0 ?
-            parser.approximate(layout.cell(row, Column.QUOTE_QUANTITY)) : 0;
-        final Pairing pairing = !(second > 0) ? Pairing.AS_NAMED :
+        if (Evidence.COLUMN != format.volume().evidence() || 0 == volume.signum())
+        {
+            return volume;
+        }
+        final double second = parser.approximate(layout.cell(row, Column.QUOTE_QUANTITY));
+        if (!(second > 0))
+        {
+            return 0 == quotePerUnit ? volume : coinsOfQuote(volume, symbol, mean);
+        }
+        final Pairing pairing =
             VolumeConverter.pairing(volume.doubleValue(), second, low.doubleValue(), high.doubleValue());
         if (Pairing.AS_NAMED == pairing)
         {
+            quotePerUnit = 0;
             return volume;
+        }
+        if (Pairing.UNRELATED != pairing)
+        {
+            quotePerUnit =
+                VolumeConverter.quotePerUnit(volume.doubleValue(), second, low.doubleValue(), high.doubleValue());
         }
         final String names = volumeNames();
         // CryptoDataDownload swaps its two volumes in the older part of some files.
@@ -353,6 +413,21 @@ final class MarketRowReader implements RowStream
         }
         report.note(row.line(), "with " + names + " that do not differ by the price, where the first is played");
         return volume;
+    }
+
+    /** For a row that lacks the second volume, among rows where that volume counts the coins. */
+    private BigDecimal coinsOfQuote(final BigDecimal volume, final Symbol symbol, final BigDecimal price)
+    {
+        final long size = (long)quotePerUnit;
+        if (size > 1 && !"USD".equals(symbol.quote()))
+        {
+            // Inverse contracts are in dollars, so the rows nearby play their first volume too.
+            return volume;
+        }
+        report.note(row.line(), "without " + layout.name(Column.QUOTE_QUANTITY) + ", where " +
+            layout.name(quantityColumn) + " is taken to count " + (size > 1 ? "contracts of " + size + " " : "") +
+            symbol.quote() + ", as in the rows nearby");
+        return volume.multiply(BigDecimal.valueOf(size)).divide(price, VolumeConverter.PRECISION);
     }
 
     private BigDecimal coinsOfContracts()

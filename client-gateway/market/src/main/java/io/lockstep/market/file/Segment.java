@@ -30,6 +30,8 @@ final class Segment
     private Supplier<RowStream> origin;
     private MarketRow last;
     private long maxLengthUs;
+    /** The length of a candle in calendar months; 0 if the candles do not follow the calendar. */
+    private long months;
 
     Segment(final ColumnLayout layout, final MarketRow first)
     {
@@ -105,7 +107,9 @@ final class Segment
 
     void requireAfter(final Segment previous)
     {
-        if (first.timeUs() < previous.endUs() || first.timeUs() == previous.first.timeUs())
+        // A file's last month may be incomplete.
+        final long previousEndUs = Math.min(previous.endUs(), previous.last.timeUs() + previous.candleUs());
+        if (first.timeUs() < previousEndUs || first.timeUs() == previous.first.timeUs())
         {
             throw first.failure(first.symbol() + " at " + instant(first.timeUs()) + " overlaps " +
                 previous.first.source().name() + ", which ends at " + instant(previous.endUs()));
@@ -118,6 +122,8 @@ final class Segment
         origin = rows;
         repeats = null;
         endTimes = hasCandles && 0 == maxLengthUs ? EndTimeConverter.detect(times, candleUs(), isDeclaredEnd) : null;
+        months = hasEndTimes() ? endTimes.months() : CalendarMonths.betweenStarts(
+            0 == maxLengthUs ? times : List.of(first.timeUs(), first.timeUs() + first.lengthUs()));
         times = null;
         if (hasEndTimes())
         {
@@ -147,7 +153,13 @@ final class Segment
 
     void reportIntervals(final FileReport report)
     {
-        intervals.report(candleUs(), report);
+        intervals.report(months > 0 ? CalendarMonths.shortestUs(months) : candleUs(), interval(), report);
+    }
+
+    /** Names the length of a candle. */
+    String interval()
+    {
+        return months > 0 ? FileReport.plural(months, "month") : FileReport.length(candleUs());
     }
 
     /** Reads the rows again, each with the length of a candle, or less if the next begins sooner. */
@@ -167,8 +179,12 @@ final class Segment
             {
                 final MarketRow row = null == ahead ? read() : ahead;
                 ahead = hasCandles ? read() : null;
-                return null == row ? null :
-                    row.withLength(null == ahead ? candleUs : Math.min(candleUs, ahead.timeUs() - row.timeUs()));
+                if (null == row)
+                {
+                    return null;
+                }
+                final long lengthUs = months > 0 ? CalendarMonths.plus(row.timeUs(), months) - row.timeUs() : candleUs;
+                return row.withLength(null == ahead ? lengthUs : Math.min(lengthUs, ahead.timeUs() - row.timeUs()));
             }
 
             private MarketRow read()
@@ -212,11 +228,11 @@ final class Segment
 
     long endUs()
     {
-        return last.timeUs() + candleUs();
+        return months > 0 ? CalendarMonths.plus(last.timeUs(), months) : last.timeUs() + candleUs();
     }
 
-    /** The length of each candle, from the close times or the gaps; 0 for trades. */
-    long candleUs()
+    /** The length of each candle, or of the shortest month, from the close times or the gaps; 0 for trades. */
+    private long candleUs()
     {
         if (!hasCandles)
         {

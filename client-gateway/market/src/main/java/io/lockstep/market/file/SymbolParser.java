@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Splits a market's name into its assets. A name with two readings throws an {@link IllegalArgumentException}, whose
- * message is a sentence that names {@code --symbol}. Immutable.
+ * Splits a market's name into its assets. Of two readings, it takes the shortest base asset of three or more
+ * characters. If the other reading is likelier, it throws an {@link IllegalArgumentException}, whose message is a
+ * sentence that names {@code --symbol}. Immutable.
  */
 final class SymbolParser
 {
@@ -141,23 +142,41 @@ final class SymbolParser
 
     private Symbol split(final String name, final boolean isBinanceFile)
     {
+        final List<Symbol> readings = readings(name);
+        final Symbol usual = readings.stream().filter(SymbolParser::isLong).findFirst().orElse(readings.get(0));
+        final boolean isOtherLikelier = !isKnown(usual) && readings.stream().anyMatch(SymbolParser::isKnown) ||
+            isBinanceFile && !usual.equals(readings.get(0));
+        if (readings.size() > 1 && (isOtherLikelier || !isLong(usual)))
+        {
+            throw new IllegalArgumentException(name + " may be " +
+                readings.stream().map(Symbol::separated).collect(Collectors.joining(" or ")) +
+                "; choose with --symbol, and write the slash");
+        }
+        return of(usual.base(), usual.quote());
+    }
+
+    /** Returns an equally likely way to split the name that a text gives without a separator, or null. */
+    Symbol otherReading(final Symbol symbol, final String text)
+    {
+        if (!normalise(text).contains(symbol.toString()) || isBinanceFile(text))
+        {
+            return null;
+        }
+        final boolean isLikely = isKnown(symbol) || "FDUSD".equals(symbol.quote());
+        return readings(symbol.toString()).stream()
+            .filter((other) -> !other.equals(symbol) && (isKnown(other) || !isLikely)).findFirst().orElse(null);
+    }
+
+    /** The longer quote asset comes first: BTC/BUSD before BTCB/USD. */
+    private List<Symbol> readings(final String name)
+    {
         final List<Symbol> all = Arrays.stream(QUOTES.split("\\|"))
             .filter((quote) -> name.endsWith(quote) && name.length() > quote.length())
             .map((quote) -> new Symbol(name.substring(0, name.length() - quote.length()), quote))
             .sorted(Comparator.comparingInt((symbol) -> symbol.base().length())).toList();
         final List<Symbol> named = all.stream().filter((symbol) -> headerAssets.contains(symbol.base())).toList();
         final List<Symbol> likely = all.stream().filter((symbol) -> isKnown(symbol) || isLong(symbol)).toList();
-        final List<Symbol> readings = !named.isEmpty() ? named : likely.isEmpty() ? all : likely;
-        // Of two readings, the first has the longer quote asset: BTC/BUSD before BTCB/USD.
-        final Symbol first = readings.get(0);
-        if (readings.size() > 1 && (!isLong(first) || isKnown(readings.get(1)) ||
-            !(isKnown(first) || isBinanceFile || "FDUSD".equals(first.quote()))))
-        {
-            throw new IllegalArgumentException(name + " may be " +
-                readings.stream().map(Symbol::separated).collect(Collectors.joining(" or ")) +
-                "; choose with --symbol, and write the slash");
-        }
-        return of(first.base(), first.quote());
+        return !named.isEmpty() ? named : likely.isEmpty() ? all : likely;
     }
 
     private static boolean isKnown(final Symbol symbol)

@@ -32,7 +32,7 @@ record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contract
         YAHOO(", as in Yahoo's files of coins"),
         YAHOO_PRICES(", as in Yahoo's files of coins, which have such 32-bit prices and whole volumes"),
         FTX(", as in FTX's candles"),
-        INVESTING(", as in Investing.com's files (--volume-in quote says otherwise)"),
+        INVESTING(", as in most of Investing.com's files (--volume-in quote says otherwise)"),
         INVERSE_CONTRACT(", as in the trades of this inverse contract"),
         COIN_MARGINED(", as in Binance's COIN-M futures"),
         COIN_COLUMN(", from the column beside the contracts of Binance's COIN-M futures"),
@@ -55,10 +55,10 @@ record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contract
         AS_NAMED, SWAPPED, INVERSE_CONTRACTS, UNRELATED
     }
 
-    /** Continues a sentence about a volume that may be in either asset. */
-    static String question(final Symbol symbol, final String reason)
+    /** Continues a sentence about a volume that is too large for the base asset. */
+    static String question(final Symbol symbol)
     {
-        return "may be in " + symbol.quote() + ", " + reason + ", or in " + symbol.base() +
+        return "may be in " + symbol.quote() + ", as its size suggests, or in " + symbol.base() +
             "; choose with --volume-in quote or --volume-in base";
     }
 
@@ -86,14 +86,36 @@ record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contract
         {
             return Pairing.SWAPPED;
         }
-        for (final double size : INVERSE_CONTRACT_SIZES)
+        if (inverseContractSize(first, second, low, high) > 0)
         {
-            if (distance(size * first / second, low, high) <= TOLERANCE)
-            {
-                return Pairing.INVERSE_CONTRACTS;
-            }
+            return Pairing.INVERSE_CONTRACTS;
         }
         return asNamed <= ROUNDING_TOLERANCE ? Pairing.AS_NAMED : Pairing.UNRELATED;
+    }
+
+    /** How much of the quote asset one unit of the first volume is; 0 unless the second volume counts coins. */
+    static double quotePerUnit(final double first, final double second, final double low, final double high)
+    {
+        return switch (pairing(first, second, low, high))
+        {
+            case SWAPPED -> 1;
+            case INVERSE_CONTRACTS -> inverseContractSize(first, second, low, high);
+            default -> 0;
+        };
+    }
+
+    /** Returns 0 if no size fits. */
+    private static double inverseContractSize(
+        final double contracts, final double coins, final double low, final double high)
+    {
+        for (final double size : INVERSE_CONTRACT_SIZES)
+        {
+            if (distance(size * contracts / coins, low, high) <= TOLERANCE)
+            {
+                return size;
+            }
+        }
+        return 0;
     }
 
     /** The factor by which a price lies outside a range; at most 1 inside it. */
@@ -120,7 +142,7 @@ record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contract
         {
             return "none, so each price of a candle trades one lot";
         }
-        return (Evidence.NONE == evidence ? "taken as " : "in ") +
+        return (Evidence.NONE == evidence || Evidence.INVESTING == evidence ? "taken as " : "in ") +
             (null == contractSize ? "" : "contracts of " + contractSize.toPlainString() + " ") +
             (VolumeAsset.BASE == asset ? symbol.base() : symbol.quote()) + evidence.remark +
             (VolumeAsset.BASE == asset ? "" :

@@ -8,12 +8,24 @@ import io.lockstep.tools.ToolException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Decides what a file's quantity column counts: the base asset, the quote asset, or contracts. */
+/**
+ * Decides what a file's quantity column counts: the base asset, the quote asset, or contracts. Unless something rules
+ * it out, that is the base asset.
+ *
+ * @param advice takes a note for the report, where the reading is in doubt.
+ */
 record VolumeDetector(
-    TextSource source, FileHead head, ColumnLayout layout, FileSymbol symbol, CellParser parser, DateOrder dateOrder)
+    TextSource source,
+    FileHead head,
+    ColumnLayout layout,
+    FileSymbol symbol,
+    CellParser parser,
+    DateOrder dateOrder,
+    Consumer<String> advice)
 {
     private static final Pattern BASE_TITLE = Pattern.compile("base.*|.*base|homenotional|volumefrom");
     /** Exchanges use these too, and count cheap coins in whole numbers, so both together do not suggest Yahoo. */
@@ -43,6 +55,8 @@ record VolumeDetector(
     /** A count of contracts of 10 or 100 dollars, taken as coins, stays below this too. */
     private static final double IMPOSSIBLE_DAILY_DOLLARS = 1e13;
     private static final double MIN_IMPOSSIBLE_SHARE = 1 / 3.0;
+    /** Fewer rows that are too large for coins may be faults of the source. */
+    private static final double MIN_TOO_LARGE_SHARE = 0.1;
     private static final int MIN_ROWS = 10;
 
     VolumeConverter detect(final ReadOptions options)
@@ -74,17 +88,21 @@ record VolumeDetector(
             return converter(VolumeAsset.BASE, Evidence.COIN_COLUMN);
         }
         final String title = layout.title(layout.quantity());
+        final String name = HeaderParser.normalise(title);
+        // Bybit's homeNotional counts dollars for an inverse contract, which only the second volume shows.
+        final boolean isUnconfirmed = columns.hasEmptySecondVolume();
         if (symbol.symbol().base().equals(HeaderParser.assetOf(title)) ||
-            BASE_TITLE.matcher(HeaderParser.normalise(title)).matches())
+            BASE_TITLE.matcher(name).matches() && !(isUnconfirmed && "homenotional".equals(name)))
         {
             return converter(VolumeAsset.BASE, Evidence.COLUMN);
         }
         if (layout.hasHeader() && head.sample().size() >= MIN_ROWS && columns.hasUnrelatedVolumes())
         {
-            throw failure("times the price is not " + layout.name(Column.QUOTE_QUANTITY) + "; if it counts " +
-                symbol.symbol().base() + ", say --volume-in base; if it counts contracts, " + CONTRACT_ADVICE);
+            advice.accept(layout.name(layout.quantity()) + " times the price is not " +
+                layout.name(Column.QUOTE_QUANTITY) + "; if it counts contracts, " + CONTRACT_ADVICE);
+            return converter(VolumeAsset.BASE, Evidence.NONE);
         }
-        return layout.has(Column.QUOTE_QUANTITY) ?
+        return layout.has(Column.QUOTE_QUANTITY) && !isUnconfirmed ?
             converter(VolumeAsset.BASE, Evidence.COLUMN) : detectUnnamed(contractUsd);
     }
 
@@ -113,7 +131,13 @@ record VolumeDetector(
         {
             return converter(VolumeAsset.QUOTE, evidence);
         }
-        return layout.hasCandles() ? detectInCandles(sample) : detectInTrades(sample);
+        final VolumeConverter converter = layout.hasCandles() ? detectInCandles(sample) : detectInTrades(sample);
+        if (Evidence.NONE == converter.evidence() && layout.has(Column.QUOTE_QUANTITY) && isInDollars() &&
+            sample.hasWholeVolumes())
+        {
+            noteDoubt("as for an inverse contract, and " + layout.name(Column.QUOTE_QUANTITY) + " is 0");
+        }
+        return converter;
     }
 
     private VolumeConverter detectInTrades(final VolumeSample sample)
@@ -133,7 +157,7 @@ record VolumeDetector(
         if (isInDollars() && sample.size() >= MIN_ROWS && sample.hasWholeVolumes() &&
             sample.meanWorth() > MAX_MEAN_TRADE)
         {
-            throw failure(VolumeConverter.question(symbol.symbol(), "as in the trades of an inverse contract"));
+            noteDoubt("as in the trades of an inverse contract");
         }
         return converter(VolumeAsset.BASE, Evidence.NONE);
     }
@@ -150,21 +174,28 @@ record VolumeDetector(
             return converter(VolumeAsset.QUOTE, KnownSource.YAHOO == known ? Evidence.YAHOO : Evidence.YAHOO_PRICES);
         }
         final double days = sample.intervalDays();
+        final boolean isLikeDollar = Assets.isLikeDollar(symbol.symbol().quote());
+        final double maxWorth = isLikeDollar ? MAX_DAILY_DOLLARS * Math.max(1, days) : Double.POSITIVE_INFINITY;
+        if (KnownSource.INVESTING == known)
+        {
+            if (sample.hasWeekdaysOnly())
+            {
+                return converter(VolumeAsset.BASE, Evidence.INVESTING);
+            }
+            // Some of its files count dollars throughout, and others only in stretches, which each row then decides.
+            return sample.shareWorthOver(maxWorth) >= MIN_TOO_LARGE_SHARE && !sample.changesUnit() ?
+                converter(VolumeAsset.QUOTE, Evidence.SIZE) :
+                new VolumeConverter(VolumeAsset.BASE, Evidence.INVESTING, null, maxWorth);
+        }
         if (isInDollars() && !source.names().get(0).contains("PERP") &&
             sample.shareWorthOver(IMPOSSIBLE_DAILY_DOLLARS * days) > MIN_IMPOSSIBLE_SHARE)
         {
             return converter(VolumeAsset.QUOTE, Evidence.SIZE);
         }
-        final boolean isLikeDollar = Assets.isLikeDollar(symbol.symbol().quote());
         if (isLikeDollar && sample.size() >= MIN_ROWS && sample.shareWorthOver(MAX_DAILY_DOLLARS * days) > 0.5)
         {
-            throw failure(VolumeConverter.question(symbol.symbol(), "as its size suggests") +
-                ", and add --contract-size if it counts contracts");
-        }
-        final double maxWorth = isLikeDollar ? MAX_DAILY_DOLLARS * Math.max(1, days) : Double.POSITIVE_INFINITY;
-        if (KnownSource.INVESTING == known)
-        {
-            return new VolumeConverter(VolumeAsset.BASE, Evidence.INVESTING, null, maxWorth);
+            throw failure(
+                VolumeConverter.question(symbol.symbol()) + ", and add --contract-size if it counts contracts");
         }
         // People drop the columns by which Yahoo and CoinMarketCap are known.
         final boolean mayBeIndex = isInFiat && isCoin && layout.hasHeader() && (sample.hasWholeVolumes() ?
@@ -172,7 +203,7 @@ record VolumeDetector(
             sample.hasComputedPrices() && !isFromExchange());
         if (mayBeIndex || mayBeYahoo && (isCoin || !sample.hasWeekdaysOnly()))
         {
-            throw failure(VolumeConverter.question(symbol.symbol(), "as in Yahoo's files of coins"));
+            noteDoubt("as in Yahoo's files of coins");
         }
         return new VolumeConverter(VolumeAsset.BASE, Evidence.NONE, null, maxWorth);
     }
@@ -197,6 +228,12 @@ record VolumeDetector(
     private static VolumeConverter converter(final VolumeAsset asset, final Evidence evidence)
     {
         return new VolumeConverter(asset, evidence, null, Double.POSITIVE_INFINITY);
+    }
+
+    private void noteDoubt(final String reason)
+    {
+        advice.accept(layout.name(layout.quantity()) + " may be in " + symbol.symbol().quote() + ", " + reason +
+            "; if so, say --volume-in quote");
     }
 
     private ToolException failure(final String cause)

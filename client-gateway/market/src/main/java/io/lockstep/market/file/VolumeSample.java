@@ -21,6 +21,8 @@ final class VolumeSample
     private static final double DAY_US = TimeUnit.DAYS.toMicros(1);
     /** An exchange's tick leaves a price fewer digits than this. */
     private static final int MIN_COMPUTED_DIGITS = 10;
+    /** The usual change of a volume from one candle to the next stays below this factor. */
+    private static final double MAX_VOLUME_STEP = 10;
 
     private final List<Entry> entries = new ArrayList<>();
     private final Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
@@ -41,7 +43,8 @@ final class VolumeSample
         for (TextRow row = reader.next(); null != row && entries.size() < MAX_ROWS; row = reader.next())
         {
             final String price = layout.cell(row, priceColumn);
-            if (parser.approximate(price) > 0 && layout.cell(row, Column.SYMBOL).equalsIgnoreCase(symbolCell))
+            if (parser.approximate(price) > 0 && layout.cell(row, Column.SYMBOL).equalsIgnoreCase(symbolCell) &&
+                (!layout.hasCandles() || isCandle(row, layout, parser)))
             {
                 try
                 {
@@ -57,6 +60,16 @@ final class VolumeSample
             }
         }
         isPartial = entries.size() == MAX_ROWS;
+    }
+
+    /** A row that the scan rejects must not decide how the others are read. */
+    private static boolean isCandle(final TextRow row, final ColumnLayout layout, final CellParser parser)
+    {
+        final double low = parser.approximate(layout.cell(row, Column.LOW));
+        final double high = parser.approximate(layout.cell(row, Column.HIGH));
+        final double close = parser.approximate(layout.cell(row, Column.CLOSE));
+        return row.cells().size() <= layout.width() && low > 0 && low <= close && close <= high &&
+            MarketRowReader.isNearRange(parser.approximate(layout.cell(row, Column.OPEN)), low, high);
     }
 
     int size()
@@ -107,6 +120,18 @@ final class VolumeSample
     double shareWorthOver(final double amount)
     {
         return share((entry) -> entry.volume() * entry.price().doubleValue() > amount);
+    }
+
+    /** Whether the volume somewhere jumps by about the price or more, as between coins and dollars. */
+    boolean changesUnit()
+    {
+        final List<Entry> traded = traded();
+        return IntStream.range(1, traded.size()).anyMatch((i) ->
+        {
+            final double step = traded.get(i).volume() / traded.get(i - 1).volume();
+            return Math.max(step, 1 / step) >
+                Math.max(MAX_VOLUME_STEP, traded.get(i).price().doubleValue() / MAX_VOLUME_STEP);
+        });
     }
 
     double meanWorth()

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -69,7 +70,9 @@ class SourceFilesTest
         try (FileScanner scanner = FileScanner.scan(files, options, System.out::println))
         {
             assertEquals(marked(lines, "> "), rows(scanner), lines.get(0));
-            assertContainsAll(marked(lines, "? "), String.join("\n", scanner.readings()));
+            final String report = String.join("\n", scanner.readings());
+            assertContainsAll(marked(lines, "? "), report);
+            marked(lines, "~ ").forEach((part) -> assertFalse(report.contains(part), report));
         }
     }
 
@@ -80,7 +83,7 @@ class SourceFilesTest
         try (OutputStream raw = Files.newOutputStream(file);
             OutputStream out = name.endsWith(".gz") ? new GZIPOutputStream(raw) : raw)
         {
-            out.write(lines.stream().filter((line) -> !line.matches("[>?!] .*")).collect(Collectors.joining("\n"))
+            out.write(lines.stream().filter((line) -> !line.matches("[>?~!] .*")).collect(Collectors.joining("\n"))
                 .getBytes(StandardCharsets.UTF_8));
         }
         return file;
@@ -141,13 +144,77 @@ class SourceFilesTest
     @CsvSource({
         "OPFDUSD-1m-2025-01.csv, OP/FDUSD or OPFD/USD", "SHIBUSD.csv, SHI/BUSD or SHIB/USD",
         "USDTUSD.csv, USD/TUSD or USDT/USD", "OPBUSD-1m-2022-01.csv, OP/BUSD or OPB/USD",
-        "FOOTUSD.csv, FOO/TUSD or FOOT/USD"})
+        "ARBUSD-1m-2022-01.csv, AR/BUSD or ARB/USD"})
     void shouldAskWhereANameHasTwoReadings(final String name, final String readings) throws IOException
     {
         final List<Path> files = List.of(write(name, List.of("time,price,qty", "1738314000,5,1")));
 
         assertContainsAll(List.of(readings + "; choose with --symbol"), assertThrows(
             ToolException.class, () -> FileScanner.scan(files, ReadOptions.NONE, System.out::println)).getMessage());
+    }
+
+    /** Each case gives the symbol column, the price, the reading, and the other reading that a note must offer. */
+    @ParameterizedTest
+    @CsvSource({
+        "USDC_XRP, 0.5, USDC/XRP, XRP/USDC", "USDT_XRP, 0.5, USDT/XRP, XRP/USDT", "USDC_DOT, 1.1, USDC/DOT, DOT/USDC",
+        "USDT_FOO, 3, USDT/FOO, FOO/USDT", "KRW_XRP, 0.0003, KRW/XRP, XRP/KRW", "ETH_YFI, 0.05, ETH/YFI, YFI/ETH",
+        "FOOTUSD, 5, FOO/TUSD, FOOT/USD", "ARBUSD, 5, ARB/USD, AR/BUSD", "KRW_BTC, 0.00000001, KRW/BTC,",
+        "KRW-XRP, 3000, XRP/KRW,", "USDT_DOGE, 0.1, DOGE/USDT,", "ETH_XRP, 0.0005, XRP/ETH,", "BTCBUSD, 5, BTC/BUSD,",
+        "EUR_USD, 1.1, EUR/USD,", "ETH_BTC, 0.03, ETH/BTC,"})
+    void shouldKeepASymbolAsWrittenUnlessThePriceRulesItOut(
+        final String cell, final String price, final String symbol, final String other) throws IOException
+    {
+        final String report =
+            report(write("trades.csv", List.of("symbol,time,price,qty", cell + ",1738314000," + price + ",2")));
+
+        assertContainsAll(List.of("symbol:  " + symbol), report);
+        assertTrue(null == other ? !report.contains("note:") : report.contains("say --symbol " + other), report);
+    }
+
+    /** Each case gives the file's times, the interval in the report, and the days that each candle lasts. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "2024-01-01 2024-02-01 2024-03-01 2024-04-01                  | 1 month  | 31 29 31 30",
+        "2025-03-01 2025-02-01 2024-12-01                             | 1 month  | 31 28 31",
+        "2025-01-01T00:00+09 2025-02-01T00:00+09 2025-03-01T00:00+09  | 1 month  | 31 28 31",
+        "2025-01-31T23:59:59 2025-02-28T23:59:59 2025-03-31T23:59:59  | 1 month  | 31 28 31",
+        "2025-01-31 2025-02-28 2025-03-31                             | 1 month  | 31 28 31",
+        "2025-01-01 2025-02-01 2025-03-01 2025-03-15                  | 1 month  | 31 28 14 31",
+        "2025-01-01 2025-04-01 2025-07-01                             | 3 months | 90 91 92",
+        "2025-01-04 2025-02-01 2025-03-01 2025-03-29                  | 28d      | 28 28 28 28"})
+    void shouldPlayEachMonthOverItsOwnLength(final String times, final String interval, final String days)
+        throws IOException
+    {
+        try (FileScanner scanner = scanTimes("BTCUSDT.csv", "time", times))
+        {
+            assertContainsAll(List.of("candles of " + interval + ","), scanner.readings().get(0));
+            assertEquals(days, days(scanner));
+        }
+    }
+
+    @Test
+    void shouldTakeAMonthFromItsCloseTime() throws IOException
+    {
+        final Path file = write("BTCUSDT.csv", List.of(
+            CANDLES + ",close_time", "2025-02-01,5,6,4,5,1,2025-02-28 23:59:59",
+            "2025-03-01,5,6,4,5,1,2025-03-31 23:59:59"));
+
+        try (FileScanner scanner = FileScanner.scan(List.of(file), ReadOptions.NONE, System.out::println))
+        {
+            assertContainsAll(List.of("candles of 1 month"), scanner.readings().get(0));
+            assertEquals("28 31", days(scanner));
+            assertContainsAll(List.of("to 2025-04-01T00:00:00Z"), scanner.histories().get(0).describe());
+        }
+    }
+
+    private static String days(final FileScanner scanner)
+    {
+        try (SymbolHistory.Cursor rows = scanner.histories().get(0).rows())
+        {
+            return Stream.generate(rows::next).takeWhile(Objects::nonNull)
+                .map((row) -> Long.toString(TimeUnit.MICROSECONDS.toDays(row.lengthUs())))
+                .collect(Collectors.joining(" "));
+        }
     }
 
     /** A coin that was listed later than the download begins. */
@@ -249,17 +316,17 @@ class SourceFilesTest
         "NEWVENUE_BTCUSD, 1D.csv | note      | 2.5 | taken as BTC",
         "kraken-btcusd.csv       | note      | 2.5 | Heikin-Ashi",
         "BTCUSD.csv              | Volume MA | 2.5 | taken as BTC",
-        "BTCUSD.csv              | note      | 2.5 | choose with --volume-in",
-        "CRYPTO_BTCUSD, 1D.csv   | Volume MA | 2.5 | choose with --volume-in",
-        "BITSTAMP_BTCUSD, 1D.csv | note      | 25  | choose with --volume-in"})
-    void shouldAskAboutComputedPricesOnlyWithoutAnExchange(
+        "BTCUSD.csv              | note      | 2.5 | may be in USD",
+        "CRYPTO_BTCUSD, 1D.csv   | Volume MA | 2.5 | may be in USD",
+        "BITSTAMP_BTCUSD, 1D.csv | note      | 25  | may be in USD"})
+    void shouldDoubtComputedPricesOnlyWithoutAnExchange(
         final String name, final String title, final String volume, final String answer) throws IOException
     {
         final Path file = write(name, CANDLES + "," + title, 14,
             (i) -> BEGIN_S + 86_400 * i + "," + (100 + i) + ".123456789,120,90," + (102 + i) + ".123456789," + volume);
 
-        assertContainsAll(List.of(answer), answer.startsWith("choose") ?
-            assertThrows(ToolException.class, () -> report(file)).getMessage() : report(file));
+        assertContainsAll(List.of(answer), report(file));
+        assertEquals(answer.startsWith("may be"), report(file).contains("may be in"));
     }
 
     /** A day has 23 hours where daylight saving time begins. */
@@ -290,17 +357,23 @@ class SourceFilesTest
         assertContainsAll(List.of("\"size\", " + column + " "), report(file));
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "''        | 50000,50000,50000,50000,20000         | as its size suggests",
-        ",turnover | 50000,50000,50000,50000,20,1000       | volume times the price is not turnover"})
-    void shouldAskAboutVolumesThatMayCountContracts(final String title, final String cells, final String question)
-        throws IOException
+    @Test
+    void shouldAskAboutVolumesThatAreTooLargeForCoins() throws IOException
     {
-        final Path file = write("BTCUSDT.csv", CANDLES + title, 10, (i) -> BEGIN_S + 60 * i + "," + cells);
+        final Path file = write("BTCUSDT.csv", CANDLES, 10, (i) -> BEGIN_S + 60 * i + ",50000,50000,50000,50000,20000");
 
-        assertContainsAll(List.of(question, "--contract-size"),
+        assertContainsAll(List.of("as its size suggests", "--contract-size"),
             assertThrows(ToolException.class, () -> report(file)).getMessage());
+    }
+
+    @Test
+    void shouldNoteAVolumeThatTheSecondDoesNotConfirm() throws IOException
+    {
+        final Path file = write(
+            "BTCUSDT.csv", CANDLES + ",turnover", 10, (i) -> BEGIN_S + 60 * i + ",50000,50000,50000,50000,20,1000");
+
+        assertContainsAll(
+            List.of("taken as BTC", "volume times the price is not turnover", "--contract-size"), report(file));
     }
 
     @Test
