@@ -561,8 +561,8 @@ public final class EventTail implements AutoCloseable
         }
 
         /**
-         * Sets how long the tail waits for any node to be able to continue before it halts. Nodes need time to start
-         * and catch up. Default: 30 s.
+         * Sets how long the tail waits for any node to be able to continue before it halts. It counts from the end
+         * of an outage, because nodes need time to catch up. Default: 30 s.
          */
         public Context behindTimeoutNs(final long behindTimeoutNs)
         {

@@ -22,7 +22,7 @@ final class NodeSelector
     private boolean hasFailures;
     private long backoffNs = MIN_BACKOFF_NS;
     private long retryAtNs;
-    private long progressAtNs;
+    private long timeoutStartNs;
 
     NodeSelector(final String[] endpoints, final int[] order, final long maxBackoffNs, final long nowNs)
     {
@@ -33,7 +33,7 @@ final class NodeSelector
         details = new String[endpoints.length];
         Arrays.fill(failureReasons, NodeFailureReason.NONE);
         retryAtNs = nowNs;
-        progressAtNs = nowNs;
+        timeoutStartNs = nowNs;
     }
 
     /** The index of the node being read or tried. */
@@ -83,7 +83,7 @@ final class NodeSelector
     /** Records that the current node can continue the stream. */
     void onProgress(final long nowNs)
     {
-        progressAtNs = nowNs;
+        timeoutStartNs = nowNs;
     }
 
     /** Records why the current node failed. */
@@ -96,8 +96,8 @@ final class NodeSelector
 
     /**
      * Whether the tail must halt. Corrupt recordings never recover, so the tail halts at once if all nodes are BROKEN.
-     * A node that is BEHIND or REJECTED may recover. With such nodes, the tail halts only after it has made no progress
-     * for the timeout, and only if the cluster has a leader.
+     * A node that is BEHIND or REJECTED may recover. With such nodes, the tail halts only after the timeout. It counts
+     * only while every node answers and the cluster has a leader, because nodes need time to catch up after an outage.
      */
     boolean shouldHalt(final long nowNs, final long behindTimeoutNs, final BooleanSupplier leaderPresent)
     {
@@ -106,11 +106,21 @@ final class NodeSelector
         {
             if (!failureReason.contradictsCheckpoint())
             {
+                timeoutStartNs = nowNs;
                 return false;
             }
             areAllBroken &= NodeFailureReason.BROKEN == failureReason;
         }
-        return areAllBroken || nowNs - progressAtNs >= behindTimeoutNs && leaderPresent.getAsBoolean();
+        if (areAllBroken)
+        {
+            return true;
+        }
+        if (!leaderPresent.getAsBoolean())
+        {
+            timeoutStartNs = nowNs;
+            return false;
+        }
+        return nowNs - timeoutStartNs >= behindTimeoutNs;
     }
 
     /** Advances to the next node, and backs off after each full round. */
