@@ -56,10 +56,11 @@ record Scenario(
             final List<String> lines = new ArrayList<>(journal.summary());
             lines.addAll(workload.summary());
             final String result = lines.remove(lines.size() - 1);
+            lines.addAll(journal.unprovokedExits());
             lines.forEach(progress::say);
-            progress.say(journal + ": " + result + ", unprovoked exits " + journal.unprovokedExitCount() +
+            progress.say(journal + ": " + result + ", unprovoked exits " + journal.unprovokedExits().size() +
                 ", outages that needed an operator " + outageCount + leftOut);
-            return isWell && 0 == journal.unprovokedExitCount();
+            return isWell && journal.unprovokedExits().isEmpty();
         }
     }
 

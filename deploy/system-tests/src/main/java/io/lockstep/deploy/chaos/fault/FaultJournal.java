@@ -12,12 +12,17 @@ import java.util.stream.Collectors;
 /** Prints each fault of a run after its recovery, and keeps the totals. Not thread-safe. */
 public final class FaultJournal
 {
+    private static final String ERROR_LEVEL = "\"level\":\"ERROR\"";
+    private static final int ERRORS_SHOWN = 6;
+    /** Enough for a log entry's message, its exception and the top of the stack. */
+    private static final int ERROR_LENGTH = 900;
+
     private final Progress progress;
+    private final List<String> unprovokedExits = new ArrayList<>();
     private final Map<ChaosFault, Integer> counts = new EnumMap<>(ChaosFault.class);
     private final Map<String, OutageRecorder> outages = new TreeMap<>();
     private ChaosFault latest;
     private long needlessElectionCount;
-    private int unprovokedExitCount;
 
     public FaultJournal(final Progress progress)
     {
@@ -34,15 +39,14 @@ public final class FaultJournal
         latest = fault;
     }
 
-    void onUnprovokedExit(final String process)
+    void onUnprovokedExit(final String process, final List<String> log)
     {
-        unprovokedExitCount++;
-        progress.say("FAIL " + process + " has exited during " + latest() + ", which was not aimed at it");
-    }
-
-    public int unprovokedExitCount()
-    {
-        return unprovokedExitCount;
+        final String finding = "FAIL " + process + " has exited during " + latest() + ", which was not aimed at it";
+        progress.say(finding);
+        final List<String> errors = log.stream().filter((line) -> line.contains(ERROR_LEVEL))
+            .map((line) -> line.substring(0, Math.min(line.length(), ERROR_LENGTH))).toList();
+        unprovokedExits.add(errors.stream().skip(Math.max(0, errors.size() - ERRORS_SHOWN))
+            .map((line) -> "\n    " + line).collect(Collectors.joining("", finding, "")));
     }
 
     /** The words of the fault that began last. */
@@ -76,6 +80,12 @@ public final class FaultJournal
     int total()
     {
         return counts.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** The errors that a process logged before an unprovoked exit. Often only the end of a run's output is kept. */
+    public List<String> unprovokedExits()
+    {
+        return List.copyOf(unprovokedExits);
     }
 
     public List<String> summary()

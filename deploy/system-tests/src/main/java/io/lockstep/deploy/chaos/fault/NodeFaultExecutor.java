@@ -10,6 +10,7 @@ import io.lockstep.json.Json;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 
@@ -63,8 +64,8 @@ final class NodeFaultExecutor
             case ALL_NODES_KILLED -> kill(NODES);
             case SNAPSHOT_KILLED -> killInSnapshot(either);
             case LEADER_STOPPED -> stop(leader);
-            case LEADER_ASLEEP -> during(() -> topology.freeze(name(leader)), () -> topology.thaw(name(leader)));
-            case FOLLOWER_ASLEEP -> during(() -> topology.freeze(name(follower)), () -> topology.thaw(name(follower)));
+            case LEADER_ASLEEP -> freeze(leader);
+            case FOLLOWER_ASLEEP -> freeze(follower);
             case LEADER_PAUSED, FOLLOWERS_PAUSED ->
                 new StallExecutor(topology, workload, recovery, progress, random).execute(fault);
             case LEADER_CUT_OFF -> filter(() -> cutOff(leader));
@@ -72,7 +73,7 @@ final class NodeFaultExecutor
             case LEADER_UNHEARD -> filter(() -> dropFrom(leader));
             case LEADER_DEAF -> filter(() -> topology.network().dropPackets(leader, followers, 100));
             case DATAGRAMS_LOST -> filter(this::loseDatagrams);
-            case DISK_FULL -> during(topology.disk(either)::fill, topology.disk(either)::clear);
+            case DISK_FULL -> endanger(either, topology.disk(either)::fill, topology.disk(either)::clear);
             case DISK_EMPTIED -> empty(either);
             case FILE_DAMAGED -> damage(either);
             case CLOCK_SET -> setClocks(random.nextInt(3) > 0 ? List.of(leader) : NODES);
@@ -120,6 +121,25 @@ final class NodeFaultExecutor
         begin.run();
         RecoveryMonitor.pause((long)(LEAST_MS * Math.pow((double)MOST_MS / LEAST_MS, random.nextDouble())));
         end.run();
+    }
+
+    private void freeze(final int node)
+    {
+        endanger(node, () -> topology.freeze(name(node)), () -> topology.thaw(name(node)));
+    }
+
+    /**
+     * Causes a fault that the node may or may not survive. A node that it ends stays ready for a moment, so this waits
+     * for the exit, or for new log entries without an error. Otherwise the exit would fall into the next fault.
+     */
+    private void endanger(final int node, final Runnable begin, final Runnable end)
+    {
+        final Optional<Long> pid = topology.pid(name(node));
+        final long errorCount = Json.number(topology.status(node).get("errors"));
+        during(begin, end);
+        final long position = NODES.stream().mapToLong(this::logPosition).max().orElseThrow();
+        Await.until(STARTS_WITHIN_MS, () -> !pid.equals(topology.pid(name(node))) ||
+            logPosition(node) > position && errorCount == Json.number(topology.status(node).get("errors")));
     }
 
     private void stayAway(final List<Integer> victims)

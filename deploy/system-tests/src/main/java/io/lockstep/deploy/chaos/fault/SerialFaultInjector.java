@@ -24,6 +24,8 @@ public final class SerialFaultInjector implements FaultInjector
     private static final int BUSY_LOOPS = 2;
     /** All hosts share the cores, so a node may lag, or starve in its first second as the leader. */
     private static final int MOVE_ATTEMPTS = 3;
+    /** Reaches back beyond the restart of a process that has exited. */
+    private static final int LOG_LINES = 1_000;
 
     private final Topology topology;
     private final Workload workload;
@@ -69,7 +71,7 @@ public final class SerialFaultInjector implements FaultInjector
         pids.keySet().removeAll(execute(fault));
         recovery.awaitRecovery();
         pids.keySet().stream().filter((process) -> !pids.get(process).equals(topology.pid(process)))
-            .forEach(journal::onUnprovokedExit);
+            .forEach((process) -> journal.onUnprovokedExit(process, topology.logTail(process, LOG_LINES)));
         final Map<String, Long> waitsMs = new TreeMap<>();
         workload.meters().forEach((way, meter) -> waitsMs.put(way, meter.takeLongestGapMs()));
         journal.onRecovered(fault, waitsMs, term() - termBefore);

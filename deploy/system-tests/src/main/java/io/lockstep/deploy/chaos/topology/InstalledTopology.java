@@ -264,6 +264,13 @@ public final class InstalledTopology extends Topology
     }
 
     @Override
+    public List<String> logTail(final String process, final int maxLines)
+    {
+        return host(process).output(process + "-exit",
+            "journalctl -o cat --no-pager -n " + maxLines + " -u " + InstalledProcess.named(process).unit());
+    }
+
+    @Override
     public Endpoints endpoints()
     {
         return new Endpoints(instance, NODE_PORTS, exchangeDir, chainId(),

@@ -8,6 +8,7 @@ import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.process.LogTail;
 import io.lockstep.util.UncheckedIo;
 
 import java.net.URI;
@@ -175,6 +176,12 @@ public final class LocalTopology extends Topology implements ExchangeControl
     public Optional<Long> pid(final String process)
     {
         return exchange.supervisor().livePid(process).stream().boxed().findFirst();
+    }
+
+    @Override
+    public List<String> logTail(final String process, final int maxLines)
+    {
+        return LogTail.lastLines(instance.log(process), maxLines);
     }
 
     @Override

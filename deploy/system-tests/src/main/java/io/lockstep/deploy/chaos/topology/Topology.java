@@ -51,6 +51,9 @@ public abstract class Topology implements AutoCloseable
     /** Empty if the process does not run. */
     public abstract Optional<Long> pid(String process);
 
+    /** The end of the process's log, across its restarts. */
+    public abstract List<String> logTail(String process, int maxLines);
+
     /** Sends SIGKILL, and waits for the exit. */
     public abstract void kill(String process);
 
