@@ -126,10 +126,18 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
             return this;
         }
         final Symbol reversed = new Symbol(symbol.quote(), symbol.base());
+        final FileSymbol quoteFirst =
+            new FileSymbol(reversed, origin + ", which has the quote asset first", cell, parser, true);
         final Order order = order(price);
         if (Order.QUOTE_FIRST == order || Order.EITHER == order && isFromPoloniex(head) || isUpbitMarket(price, head))
         {
-            return new FileSymbol(reversed, origin + ", which has the quote asset first", cell, parser, true);
+            return quoteFirst;
+        }
+        // Those three exchanges name most of their markets so, and hardly any market prices USDT in a lesser coin.
+        if (Order.EITHER == order && "USDT".equals(symbol.base()))
+        {
+            advice.accept("if the prices are in " + symbol.quote() + ", say --symbol " + symbol.separated());
+            return quoteFirst;
         }
         if (Order.EITHER == order)
         {

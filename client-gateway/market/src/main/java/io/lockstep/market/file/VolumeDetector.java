@@ -157,7 +157,7 @@ record VolumeDetector(
         if (isInDollars() && sample.size() >= MIN_ROWS && sample.hasWholeVolumes() &&
             sample.meanWorth() > MAX_MEAN_TRADE)
         {
-            noteDoubt("as in the trades of an inverse contract");
+            throw failure(VolumeConverter.question(symbol.symbol()));
         }
         return converter(VolumeAsset.BASE, Evidence.NONE);
     }

@@ -156,12 +156,12 @@ class SourceFilesTest
     /** Each case gives the symbol column, the price, the reading, and the other reading that a note must offer. */
     @ParameterizedTest
     @CsvSource({
-        "USDC_XRP, 0.5, USDC/XRP, XRP/USDC", "USDT_XRP, 0.5, USDT/XRP, XRP/USDT", "USDC_DOT, 1.1, USDC/DOT, DOT/USDC",
-        "USDT_FOO, 3, USDT/FOO, FOO/USDT", "KRW_XRP, 0.0003, KRW/XRP, XRP/KRW", "ETH_YFI, 0.05, ETH/YFI, YFI/ETH",
+        "USDC_XRP, 0.5, USDC/XRP, XRP/USDC", "USDT_XRP, 0.5, XRP/USDT, USDT/XRP", "USDC_DOT, 1.1, USDC/DOT, DOT/USDC",
+        "USDT_FOO, 3, FOO/USDT, USDT/FOO", "KRW_XRP, 0.0003, KRW/XRP, XRP/KRW", "ETH_YFI, 0.05, ETH/YFI, YFI/ETH",
         "FOOTUSD, 5, FOO/TUSD, FOOT/USD", "ARBUSD, 5, ARB/USD, AR/BUSD", "KRW_BTC, 0.00000001, KRW/BTC,",
         "KRW-XRP, 3000, XRP/KRW,", "USDT_DOGE, 0.1, DOGE/USDT,", "ETH_XRP, 0.0005, XRP/ETH,", "BTCBUSD, 5, BTC/BUSD,",
         "EUR_USD, 1.1, EUR/USD,", "ETH_BTC, 0.03, ETH/BTC,"})
-    void shouldKeepASymbolAsWrittenUnlessThePriceRulesItOut(
+    void shouldTakeTheLikelierReadingOfASymbolAndOfferTheOther(
         final String cell, final String price, final String symbol, final String other) throws IOException
     {
         final String report =
