@@ -71,6 +71,7 @@ public final class FileReplay implements AutoCloseable
             final ReplayRules rules = new ReplayRules(planned.get(i), planned.get(i).quote().scale());
             lines.add("  on a new exchange, " + rules.describe());
             rules.roundings(histories.get(i)).forEach((rounding) -> lines.add("  " + rounding));
+            rules.adviceOnLot(histories.get(i)).ifPresent((advice) -> lines.add("  " + advice));
         }
         return lines;
     }

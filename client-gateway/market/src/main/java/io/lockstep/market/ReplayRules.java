@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Rounds a file's numbers to a market's ticks and lots, and gives the limits of an order. Immutable. */
 final class ReplayRules
@@ -164,6 +165,16 @@ final class ReplayRules
             .findFirst().ifPresent((row) ->
             lines.add("a thin candle gets one lot for each of its prices: " + quantityChange(row)));
         return lines;
+    }
+
+    /** Says how a new market gets a finer lot, if its tick is the reason why quantities are rounded. */
+    Optional<String> adviceOnLot(final SymbolHistory history)
+    {
+        final int wanted = Math.min(history.statistics().quantityDecimals(), market.base().scale());
+        final boolean isTickTheLimit = market.quantityScale() < wanted && market.priceScale() > 0 &&
+            market.priceScale() + market.quantityScale() == quoteScale;
+        return Optional.of("tick and lot have " + quoteScale + " decimals together; --price-decimals " +
+            (market.priceScale() - 1) + " gives the lot one more").filter((advice) -> isTickTheLimit);
     }
 
     private String quantityChange(final MarketRow row)

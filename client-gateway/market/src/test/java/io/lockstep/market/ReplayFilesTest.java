@@ -115,7 +115,7 @@ class ReplayFilesTest
     {
         final Path file = write("BTC-USD.csv", HEADER + "1738314000,100000,200000000");
         final ReadOptions part =
-            new ReadOptions(null, null, null, null, null, null, new BigDecimal("0.01"), null, null, false);
+            new ReadOptions(null, null, null, null, null, null, null, new BigDecimal("0.01"), null, null, false);
 
         assertRejected("--contract-size 0.01 ", file);
         assertEquals(1, trades(part, file).size());
@@ -275,7 +275,7 @@ class ReplayFilesTest
 
     private static ReadOptions options(final ReadOptions.DateOrder order)
     {
-        return new ReadOptions("btcusdt", null, null, ',', order, null, null, 2, 2, false);
+        return new ReadOptions("btcusdt", null, null, ',', order, null, null, null, 2, 2, false);
     }
 
     @Test
@@ -326,7 +326,9 @@ class ReplayFilesTest
             trades.subList(trades.size() - 4, trades.size()).stream().map(Trade::ticks).toList());
         assertEquals(List.of(
             "  quantities are rounded to the lot, but never to 0: 1520.7 becomes 1521",
-            "  a thin candle gets one lot for each of its prices: 0 becomes 4"), summary(file).subList(2, 4));
+            "  a thin candle gets one lot for each of its prices: 0 becomes 4",
+            "  tick and lot have 8 decimals together; --price-decimals 7 gives the lot one more"),
+            summary(file).subList(2, 5));
     }
 
     @Test

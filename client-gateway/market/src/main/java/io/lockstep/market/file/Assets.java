@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 /** What is known about assets by their names, which are in upper case. */
 final class Assets
 {
-    static final String FIAT = "USD|EUR|GBP|TRY|BRL|JPY|CAD|CHF|AUD|NZD|KRW|INR|MXN|ZAR|PLN|SGD";
+    static final String FIAT = "USD|EUR|GBP|TRY|BRL|JPY|CAD|CHF|AUD|NZD|KRW|INR|MXN|ZAR|PLN|SGD|" +
+        "AED|ARS|CLP|COP|CZK|DKK|HKD|HUF|IDR|KZT|MYR|NGN|NOK|PHP|PKR|RUB|SEK|THB|TWD|UAH|VND";
     static final String STABLECOINS = "USDT|USDC|FDUSD|TUSD|BUSD|DAI";
     /** Assets that tell the two readings of a name apart, as BTC does in BTCBUSD. */
     static final Set<String> KNOWN_BASES = Set.of((

@@ -11,7 +11,7 @@ import java.util.List;
  * @param headerLine the first line of the header, or of the data if there is no header. Titles stand before it.
  * @param dataLine the line of the first row of data.
  * @param dateOrder null if no date needs one.
- * @param zone of the times of day that have no offset; null if the header names none.
+ * @param zone of the times of day that have no offset; null if neither the user nor the header names one.
  * @param firstQuotePerUnit {@link VolumeConverter#quotePerUnit} of the first row that has both volumes, or 0.
  * @param advice for the report, where the reading is in doubt.
  */

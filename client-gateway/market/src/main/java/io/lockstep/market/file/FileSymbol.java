@@ -134,7 +134,7 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
             return quoteFirst;
         }
         // Those three exchanges name most of their markets so, and hardly any market prices USDT in a lesser coin.
-        if (Order.EITHER == order && "USDT".equals(symbol.base()))
+        if (Order.EITHER == order && "USDT".equals(symbol.base()) && null != Assets.coin(symbol.quote()))
         {
             advice.accept("if the prices are in " + symbol.quote() + ", say --symbol " + symbol.separated());
             return quoteFirst;
@@ -174,8 +174,8 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
 
     private Order order(final double price)
     {
-        // No market is quoted in an asset that is worth less than a won.
-        if ("KRW".equals(symbol.base()) && price > 1)
+        // Many coins cost less than a won, but no market prices the won in such a coin.
+        if ("KRW".equals(symbol.base()) && (price > 1 || !Assets.isMoney(symbol.quote()) && mayCost(price)))
         {
             return Order.QUOTE_FIRST;
         }

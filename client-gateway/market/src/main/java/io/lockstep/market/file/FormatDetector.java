@@ -5,6 +5,7 @@ import io.lockstep.market.file.ReadOptions.VolumeAsset;
 import io.lockstep.tools.ToolException;
 
 import java.math.BigDecimal;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -78,12 +79,16 @@ final class FormatDetector
         }
         advice.addAll(isByHeader ? correctColumns(parser, order) : List.of());
         final TimeDetector times = new TimeDetector(layout, head.sample(), parser, order);
-        times.zoneAdvice().ifPresent(advice::add);
+        if (null == options.timeZone())
+        {
+            times.zoneAdvice().ifPresent(advice::add);
+        }
+        final ZoneId zone = null == options.timeZone() ? times.zone() : options.timeZone();
         advice.addAll(new ValueAdvisor(layout, head.sample(), parser).advice(symbol.symbol(), options));
         final VolumeConverter volume =
             new VolumeDetector(source, head, layout, symbol, parser, order, advice::add).detect(options);
         return new FileFormat(
-            source, head.separator(), head.headerLine(), head.sample().get(0).line(), layout, mark, order, times.zone(),
+            source, head.separator(), head.headerLine(), head.sample().get(0).line(), layout, mark, order, zone,
             symbol, KnownSource.of(head), volume, detector(parser).firstQuotePerUnit(), advice);
     }
 

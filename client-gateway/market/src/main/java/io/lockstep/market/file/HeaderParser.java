@@ -165,7 +165,8 @@ final class HeaderParser
     {
         chosen.values().stream().filter((title) -> !title.isEmpty() && indexOf(title) < 0).forEach((title) ->
         {
-            throw new IllegalArgumentException("--columns names " + TextRow.quote(title) + ", which the header lacks");
+            throw new IllegalArgumentException("--columns names " + TextRow.quote(title) + ", which the header " +
+                "lacks; you can also list all columns in order, as in --columns -,time,price,quantity");
         });
         renameVolumes(symbol);
         matchNames();

@@ -6,8 +6,6 @@ import io.lockstep.tools.ToolException;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +32,7 @@ final class MarketRowReader implements RowStream
     private final CellParser parser;
     private final TextRowReader reader;
     private final Map<String, Symbol> symbols = new HashMap<>();
+    private final Map<String, LocalTimeConverter> localTimes = new HashMap<>();
     private TextRow row;
     private TextRow rowAbove;
     /** Null unless the next row was read early. */
@@ -447,27 +446,38 @@ final class MarketRowReader implements RowStream
     {
         final String text = layout.time(row);
         final long timeUs = parse(Column.TIME, (cell) -> parser.timeUs(text, format.dateOrder()));
-        final boolean isInZone = null != format.zone() && parser.isLocalTime(text, format.dateOrder());
         // Some files change their unit midway, which also changes the length.
         if (text.length() != timeLength)
         {
             timeLength = text.length();
             final String form = parser.describeTime(text, format.dateOrder());
-            report.addTimeForm(isInZone ? form.replace("as UTC", "in the title's zone " + format.zone()) : form);
+            report.addTimeForm(isInZone(text) ? form.replace("as UTC", "in the zone " + format.zone()) :
+                form + (parser.isLocalTime(text, format.dateOrder()) ? " (--time-zone says otherwise)" : ""));
         }
-        return isInZone ? fromZone(timeUs) : timeUs;
+        return isInZone(text) ? localTimes().timeUs(row.line(), timeUs) : timeUs;
     }
 
     private long closeUs(final String text)
     {
-        final long timeUs = parser.timeUs(text, format.dateOrder());
-        return null != format.zone() && parser.isLocalTime(text, format.dateOrder()) ? fromZone(timeUs) : timeUs;
+        final long closeUs = parser.timeUs(text, format.dateOrder());
+        return isInZone(text) ? localTimes().notBeforeUs(closeUs, timeUs() + 1) : closeUs;
     }
 
-    private long fromZone(final long localUs)
+    /** Only the user's zone applies to a date without a time of day. */
+    private boolean isInZone(final String text)
     {
-        final LocalDateTime local = LocalDateTime.ofInstant(Segment.instant(localUs), ZoneOffset.UTC);
-        return localUs - SECOND_US * format.zone().getRules().getOffset(local).getTotalSeconds();
+        return null != format.zone() && (parser.isLocalTime(text, format.dateOrder()) ||
+            null != options.timeZone() && parser.isDateOnly(text, format.dateOrder()));
+    }
+
+    private LocalTimeConverter localTimes()
+    {
+        if (localTimes.size() > MAX_CACHED_SYMBOLS)
+        {
+            localTimes.clear();
+        }
+        return localTimes.computeIfAbsent(
+            layout.cell(row, Column.SYMBOL), (cell) -> new LocalTimeConverter(format.zone(), layout.hasCandles()));
     }
 
     private Symbol symbol()
@@ -503,6 +513,11 @@ final class MarketRowReader implements RowStream
             if (null == symbol)
             {
                 throw failure(Column.SYMBOL, "does not name two assets; " + select);
+            }
+            if (format.symbol().isQuoteFirst() && Assets.isMoney(symbol.base()) && !Assets.isMoney(symbol.quote()))
+            {
+                throw failure(Column.SYMBOL, "may not have the quote asset first, as " +
+                    TextRow.quote(format.symbol().cell()) + " above has; " + select);
             }
             return symbol;
         }

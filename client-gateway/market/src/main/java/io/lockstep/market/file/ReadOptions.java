@@ -1,6 +1,7 @@
 package io.lockstep.market.file;
 
 import java.math.BigDecimal;
+import java.time.ZoneId;
 
 /**
  * The user's answers where a file is silent or ambiguous. Each may be null.
@@ -10,6 +11,7 @@ import java.math.BigDecimal;
  * @param columns all columns in order, as in {@code time,-,price,quantity}, or some by name, as in {@code time=Day}.
  * @param decimalMark a point or a comma.
  * @param dateOrder of dates such as 01/02/2025.
+ * @param timeZone of dates without an offset.
  * @param volumeAsset in which the quantity column counts.
  * @param contractSize by which the quantity column is multiplied.
  * @param priceDecimals to which prices are rounded.
@@ -22,13 +24,15 @@ public record ReadOptions(
     String columns,
     Character decimalMark,
     DateOrder dateOrder,
+    ZoneId timeZone,
     VolumeAsset volumeAsset,
     BigDecimal contractSize,
     Integer priceDecimals,
     Integer quantityDecimals,
     boolean isSkippingBadRows)
 {
-    public static final ReadOptions NONE = new ReadOptions(null, null, null, null, null, null, null, null, null, false);
+    public static final ReadOptions NONE =
+        new ReadOptions(null, null, null, null, null, null, null, null, null, null, false);
 
     /** Whether the day or the month comes first. */
     public enum DateOrder

@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 final class SymbolParser
 {
     private static final String COMMON_QUOTES = "USDT|USDC|FDUSD|TUSD|BUSD|USD|DAI|EUR|GBP|TRY|BRL|JPY|BTC|ETH|BNB";
-    private static final String QUOTES = COMMON_QUOTES + "|XBT|CAD|CHF|AUD|NZD|KRW|INR|MXN|ZAR|PLN|SGD";
+    /** Rarer currencies need a known base asset in a file's name, because words such as YEARS end in one. */
+    private static final String NAME_QUOTES = COMMON_QUOTES + "|XBT|CAD|CHF|AUD|NZD|KRW|INR|MXN|ZAR|PLN|SGD";
+    private static final String KNOWN_BASES = String.join("|", Assets.KNOWN_BASES);
+    private static final String QUOTES = Assets.STABLECOINS + "|" + Assets.FIAT + "|BTC|ETH|BNB|XBT";
     private static final int MIN_UNKNOWN_BASE_LENGTH = 3;
     /** Words that stand before an asset in a file's name, as in bitstampUSD or daily_BTC. */
     private static final Pattern NO_BASE = Pattern.compile("BINANCE|BITFINEX|BITFLYER|BITMEX|BITSTAMP|BYBIT|COINBASE|" +
@@ -28,10 +31,11 @@ final class SymbolParser
     private static final Pattern SEPARATED = Pattern.compile("([A-Z0-9]{1,10})[-_/]([A-Z0-9]{1,10})");
     private static final Pattern JOINED = Pattern.compile("[A-Z0-9]{1,10}(" + QUOTES + ")");
     private static final List<Pattern> IN_FILE_NAME =
-        List.of(inFileName(3, COMMON_QUOTES), inFileName(1, COMMON_QUOTES), inFileName(2, QUOTES),
+        List.of(inFileName(3, COMMON_QUOTES), inFileName(1, COMMON_QUOTES), inFileName(2, NAME_QUOTES),
         // An interval or a date may follow at once, as in EURUSD60.
-        Pattern.compile("(?<![A-Z0-9])([A-Z]{3,10}?)([-_]?)(" + QUOTES + ")(?=\\d)"),
-        Pattern.compile("(?<![A-Z0-9])(USDT|KRW)([-_])(" + String.join("|", Assets.KNOWN_BASES) + ")(?![A-Z0-9])"));
+        Pattern.compile("(?<![A-Z0-9])([A-Z]{3,10}?)([-_]?)(" + NAME_QUOTES + ")(?=\\d)"),
+        Pattern.compile("(?<![A-Z0-9])(" + KNOWN_BASES + ")([-_]?)(" + Assets.FIAT + ")(?![A-Z])"),
+        Pattern.compile("(?<![A-Z0-9])(USDT|KRW)([-_])(" + KNOWN_BASES + ")(?![A-Z0-9])"));
     private static final Pattern DIRECTORY =
         Pattern.compile("(?i)[A-Z0-9]{2,10}[-_]?(" + Assets.STABLECOINS + "|USD|EUR)");
     /** Deribit's inverse contracts name no quote asset. */

@@ -91,8 +91,8 @@ record TimeDetector(ColumnLayout layout, List<TextRow> sample, CellParser parser
             .filter((i) -> ZONE_TITLE.matcher(HeaderParser.normalise(layout.titles().get(i))).matches())
             .mapToObj(sample.get(0)::cell).filter((cell) -> !CellParser.isMissing(cell) && !UTC.matcher(cell).matches())
             .findFirst();
-        return hint.map((text) -> TextRow.quote(text) + " suggests another zone than UTC; if so, name it in the " +
-            "time's title, as in \"time (UTC-5)\" or \"time (America/New_York)\"");
+        return hint.map((text) -> TextRow.quote(text) + " suggests another zone than UTC; if so, name it, as in " +
+            "--time-zone America/New_York");
     }
 
     private String title()

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -94,6 +95,7 @@ class SourceFilesTest
         final Map<String, String> values = Arrays.stream(words).skip(1).map((word) -> word.split("=", 2))
             .collect(Collectors.toMap((parts) -> parts[0], (parts) -> parts[1]));
         return new ReadOptions(values.get("symbol"), values.get("select"), values.get("columns"), null, null,
+            values.containsKey("zone") ? ZoneId.of(values.get("zone")) : null,
             values.containsKey("volume") ? ReadOptions.VolumeAsset.valueOf(values.get("volume")) : null,
             values.containsKey("contract") ? new BigDecimal(values.get("contract")) : null, null, null,
             values.containsKey("skip"));
@@ -157,7 +159,8 @@ class SourceFilesTest
     @ParameterizedTest
     @CsvSource({
         "USDC_XRP, 0.5, USDC/XRP, XRP/USDC", "USDT_XRP, 0.5, XRP/USDT, USDT/XRP", "USDC_DOT, 1.1, USDC/DOT, DOT/USDC",
-        "USDT_FOO, 3, FOO/USDT, USDT/FOO", "KRW_XRP, 0.0003, KRW/XRP, XRP/KRW", "ETH_YFI, 0.05, ETH/YFI, YFI/ETH",
+        "USDT_FOO, 3, USDT/FOO, FOO/USDT", "KRW-SHIB, 0.03, SHIB/KRW,", "ETH_YFI, 0.05, ETH/YFI, YFI/ETH",
+        "USDT-ARS, 1185, USDT/ARS,", "USDT/IDR, 16000, USDT/IDR,", "USDTTHB, 33, USDT/THB,",
         "FOOTUSD, 5, FOO/TUSD, FOOT/USD", "ARBUSD, 5, ARB/USD, AR/BUSD", "KRW_BTC, 0.00000001, KRW/BTC,",
         "KRW-XRP, 3000, XRP/KRW,", "USDT_DOGE, 0.1, DOGE/USDT,", "ETH_XRP, 0.0005, XRP/ETH,", "BTCBUSD, 5, BTC/BUSD,",
         "EUR_USD, 1.1, EUR/USD,", "ETH_BTC, 0.03, ETH/BTC,"})

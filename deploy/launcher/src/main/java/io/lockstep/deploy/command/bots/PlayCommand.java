@@ -26,6 +26,8 @@ import picocli.CommandLine.Parameters;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -98,6 +100,10 @@ public final class PlayCommand extends BaseCommand implements Callable<Integer>
     @Option(names = "--date-order", paramLabel = "dmy|mdy", description = "How to read a date such as 01/02/2025.")
     private ReadOptions.DateOrder dateOrder;
 
+    @Option(names = "--time-zone", paramLabel = "ZONE",
+        description = "Of dates without an offset, such as Asia/Seoul or +01:00. Default: UTC")
+    private String timeZone;
+
     @Option(names = "--price-decimals", paramLabel = "N", description = "Round prices to N decimals.")
     private Integer priceDecimals;
 
@@ -116,8 +122,8 @@ public final class PlayCommand extends BaseCommand implements Callable<Integer>
         requireValidOptions();
         final Progress progress = new Progress(System.out);
         final ReadOptions options = new ReadOptions(
-            symbol, select, columns, decimalMark, dateOrder, volumeAsset, contractSize, priceDecimals, quantityDecimals,
-            isSkippingBadRows);
+            symbol, select, columns, decimalMark, dateOrder, zone(), volumeAsset, contractSize, priceDecimals,
+            quantityDecimals, isSkippingBadRows);
         try (FileReplay replay = new FileReplay(files, options, progress::say))
         {
             replay.readings().forEach(out()::println);
@@ -138,6 +144,19 @@ public final class PlayCommand extends BaseCommand implements Callable<Integer>
             "--contract-size", "from 0.000000001 to 1000000000", contractSize);
         requireDecimals("--price-decimals", priceDecimals);
         requireDecimals("--quantity-decimals", quantityDecimals);
+    }
+
+    private ZoneId zone()
+    {
+        try
+        {
+            return null == timeZone ? null : ZoneId.of(timeZone);
+        }
+        catch (final DateTimeException ex)
+        {
+            throw usageError(
+                "--time-zone must be a region such as Asia/Seoul, or an offset such as +01:00, not " + timeZone);
+        }
     }
 
     private void requireDecimals(final String option, final Integer value)

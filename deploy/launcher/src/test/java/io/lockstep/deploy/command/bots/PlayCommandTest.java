@@ -73,6 +73,14 @@ class PlayCommandTest
     }
 
     @Test
+    void shouldReadDatesInTheGivenZone() throws IOException
+    {
+        assertEquals(0, play("time,price,qty\n2025-01-31 10:00:00,5,1\n", "--check", "--time-zone=+01:00"));
+
+        assertOutput("2025-01-31T09:00:00Z to");
+    }
+
+    @Test
     void shouldRejectAnExchangeThatIsNotForTesting() throws IOException
     {
         final Instance instance = new Instance(dir.resolve("run"));
@@ -88,7 +96,7 @@ class PlayCommandTest
     @CsvSource({
         "--speed=0, --speed must be from 0.01", "--speed=NaN, --speed must be", "--delay=-1, --delay must be from 0",
         "--decimal-mark=x, a point or a comma", "--price-decimals=9, --price-decimals must be from 0 to 8",
-        "--contract-size=0, --contract-size must be from"})
+        "--contract-size=0, --contract-size must be from", "--time-zone=Mars, --time-zone must be a region"})
     void shouldRejectAnOptionOutOfRange(final String option, final String message) throws IOException
     {
         assertEquals(2, play(TRADES, option));
