@@ -4,7 +4,7 @@ test_help()
 {
   cat << 'TEXT'
 Usage: lockstep test [--system | --new-seeds MINUTES | CLASS[#METHOD]] [MAVEN OPTIONS]
-Without arguments: mvn verify, which builds, lints and runs all tests but the system tests.
+Without arguments: mvn verify, which builds and runs all tests but the system tests.
   --system             Run the system tests, which start nodes, stores or a browser.
   --new-seeds MINUTES  Repeat the randomised tests with new seeds, until one fails or the time is over.
   CLASS[#METHOD]       Run one test class of any kind, without the linter.
@@ -12,7 +12,7 @@ TEXT
 }
 
 # Modules without a match, and tags, must not stand in the way of tests that are chosen by name.
-by_name=(-Dcheckstyle.skip -Dtest.excludedGroups= -Dsurefire.failIfNoSpecifiedTests=false)
+by_name=(-Dtest.excludedGroups= -Dsurefire.failIfNoSpecifiedTests=false)
 
 test_class()
 {

@@ -2,7 +2,7 @@
 FROM maven:3.9.11-eclipse-temurin-17 AS build
 WORKDIR /src
 COPY . .
-RUN mvn -B -ntp -q -DskipTests -Dcheckstyle.skip package -am -pl deploy/package \
+RUN mvn -B -ntp -q -DskipTests package -am -pl deploy/package \
  && mv deploy/package/target/lockstep-*/ /opt/lockstep \
  && rm -r /opt/lockstep/lib/servers /opt/lockstep/classpath/kafka /opt/lockstep/classpath/cassandra
 
