@@ -94,7 +94,8 @@ public final class ConsensusInternals
         enterElection(true, reason, () ->
         {
             final Leader current = followedLeader();
-            return null != current && current.logSessionId() == leader.logSessionId();
+            return null != current && current.memberId() == leader.memberId() &&
+                current.logSessionId() == leader.logSessionId();
         });
     }
 

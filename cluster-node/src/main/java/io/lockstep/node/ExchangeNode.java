@@ -1,5 +1,6 @@
 package io.lockstep.node;
 
+import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
@@ -90,6 +91,8 @@ public final class ExchangeNode implements AutoCloseable
     private HostLossDetector hostLossDetector;
     private LeaderMover leaderMover;
     private RebuildReporter rebuildReporter;
+    /** Links the code that triggers an election, so that the first fail-over need not. Null once it has run. */
+    private Runnable rehearsal;
     private volatile boolean hasStartedEmpty;
     private volatile boolean isClosing;
 
@@ -293,6 +296,7 @@ public final class ExchangeNode implements AutoCloseable
                 (leader) -> abandon(consensus, leader, "is silent and its host does not answer"));
             hostLossDetector.start();
         }
+        rehearsal = () -> abandon(consensus, new ConsensusInternals.Leader(Aeron.NULL_VALUE, 0, 0), "is no node");
         leaderMover = new LeaderMover(
             configuration, counters, consensus, (OrderedNominationDelay)consensusModule.context().random());
         leaderMover.start(statusPages.server());
@@ -346,6 +350,11 @@ public final class ExchangeNode implements AutoCloseable
         while (!isClosing && !hasFailed())
         {
             isPinned = isPinned || pinAgents();
+            if (null != rehearsal && isReady())
+            {
+                Threads.daemon("fail-over-rehearsal", rehearsal).start();
+                rehearsal = null;
+            }
             rebuildReporter.onPosition(status.logPosition());
             final String ended = watch.findEnded();
             if (null != ended && !isClosing)

@@ -32,9 +32,26 @@ final class RepeatCounter
     private final Map<Key, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private final Consumer<ILoggingEvent> out;
 
-    /** @param hash covers what {@code text} omits: the end of a long text, the causes and where they were thrown. */
+    /**
+     * A node's first warning usually begins an election. The JVM would generate a record's own methods at that moment,
+     * on the consensus module's thread, so they are written out.
+     *
+     * @param hash covers what {@code text} omits: the end of a long text, the causes and where they were thrown.
+     */
     private record Key(String logger, Level level, String text, long hash)
     {
+        @Override
+        public boolean equals(final Object other)
+        {
+            return other instanceof Key key &&
+                hash == key.hash && level == key.level && logger.equals(key.logger) && text.equals(key.text);
+        }
+
+        @Override
+        public int hashCode()
+        {
+            return Long.hashCode(hash);
+        }
     }
 
     private static final class Entry
@@ -147,6 +164,12 @@ final class RepeatCounter
     /** FNV-1a. The 32 bits of {@link String#hashCode} collide for texts that differ in two characters. */
     private static long mix(final long hash, final Object part)
     {
-        return String.valueOf(part).chars().asLongStream().reduce(hash, (sum, next) -> (sum ^ next) * 0x100000001B3L);
+        final String text = String.valueOf(part);
+        long sum = hash;
+        for (int i = 0; i < text.length(); i++)
+        {
+            sum = (sum ^ text.charAt(i)) * 0x100000001B3L;
+        }
+        return sum;
     }
 }
