@@ -10,6 +10,7 @@ import io.lockstep.settlement.source.SettlementEvent;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,10 @@ public final class MemoryTables implements StoreCheck.RowSource
     public MemoryTables(final List<SettlementEvent> events)
     {
         new RowMapper().map(events).forEach(this::put);
+        // The mapper's order of mutable rows differs between JVMs, and tests damage the first row.
+        TableCheck.MUTABLE.forEach((table) -> rows(table.cqlName()).sort(Comparator
+            .comparingLong((Map<String, Object> row) -> row.get("event_seq") instanceof Long seq ? seq : 0)
+            .thenComparing((row) -> new TreeMap<>(row).toString())));
         final SinkPosition end = SinkPosition.after(events.get(events.size() - 1));
         add("settlement_progress", Map.of("id", "main", "chain_id", Long.toUnsignedString(end.chainId()),
             "event_seq", end.eventSeq(), "position", end.checkpoint().position(), "nodes", "n",
