@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
  * One answer of a node's {@code /status}. The node made it between the two times, which are those of
  * {@link System#nanoTime()}.
  *
+ * @param isReady false until the node's service has applied a term, which it does shortly after the first election.
  * @param snapshotPosition the log position of the node's latest snapshot; -1 for none.
  * @param restoreId empty if the cluster was never restored.
  */
@@ -38,13 +39,14 @@ record NodeReport(
         FIELD.matcher(json).results().forEach((field) -> fields.put(field.group(1), field.group(2)));
         try
         {
+            final long termId = Long.parseLong(fields.get("leadershipTermId"));
             return new NodeReport(
                 nodeId,
                 requestedNs,
                 receivedNs,
-                Boolean.parseBoolean(fields.get("ready")),
+                Boolean.parseBoolean(fields.get("ready")) && termId >= 0,
                 "LEADER".equals(fields.get("role")),
-                Long.parseLong(fields.get("leadershipTermId")),
+                termId,
                 Long.parseLong(fields.get("commitPosition")),
                 Long.parseLong(fields.get("eventPosition")),
                 Long.parseLong(fields.get("snapshotLogPosition")),
