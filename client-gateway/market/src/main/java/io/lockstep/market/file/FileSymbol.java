@@ -133,7 +133,7 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         {
             return quoteFirst;
         }
-        // Those three exchanges name most of their markets so, and hardly any market prices USDT in a lesser coin.
+        // Upbit, Bittrex and Poloniex write USDT first, and hardly any market prices USDT in a lesser coin.
         if (Order.EITHER == order && "USDT".equals(symbol.base()) && null != Assets.coin(symbol.quote()))
         {
             advice.accept("if the prices are in " + symbol.quote() + ", say --symbol " + symbol.separated());

@@ -129,8 +129,8 @@ final class NodeFaultExecutor
     }
 
     /**
-     * Causes a fault that the node may or may not survive. A node that it ends stays ready for a moment, so this waits
-     * for the exit, or for new log entries without an error. Otherwise the exit would fall into the next fault.
+     * Causes a fault that the node may or may not survive. A terminating node stays ready for a moment, so this waits
+     * until it exits, or applies new log entries without an error. Otherwise the next fault would get the blame.
      */
     private void endanger(final int node, final Runnable begin, final Runnable end)
     {
