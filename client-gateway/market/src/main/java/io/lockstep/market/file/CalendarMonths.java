@@ -1,5 +1,7 @@
 package io.lockstep.market.file;
 
+import java.math.BigInteger;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +13,11 @@ final class CalendarMonths
     private static final long DAY_US = TimeUnit.DAYS.toMicros(1);
     private static final double MEAN_MONTH_US = 30.44 * DAY_US;
     private static final long MAX_DEVIATION_US = 3 * DAY_US;
+    /** A weekend and a holiday put a month's first or last business day this far from the turn of the month. */
+    private static final int MAX_SHIFT_DAYS = 4;
+    /** Equal steps in this range are an interval of their own. Business quarters often have 91 days each. */
+    private static final int MIN_FIXED_DAYS = 20;
+    private static final int MAX_FIXED_DAYS = 90;
 
     private CalendarMonths()
     {
@@ -36,7 +43,54 @@ final class CalendarMonths
         final long sameDays = IntStream.range(1, starts.size()).filter((i) ->
             TimeZones.nearestDay(starts.get(i)).getDayOfMonth() ==
             TimeZones.nearestDay(starts.get(i - 1)).getDayOfMonth()).count();
-        return 2 * sameDays >= starts.size() ? inGaps(starts) : 0;
+        final long months = betweenBusinessDays(starts);
+        return 0 == months && 2 * sameDays >= starts.size() ? inGaps(starts) : months;
+    }
+
+    /** As {@link #inGaps}, but 0 unless most times lie on varying days around the turn of a month. */
+    static long betweenBusinessDays(final List<Long> times)
+    {
+        final List<LocalDate> days = daysNearTurns(times);
+        final long stepDays = days.stream()
+            .map((day) -> BigInteger.valueOf(day.toEpochDay() - days.get(0).toEpochDay()))
+            .reduce(BigInteger.ZERO, BigInteger::gcd).longValue();
+        if (2 * days.size() <= times.size() || stepDays >= MIN_FIXED_DAYS && stepDays <= MAX_FIXED_DAYS ||
+            1 == days.stream().map(LocalDate::getDayOfMonth).distinct().count())
+        {
+            return 0;
+        }
+        return inGaps(days.stream().map((day) -> (day.toEpochDay() + daysToTurn(day)) * DAY_US).toList());
+    }
+
+    /** Whether each time around the turn of a month is a weekday before it. */
+    static boolean areLastBusinessDays(final List<Long> times)
+    {
+        return daysNearTurns(times).stream()
+            .allMatch((day) -> daysToTurn(day) > 0 && day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0);
+    }
+
+    /** Moves a time in a month's last days to the next month's first. */
+    static long toMonthEnd(final long timeUs)
+    {
+        return timeUs + Math.max(0, daysToTurn(TimeZones.nearestDay(timeUs))) * DAY_US;
+    }
+
+    private static List<LocalDate> daysNearTurns(final List<Long> times)
+    {
+        return times.stream().map(TimeZones::nearestDay).filter((day) -> daysToTurn(day) >= -MAX_SHIFT_DAYS).toList();
+    }
+
+    /** Counts forward from a month's last days, and back from all others. */
+    private static long daysToTurn(final LocalDate day)
+    {
+        return day.plusDays(MAX_SHIFT_DAYS).withDayOfMonth(1).toEpochDay() - day.toEpochDay();
+    }
+
+    /** A candle lasts until the next, even if that waits for a business day, but not through a missing one. */
+    static long lengthUs(final long startUs, final long months, final long gapUs)
+    {
+        final long lengthUs = plus(startUs, months) - startUs;
+        return gapUs <= lengthUs + MAX_SHIFT_DAYS * DAY_US ? gapUs : lengthUs;
     }
 
     /** No candle of so many months is shorter, even in a February or where daylight saving time begins. */

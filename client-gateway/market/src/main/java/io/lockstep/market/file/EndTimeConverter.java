@@ -20,12 +20,16 @@ final class EndTimeConverter
     private final long gridUs;
     /** The length of a candle in calendar months; 0 if the candles do not follow the calendar. */
     private final long months;
+    /** Whether a month's last business day stands for its end. */
+    private final boolean hasBusinessDays;
 
-    private EndTimeConverter(final long candleUs, final boolean isDeclared, final long months)
+    private EndTimeConverter(
+        final long candleUs, final boolean isDeclared, final long months, final boolean hasBusinessDays)
     {
         this.candleUs = candleUs;
         this.isDeclared = isDeclared;
         this.months = months;
+        this.hasBusinessDays = hasBusinessDays;
         gridUs = 0 != candleUs % MINUTE_US ? candleUs :
             BigInteger.valueOf(candleUs).gcd(BigInteger.valueOf(TimeZones.STEP_US)).longValue();
     }
@@ -38,11 +42,22 @@ final class EndTimeConverter
      */
     static EndTimeConverter detect(final List<Long> sample, final long candleUs, final boolean isDeclared)
     {
+        final EndTimeConverter fixed = new EndTimeConverter(candleUs, isDeclared, 0, false);
+        final long businessMonths = CalendarMonths.betweenBusinessDays(sample);
+        if (businessMonths > 0 && (fixed.fits(sample) || CalendarMonths.areLastBusinessDays(sample)))
+        {
+            return new EndTimeConverter(candleUs, isDeclared, businessMonths, true);
+        }
         final long months = CalendarMonths.inGaps(sample);
-        final EndTimeConverter monthly = new EndTimeConverter(candleUs, isDeclared, months);
+        final EndTimeConverter monthly = new EndTimeConverter(candleUs, isDeclared, months, false);
         final boolean isMonthly = months > 0 && isUsual(sample, (timeUs) -> beginsMonth(monthly.endUs(timeUs)));
-        final EndTimeConverter converter = isMonthly ? monthly : new EndTimeConverter(candleUs, isDeclared, 0);
-        return isDeclared || isUsual(sample, (timeUs) -> converter.endUs(timeUs) != timeUs) ? converter : null;
+        final EndTimeConverter converter = isMonthly ? monthly : fixed;
+        return converter.fits(sample) ? converter : null;
+    }
+
+    private boolean fits(final List<Long> sample)
+    {
+        return isDeclared || isUsual(sample, (timeUs) -> endUs(timeUs) != timeUs);
     }
 
     private static boolean isUsual(final List<Long> sample, final Predicate<Long> test)
@@ -94,6 +109,11 @@ final class EndTimeConverter
     }
 
     private long endUs(final long timeUs)
+    {
+        return hasBusinessDays ? CalendarMonths.toMonthEnd(boundaryUs(timeUs)) : boundaryUs(timeUs);
+    }
+
+    private long boundaryUs(final long timeUs)
     {
         for (final long unitUs : LAST_UNITS_US)
         {

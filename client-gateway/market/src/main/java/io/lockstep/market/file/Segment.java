@@ -122,13 +122,19 @@ final class Segment
         origin = rows;
         repeats = null;
         endTimes = hasCandles && 0 == maxLengthUs ? EndTimeConverter.detect(times, candleUs(), isDeclaredEnd) : null;
-        months = hasEndTimes() ? endTimes.months() : CalendarMonths.betweenStarts(
-            0 == maxLengthUs ? times : List.of(first.timeUs(), first.timeUs() + first.lengthUs()));
+        months = hasEndTimes() ? endTimes.months() : monthsFromStarts();
         times = null;
         if (hasEndTimes())
         {
             moveToStarts();
         }
+    }
+
+    private long monthsFromStarts()
+    {
+        final long inGaps = CalendarMonths.betweenStarts(times);
+        return 0 == maxLengthUs || inGaps > 0 && maxLengthUs >= CalendarMonths.shortestUs(inGaps) ? inGaps :
+            CalendarMonths.betweenStarts(List.of(first.timeUs(), first.timeUs() + first.lengthUs()));
     }
 
     /** A candle's start is known only once the gaps have shown its length, so this takes another pass. */
@@ -183,8 +189,9 @@ final class Segment
                 {
                     return null;
                 }
-                final long lengthUs = months > 0 ? CalendarMonths.plus(row.timeUs(), months) - row.timeUs() : candleUs;
-                return row.withLength(null == ahead ? lengthUs : Math.min(lengthUs, ahead.timeUs() - row.timeUs()));
+                final long gapUs = null == ahead ? Long.MAX_VALUE : ahead.timeUs() - row.timeUs();
+                return row.withLength(
+                    months > 0 ? CalendarMonths.lengthUs(row.timeUs(), months, gapUs) : Math.min(candleUs, gapUs));
             }
 
             private MarketRow read()
