@@ -54,11 +54,17 @@ final class FileReport
     /** @throws ToolException unless the user asked to skip bad rows. */
     void skipBadRow(final long line, final String cause)
     {
+        requireSkipping(line, cause, "such rows, and counts them");
+        skipped.computeIfAbsent("with a fault", (key) -> new Tally(format.source().place(line) + ": " + cause)).count++;
+    }
+
+    /** @param leftOut continues "--skip-bad-rows leaves out". */
+    void requireSkipping(final long line, final String cause, final String leftOut)
+    {
         if (!options.isSkippingBadRows())
         {
-            throw format.source().failure(line, cause + "\n  --skip-bad-rows leaves out such rows, and counts them");
+            throw format.source().failure(line, cause + "\n  --skip-bad-rows leaves out " + leftOut);
         }
-        skipped.computeIfAbsent("with a fault", (key) -> new Tally(format.source().place(line) + ": " + cause)).count++;
     }
 
     /** Counts a row that is played, but not quite as it is written. */

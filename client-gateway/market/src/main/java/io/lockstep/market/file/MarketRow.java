@@ -56,6 +56,19 @@ public record MarketRow(
             Objects.equals(takerBuyQuantity, other.takerBuyQuantity);
     }
 
+    /** Whether more trades can have turned the other candle into this one. */
+    boolean completes(final MarketRow other)
+    {
+        final int growth = quantity.compareTo(other.quantity);
+        // Until its first trade, a candle shows the previous close.
+        if (growth > 0 && 0 == other.quantity.signum() && other.high.equals(other.low))
+        {
+            return true;
+        }
+        return open.equals(other.open) && high.compareTo(other.high) >= 0 && low.compareTo(other.low) <= 0 &&
+            (growth > 0 || 0 == growth && !(high.equals(other.high) && low.equals(other.low)));
+    }
+
     MarketRow withTime(final long otherTimeUs)
     {
         return new MarketRow(

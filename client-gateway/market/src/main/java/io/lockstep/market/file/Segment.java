@@ -53,7 +53,7 @@ final class Segment
 
     void add(final MarketRow row, final FileReport report)
     {
-        if (!isDuplicate(last, row, repeats))
+        if (!isDuplicate(row))
         {
             if (repeats.isUncertain())
             {
@@ -69,12 +69,27 @@ final class Segment
                 times.add(row.timeUs());
             }
             maxLengthUs = Math.max(maxLengthUs, row.lengthUs());
-            statistics.add(row);
+            if (null != last)
+            {
+                // Only now is it certain that no row replaces it.
+                statistics.add(last);
+            }
             last = row;
         }
         else if (!hasCandles || row.hasValuesOf(last))
         {
             report.skip(row.line(), hasCandles ? "repeating a candle" : "repeating a trade and its id");
+        }
+        else if (row.completes(last))
+        {
+            skipUnfinished(last, row, report);
+            maxLengthUs = Math.max(maxLengthUs, row.lengthUs());
+            first = first == last ? row : first;
+            last = row;
+        }
+        else if (last.completes(row))
+        {
+            skipUnfinished(row, row, report);
         }
         else if (isNear(row, last))
         {
@@ -83,9 +98,24 @@ final class Segment
         }
         else
         {
-            report.skipBadRow(row.line(), row.source().place(last.line()) + " already has the candle of " +
-                instant(row.timeUs()) + ", with other values");
+            report.skipBadRow(row.line(), conflict());
         }
+    }
+
+    private void skipUnfinished(final MarketRow unfinished, final MarketRow added, final FileReport report)
+    {
+        if (!isNear(added, last))
+        {
+            report.requireSkipping(
+                added.line(), conflict(), "the unfinished one, " + unfinished.source().place(unfinished.line()));
+        }
+        report.skip(unfinished.line(), "with an unfinished candle that another row completes");
+    }
+
+    private String conflict()
+    {
+        return last.source().place(last.line()) + " already has the candle of " + instant(last.timeUs()) +
+            ", with other values";
     }
 
     private static boolean isNear(final MarketRow a, final MarketRow b)
@@ -100,9 +130,9 @@ final class Segment
         return a.subtract(b).abs().doubleValue() <= tolerance * b.doubleValue();
     }
 
-    private boolean isDuplicate(final MarketRow previous, final MarketRow row, final RepeatDetector detector)
+    private boolean isDuplicate(final MarketRow row)
     {
-        return hasCandles ? null != previous && previous.timeUs() == row.timeUs() : detector.isRepeat(row);
+        return hasCandles ? null != last && last.timeUs() == row.timeUs() : repeats.isRepeat(row);
     }
 
     void requireAfter(final Segment previous)
@@ -119,6 +149,7 @@ final class Segment
     /** @param rows opens the rows that were added, in the same order. Those of other symbols may be among them. */
     void readFrom(final Supplier<RowStream> rows)
     {
+        statistics.add(last);
         origin = rows;
         repeats = null;
         endTimes = hasCandles && 0 == maxLengthUs ? EndTimeConverter.detect(times, candleUs(), isDeclaredEnd) : null;
@@ -179,6 +210,8 @@ final class Segment
             private final RepeatDetector detector = new RepeatDetector();
             private MarketRow previous;
             private MarketRow ahead;
+            /** The first candle after those of the previous time. */
+            private MarketRow pending;
 
             @Override
             public MarketRow next()
@@ -200,6 +233,23 @@ final class Segment
                 {
                     return null;
                 }
+                MarketRow row = null == pending ? readOfSymbol() : pending;
+                while (hasCandles && row.line() != lastLine)
+                {
+                    pending = readOfSymbol();
+                    if (pending.timeUs() != row.timeUs())
+                    {
+                        break;
+                    }
+                    row = pending.completes(row) ? pending : row;
+                }
+                final MarketRow started = hasEndTimes() ? endTimes.toStart(row, previous) : row;
+                previous = row;
+                return started;
+            }
+
+            private MarketRow readOfSymbol()
+            {
                 MarketRow row;
                 do
                 {
@@ -209,10 +259,8 @@ final class Segment
                         throw first.failure("the file has changed since it was checked");
                     }
                 }
-                while (!row.symbol().equals(first.symbol()) || isDuplicate(previous, row, detector));
-                final MarketRow started = hasEndTimes() ? endTimes.toStart(row, previous) : row;
-                previous = row;
-                return started;
+                while (!row.symbol().equals(first.symbol()) || !hasCandles && detector.isRepeat(row));
+                return row;
             }
 
             @Override

@@ -116,10 +116,12 @@ class SourceFilesTest
         final List<String> rows = new ArrayList<>();
         for (final SymbolHistory history : scanner.histories())
         {
+            final RowStatistics played = new RowStatistics();
             try (SymbolHistory.Cursor cursor = history.rows())
             {
                 for (MarketRow row = cursor.next(); null != row; row = cursor.next())
                 {
+                    played.add(row);
                     final Stream<BigDecimal> prices = row.high().equals(row.low()) ?
                         Stream.of(row.open()) : Stream.of(row.open(), row.high(), row.low(), row.close());
                     rows.add(row.symbol().separated() + " " + Segment.instant(row.timeUs()) + " " +
@@ -127,6 +129,7 @@ class SourceFilesTest
                         .filter(Objects::nonNull).map(BigDecimal::toPlainString).collect(Collectors.joining(" ")));
                 }
             }
+            assertEquals(played.describe(), history.statistics().describe());
         }
         return rows;
     }
