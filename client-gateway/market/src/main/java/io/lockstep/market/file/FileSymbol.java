@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * The symbol of a file's first row, and where it was found.
@@ -116,10 +118,18 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
     /**
      * Corrects a reading that the source or the price rules out, and notes one that is only in doubt. Upbit, Bittrex
      * and Poloniex write the quote asset first, and train_BTC.csv names no pair.
+     *
+     * @param cells the values of the symbol column in the first rows.
+     * @param prices gives the price for such a value.
      */
     FileSymbol checkAgainst(
-        final double price, final TextSource source, final FileHead head, final Consumer<String> advice)
+        final Stream<String> cells,
+        final ToDoubleFunction<String> prices,
+        final TextSource source,
+        final FileHead head,
+        final Consumer<String> advice)
     {
+        final double price = prices.applyAsDouble(cell);
         if (null == symbol || OPTION.equals(origin) ||
             FILE_NAME.equals(origin) && source.names().stream().anyMatch(SymbolParser::isBinanceFile))
         {
@@ -134,7 +144,8 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
             return quoteFirst;
         }
         // Upbit, Bittrex and Poloniex write USDT first, and hardly any market prices USDT in a lesser coin.
-        if (Order.EITHER == order && "USDT".equals(symbol.base()) && null != Assets.coin(symbol.quote()))
+        if (Order.EITHER == order && "USDT".equals(symbol.base()) && null != Assets.coin(symbol.quote()) &&
+            cells.distinct().noneMatch((other) -> provesBaseFirst(other, prices)))
         {
             advice.accept("if the prices are in " + symbol.quote() + ", say --symbol " + symbol.separated());
             return quoteFirst;
@@ -157,6 +168,13 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
             advice.accept(doubt + "; --symbol names another");
         }
         return this;
+    }
+
+    /** BTC_USDT at 95,000 does, but Upbit's BTC-USDT at 0.00001 does not. */
+    private static boolean provesBaseFirst(final String otherCell, final ToDoubleFunction<String> prices)
+    {
+        return otherCell.matches("(?i)(" + Assets.DEAR_COINS + ")[-_/]?(USD|" + Assets.STABLECOINS + ")") &&
+            prices.applyAsDouble(otherCell) > 1 / MIN_PRICE_OF_DEAR_COIN;
     }
 
     private static boolean isFromPoloniex(final FileHead head)

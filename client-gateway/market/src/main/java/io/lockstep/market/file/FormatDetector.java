@@ -64,7 +64,8 @@ final class FormatDetector
         final DateOrder order = null != options.dateOrder() ? options.dateOrder() : findDateOrder();
         final CellParser parser = CellParser.of(mark);
         final List<String> advice = new ArrayList<>();
-        symbol = symbol.checkAgainst(detector(parser).price(symbol.cell()), source, head, advice::add);
+        symbol = symbol.checkAgainst(head.sample().stream().map((row) -> layout.cell(row, Column.SYMBOL)),
+            detector(parser)::price, source, head, advice::add);
         if (null == symbol.symbol())
         {
             throw new ToolException(source.name() + (symbol.cell().isEmpty() ?
