@@ -46,8 +46,9 @@ final class CellParser
         Pattern.compile("(?<day>\\d{1,2})[-/.](?<month>\\d{1,2})[-/.]" + YEAR + CLOCK);
     private static final Pattern MONTH_FIRST =
         Pattern.compile("(?<month>\\d{1,2})[-/.](?<day>\\d{1,2})[-/.]" + YEAR + CLOCK);
+    /** TradingView's Pine Seeds write a day as 20250131T. */
     private static final Pattern COMPACT = Pattern.compile(
-        "(?<year>(?:19|20)\\d\\d)(?<month>[01]\\d)(?<day>[0-3]\\d)(?:[T ]?(?<hour>\\d\\d):?(?<minute>\\d\\d)" +
+        "(?<year>(?:19|20)\\d\\d)(?<month>[01]\\d)(?<day>[0-3]\\d)(?:T|[T ]?(?<hour>\\d\\d):?(?<minute>\\d\\d)" +
         "(?::?(?<second>\\d\\d)[.,]?(?<fraction>\\d{1,9})?)? ?(?<half>[AP]M)?" + ZONE + ")?");
     private static final List<Pattern> UNAMBIGUOUS_DATES = List.of(
         Pattern.compile("(?<year>\\d{4})[-/.](?<month>\\d{1,2})[-/.](?<day>\\d{1,2})" + CLOCK),
