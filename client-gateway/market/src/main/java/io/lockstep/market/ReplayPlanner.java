@@ -146,12 +146,12 @@ final class ReplayPlanner
     /**
      * A trade's quote amount must be a whole number of minor units, which limits the decimals of price and quantity
      * together. Where a file has more, the quantities are rounded. The prices give up decimals only while the lot would
-     * be too large for the smallest order, and they keep five digits.
+     * be too large for the smallest order, and they keep five digits. Without volume, the lot is for bots alone.
      */
     private int priceDecimals(final Symbol symbol, final RowStatistics statistics)
     {
         final int quoteScale = quoteScale(symbol);
-        if (statistics.priceDecimals() + statistics.quantityDecimals() <= quoteScale)
+        if (statistics.hasVolume() && statistics.priceDecimals() + statistics.quantityDecimals() <= quoteScale)
         {
             return statistics.priceDecimals();
         }

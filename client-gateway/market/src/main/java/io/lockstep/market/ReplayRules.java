@@ -18,6 +18,8 @@ final class ReplayRules
     private static final BigDecimal MIN_ROUNDED_TICKS = BigDecimal.valueOf(100);
     /** One order holds at most this fraction of a house account's funds. */
     private static final double FUNDS_PER_ORDER = 1 / 16.0;
+    /** A lot that is worth more than this many of the smallest orders is too coarse for bots. */
+    private static final double MAX_ORDERS_PER_LOT = 10;
 
     private final Market market;
     private final int quoteScale;
@@ -167,11 +169,13 @@ final class ReplayRules
         return lines;
     }
 
-    /** Says how a new market gets a finer lot, if its tick is the reason why quantities are rounded. */
+    /** Says how a new market gets a finer lot, if its tick is the reason for rounded quantities or a coarse lot. */
     Optional<String> adviceOnLot(final SymbolHistory history)
     {
         final int wanted = Math.min(history.statistics().quantityDecimals(), market.base().scale());
-        final boolean isTickTheLimit = market.quantityScale() < wanted && market.priceScale() > 0 &&
+        final boolean isCoarse =
+            ticks(history.statistics().high()) * quotePerTickLot > MAX_ORDERS_PER_LOT * market.minNotional();
+        final boolean isTickTheLimit = (market.quantityScale() < wanted || isCoarse) && market.priceScale() > 0 &&
             market.priceScale() + market.quantityScale() == quoteScale;
         return Optional.of("tick and lot have " + quoteScale + " decimals together; --price-decimals " +
             (market.priceScale() - 1) + " gives the lot one more").filter((advice) -> isTickTheLimit);

@@ -312,6 +312,23 @@ class ReplayFilesTest
         assertEquals("  on a new exchange, " + rules, summary(file).get(1));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "58725.26171875,    note,   0,   tick 0.001 and lot 0.00001",
+        "58725.261719,      volume, 0,   tick 0.001 and lot 0.00001",
+        "95012.10000000001, note,   0,   tick 0.1 and lot 0.00001",
+        "58725.26171875,    volume, 12,  tick 0.00000001 and lot 1",
+        "58725.26171875,    volume, 12,  --price-decimals",
+        "58725.261719,      volume, 1.5, --price-decimals"})
+    void shouldLeaveBotsASmallLotOrNameTheOption(
+        final String price, final String title, final String volume, final String expected) throws IOException
+    {
+        final String summary = summary(write("BTCUSD.csv",
+            "time,open,high,low,close," + title + "~1738314000," + (price + ",").repeat(4) + volume)).toString();
+
+        assertTrue(summary.contains(expected), summary);
+    }
+
     @Test
     void shouldRoundWhatNoMarketCanTradeAndSaySo() throws IOException
     {

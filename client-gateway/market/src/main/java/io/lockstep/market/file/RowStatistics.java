@@ -94,6 +94,11 @@ public final class RowStatistics
         return count;
     }
 
+    public boolean hasVolume()
+    {
+        return volume.signum() > 0;
+    }
+
     public int priceDecimals()
     {
         return Math.max(0, priceStep.scale());
