@@ -51,15 +51,34 @@ final class CalendarMonths
     static long betweenBusinessDays(final List<Long> times)
     {
         final List<LocalDate> days = daysNearTurns(times);
-        final long stepDays = days.stream()
-            .map((day) -> BigInteger.valueOf(day.toEpochDay() - days.get(0).toEpochDay()))
-            .reduce(BigInteger.ZERO, BigInteger::gcd).longValue();
+        final long stepDays = stepDays(days);
         if (2 * days.size() <= times.size() || stepDays >= MIN_FIXED_DAYS && stepDays <= MAX_FIXED_DAYS ||
             1 == days.stream().map(LocalDate::getDayOfMonth).distinct().count())
         {
             return 0;
         }
         return inGaps(days.stream().map((day) -> (day.toEpochDay() + daysToTurn(day)) * DAY_US).toList());
+    }
+
+    /** Whether the times advance by 28 or 30 days, and are not all the first, or all the last, days of months. */
+    static boolean areDrifting(final List<Long> times)
+    {
+        final List<LocalDate> days = times.stream().map(TimeZones::nearestDay).toList();
+        final long stepDays = stepDays(days);
+        return stepDays > 0 && (28 == stepDays || 0 == stepDays % 30) &&
+            days.stream().anyMatch((day) -> 0 != daysToTurn(day)) &&
+            times.stream().anyMatch((timeUs) -> 1 != daysToTurn(utcDay(timeUs)));
+    }
+
+    private static LocalDate utcDay(final long timeUs)
+    {
+        return LocalDate.ofEpochDay(Math.floorDiv(timeUs, DAY_US));
+    }
+
+    private static long stepDays(final List<LocalDate> days)
+    {
+        return days.stream().map((day) -> BigInteger.valueOf(day.toEpochDay() - days.get(0).toEpochDay()))
+            .reduce(BigInteger.ZERO, BigInteger::gcd).longValue();
     }
 
     /** Whether each time around the turn of a month is a weekday before it. */

@@ -43,6 +43,10 @@ final class EndTimeConverter
     static EndTimeConverter detect(final List<Long> sample, final long candleUs, final boolean isDeclared)
     {
         final EndTimeConverter fixed = new EndTimeConverter(candleUs, isDeclared, 0, false);
+        if (CalendarMonths.areDrifting(sample))
+        {
+            return fixed.fits(sample) ? fixed : null;
+        }
         final long businessMonths = CalendarMonths.betweenBusinessDays(sample);
         if (businessMonths > 0 && (fixed.fits(sample) || CalendarMonths.areLastBusinessDays(sample)))
         {

@@ -153,7 +153,7 @@ final class Segment
         origin = rows;
         repeats = null;
         endTimes = hasCandles && 0 == maxLengthUs ? EndTimeConverter.detect(times, candleUs(), isDeclaredEnd) : null;
-        months = hasEndTimes() ? endTimes.months() : monthsFromStarts();
+        months = hasEndTimes() ? endTimes.months() : CalendarMonths.areDrifting(times) ? 0 : monthsFromStarts();
         times = null;
         if (hasEndTimes())
         {
