@@ -120,7 +120,11 @@ final class ReplayRules
             }
             if (price.compareTo(maxPrice) > 0 || !isTradable(ticks(price)))
             {
-                return "price " + price.toPlainString() + " is outside the range of " + symbol;
+                final boolean mayBeReversed = history.statistics().high().compareTo(BigDecimal.ONE) < 0;
+                return "price " + price.toPlainString() + (mayBeReversed && price.compareTo(maxPrice) <= 0 ?
+                    " is too low for one " + market.base() + " in " + market.quote() + "; if the file writes the " +
+                    "quote asset first, say --symbol " + market.quote() + "/" + market.base() :
+                    " is outside the range of " + symbol);
             }
         }
         final long partLots = Math.min(Long.MAX_VALUE / MAX_PARTS, maxLots(ticks(row.high())));

@@ -236,6 +236,7 @@ class ReplayFilesTest
         "time,price,qty~1738314000,5,1E30                  | line 2: quantity 1000000000000000000000000000000 is above",
         "time,price,qty~1738314000,5,1E30                  | which is 100000 of its largest orders",
         "time,price,qty~1738314000,1E30,1                  | line 2: price 1000000000000000000000000000000 is outside",
+        "symbol,time,price,qty~BTC-USDT,1738314000,0.00001,2 | the quote asset first, say --symbol USDT/BTC",
         "time,open,high,low,close,volume~1738314000,5,4,3,4,1 | line 2: high \"4\" is below the open or the close",
         "date,open,high,low,close,vol~2025-01-31,5,5,5,5,1~2025-01-31,5,5,5,5,2 | line 3: line 2 already has the",
         "time,price,qty~1738314000,5,1~#VALUE!,50,1        | line 3: time \"#VALUE!\" is not a time",

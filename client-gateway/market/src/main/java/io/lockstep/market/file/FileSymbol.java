@@ -199,7 +199,9 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         }
         if (Assets.isMoney(symbol.quote()))
         {
-            return Order.BASE_FIRST;
+            // Upbit's BTC-USDT prices USDT in BTC.
+            return symbol.separated().matches("(BTC|XBT|ETH)/(" + Assets.STABLECOINS + ")") &&
+                price < MIN_PRICE_OF_DEAR_COIN ? Order.EITHER : Order.BASE_FIRST;
         }
         if (Assets.isMoney(symbol.base()))
         {

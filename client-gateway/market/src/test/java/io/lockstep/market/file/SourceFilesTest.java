@@ -166,7 +166,7 @@ class SourceFilesTest
         "USDT-ARS, 1185, USDT/ARS,", "USDT/IDR, 16000, USDT/IDR,", "USDTTHB, 33, USDT/THB,",
         "FOOTUSD, 5, FOO/TUSD, FOOT/USD", "ARBUSD, 5, ARB/USD, AR/BUSD", "KRW_BTC, 0.00000001, KRW/BTC,",
         "KRW-XRP, 3000, XRP/KRW,", "USDT_DOGE, 0.1, DOGE/USDT,", "ETH_XRP, 0.0005, XRP/ETH,", "BTCBUSD, 5, BTC/BUSD,",
-        "EUR_USD, 1.1, EUR/USD,", "ETH_BTC, 0.03, ETH/BTC,"})
+        "EUR_USD, 1.1, EUR/USD,", "ETH_BTC, 0.03, ETH/BTC,", "ETH-TUSD, 0.005, ETH/TUSD, TUSD/ETH"})
     void shouldTakeTheLikelierReadingOfASymbolAndOfferTheOther(
         final String cell, final String price, final String symbol, final String other) throws IOException
     {
