@@ -84,8 +84,24 @@ final class CalendarMonths
     /** Whether each time around the turn of a month is a weekday before it. */
     static boolean areLastBusinessDays(final List<Long> times)
     {
-        return daysNearTurns(times).stream()
-            .allMatch((day) -> daysToTurn(day) > 0 && day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0);
+        return daysNearTurns(times).stream().allMatch(CalendarMonths::isWeekdayBeforeTurn);
+    }
+
+    /**
+     * As {@link #areLastBusinessDays}, for times late in the day. A month in Hong Kong also begins at 16:00 on a last
+     * day, so one time must lie on the Friday before a month ends on a weekend.
+     */
+    static boolean areClosingHours(final List<Long> times)
+    {
+        final List<LocalDate> days =
+            times.stream().map(CalendarMonths::utcDay).filter((day) -> daysToTurn(day) >= -MAX_SHIFT_DAYS).toList();
+        return days.stream().allMatch(CalendarMonths::isWeekdayBeforeTurn) && days.stream().anyMatch(
+            (day) -> DayOfWeek.FRIDAY == day.getDayOfWeek() && (2 == daysToTurn(day) || 3 == daysToTurn(day)));
+    }
+
+    private static boolean isWeekdayBeforeTurn(final LocalDate day)
+    {
+        return daysToTurn(day) > 0 && day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0;
     }
 
     /** Moves a time in a month's last days to the next month's first. */

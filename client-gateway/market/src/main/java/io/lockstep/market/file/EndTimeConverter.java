@@ -52,6 +52,11 @@ final class EndTimeConverter
         {
             return new EndTimeConverter(candleUs, isDeclared, businessMonths, true);
         }
+        if (businessMonths > 0 && CalendarMonths.areClosingHours(sample))
+        {
+            // Taken alone, most of these times look like starts.
+            return new EndTimeConverter(candleUs, true, businessMonths, true);
+        }
         final long months = CalendarMonths.inGaps(sample);
         final EndTimeConverter monthly = new EndTimeConverter(candleUs, isDeclared, months, false);
         final boolean isMonthly = months > 0 && isUsual(sample, (timeUs) -> beginsMonth(monthly.endUs(timeUs)));

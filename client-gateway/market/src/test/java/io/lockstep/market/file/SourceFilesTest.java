@@ -207,6 +207,7 @@ class SourceFilesTest
         "2025-01-01 2025-06-30                                        | 180d     | 180 180",
         "2025-04-01 2025-05-01                                        | 1 month  | 30 31",
         "2025-03-31 2025-04-30                                        | 1 month  | 31 30",
+        "2023-06-30T16:00-04 2023-09-29T16:00-04 2023-12-29T16:00-05  | 3 months | 91 92 92",
         "2025-01-29 2025-01-30 2025-01-31 2025-02-03                  | 1d       | 1 1 1 1",
         "2025-01-04 2025-02-01 2025-03-01 2025-03-29                  | 28d      | 28 28 28 28"})
     void shouldPlayEachMonthOverItsOwnLength(final String times, final String interval, final String days)
