@@ -30,6 +30,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
     /** A taker's buy lifts the price far more often than it lowers it. */
     private static final double MAX_MAKER_UPTICK_SHARE = 0.2;
     private static final List<String> COINBASE_TITLES = List.of("tradeid", "side", "size", "price", "time");
+    private static final Set<String> BITSTAMP_TITLES = Set.of("date", "tid", "price", "amount", "type");
     /** A column that typically stays within this factor of the price is another price, such as an average. */
     private static final double MAX_PRICE_FACTOR = 2;
     private static final double MIN_TYPICAL_SHARE = 0.9;
@@ -249,7 +250,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
     }
 
     /** Finds a side under a vague title, and tells the maker's side, which Coinbase gives, from the taker's. */
-    ColumnLayout withSide(final DateOrder order)
+    ColumnLayout withSide(final TextSource source, final DateOrder order)
     {
         if (layout.hasCandles() || layout.has(Column.IS_BUYER_MAKER) || layout.has(Column.MAKER_SIDE))
         {
@@ -264,12 +265,27 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
             find((i) -> SIDE_TITLE.matcher(name(i)).matches(), SIDE_VALUE.asMatchPredicate())
                 .forEach((i) -> indexes.put(Column.SIDE, i));
         }
+        if (!indexes.containsKey(Column.SIDE) && isFromBitstamp(source))
+        {
+            // Its type is 0 if the taker buys, and 1 if the taker sells. Other sources number the sides differently.
+            find((i) -> "type".equalsIgnoreCase(layout.titles().get(i)), Set.of("0", "1")::contains)
+                .forEach((i) -> indexes.putIfAbsent(Column.IS_BUYER_MAKER, i));
+        }
         if (indexes.containsKey(Column.SIDE) && isMakerSide(indexes.get(Column.SIDE), order))
         {
             indexes.put(Column.MAKER_SIDE, indexes.remove(Column.SIDE));
             return with(indexes, "; the side is the maker's, because its buys lower the price");
         }
         return with(indexes, "");
+    }
+
+    /** By the file's name, or by the titles of Bitstamp's HTTP or WebSocket API. */
+    private boolean isFromBitstamp(final TextSource source)
+    {
+        final Set<String> names = HeaderParser.normalise(layout.titles()).stream().filter((name) -> !name.isEmpty())
+            .collect(Collectors.toSet());
+        return BITSTAMP_TITLES.equals(names) || names.containsAll(List.of("microtimestamp", "buyorderid")) ||
+            source.names().stream().anyMatch((name) -> name.toLowerCase(Locale.ROOT).contains("bitstamp"));
     }
 
     private IntStream find(final IntPredicate isTitle, final Predicate<String> isValue)

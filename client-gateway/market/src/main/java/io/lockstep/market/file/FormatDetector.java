@@ -110,7 +110,7 @@ final class FormatDetector
         }
         if (!isNamed(Column.SIDE, Column.MAKER_SIDE, Column.IS_BUYER_MAKER))
         {
-            layout = detector(parser).withSide(order);
+            layout = detector(parser).withSide(source, order);
             detector(parser).sideAdvice(source, order).ifPresent(advice::add);
         }
         if (!isNamed(Column.QUANTITY, Column.SIGNED_QUANTITY))

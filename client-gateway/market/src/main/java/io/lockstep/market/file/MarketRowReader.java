@@ -22,6 +22,7 @@ final class MarketRowReader implements RowStream
     /** The most by which an open that no row confirms may lie outside its candle's range. */
     private static final double MAX_OPENING_GAP = 0.02;
     private static final BigDecimal QUARTER = new BigDecimal("0.25");
+    private static final String NO_SIDE = "without a side, where an uptick is a buy";
 
     private final FileFormat format;
     private final ColumnLayout layout;
@@ -201,6 +202,12 @@ final class MarketRowReader implements RowStream
     {
         if (layout.has(Column.IS_BUYER_MAKER))
         {
+            // Bitstamp's type is a side, which a row may lack.
+            if ("type".equalsIgnoreCase(layout.title(Column.IS_BUYER_MAKER)) && isMissing(Column.IS_BUYER_MAKER))
+            {
+                report.note(row.line(), NO_SIDE);
+                return null;
+            }
             final Boolean isBuyerMaker = parse(Column.IS_BUYER_MAKER, CellParser::flag);
             if (null == isBuyerMaker)
             {
@@ -215,7 +222,7 @@ final class MarketRowReader implements RowStream
         final Column column = layout.has(Column.SIDE) ? Column.SIDE : Column.MAKER_SIDE;
         if (isMissing(column) || "unknown".equalsIgnoreCase(layout.cell(row, column)))
         {
-            report.note(row.line(), "without a side, where an uptick is a buy");
+            report.note(row.line(), NO_SIDE);
             return null;
         }
         return switch (parse(column, (text) -> text.toLowerCase(Locale.ROOT)))

@@ -273,6 +273,15 @@ class SourceFilesTest
     }
 
     @Test
+    void shouldPlayATradeThatLacksBitstampsType() throws IOException
+    {
+        final Path file = write(
+            "bitstamp-BTCUSD.csv", "time,type,price,qty", 1_101, (i) -> BEGIN_S + i + (i < 1_100 ? ",0,5,1" : ",,5,1"));
+
+        assertContainsAll(List.of("1101 trades", "1 row without a side"), report(file));
+    }
+
+    @Test
     void shouldNoteASecondInterval() throws IOException
     {
         final Path file = write("BTCUSDT.csv", CANDLES, 25,
