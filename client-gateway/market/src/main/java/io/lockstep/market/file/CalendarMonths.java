@@ -27,9 +27,10 @@ final class CalendarMonths
     static long inGaps(final List<Long> times)
     {
         // A last row with a live price comes sooner, and a missing candle doubles a gap.
-        final long[] gaps = IntStream.range(1, times.size()).mapToLong((i) -> times.get(i) - times.get(i - 1))
+        final int count = times.size() > 3 ? times.size() - 1 : times.size();
+        final long[] gaps = IntStream.range(1, count).mapToLong((i) -> times.get(i) - times.get(i - 1))
             .filter((gap) -> gap >= shortestUs(1)).sorted().toArray();
-        if (2 * gaps.length < Math.max(1, times.size()))
+        if (2 * gaps.length < Math.max(1, count))
         {
             return 0;
         }
