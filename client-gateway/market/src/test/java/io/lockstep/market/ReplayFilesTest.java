@@ -331,6 +331,18 @@ class ReplayFilesTest
     }
 
     @Test
+    void shouldEndAFilesLastMonthWhereTheNextFileBegins() throws IOException
+    {
+        final String text = "date,open,high,low,close,volume~" + "%s,5,6,4,5,100~".repeat(3);
+        final List<Long> times = trades(ReadOptions.NONE,
+            write("BTCUSDT-1.csv", text.formatted("2025-01-02", "2025-02-03", "2025-03-03")),
+            write("BTCUSDT-2.csv", text.formatted("2025-04-01", "2025-05-01", "2025-06-02")))
+            .stream().map(Trade::timeUs).toList();
+
+        assertEquals(times.stream().sorted().toList(), times);
+    }
+
+    @Test
     void shouldRoundWhatNoMarketCanTradeAndSaySo() throws IOException
     {
         final Path file = write("ADABTC.csv", "time,open,high,low,close,volume~" +

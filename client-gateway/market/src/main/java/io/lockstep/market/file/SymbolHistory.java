@@ -2,7 +2,6 @@ package io.lockstep.market.file;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 
 /** The validated rows of one symbol in all files. It keeps their statistics, and reads them again on demand. */
@@ -61,7 +60,7 @@ public final class SymbolHistory
     /** Streams the rows, oldest first, with one file open at a time. Single-threaded. */
     public final class Cursor implements AutoCloseable
     {
-        private final Iterator<Segment> remaining = segments.iterator();
+        private int opened;
         private RowStream reader;
 
         private Cursor()
@@ -75,13 +74,19 @@ public final class SymbolHistory
             if (null == row)
             {
                 close();
-                if (remaining.hasNext())
+                if (opened < segments.size())
                 {
-                    reader = remaining.next().open();
+                    reader = segments.get(opened++).open();
                     row = reader.next();
                 }
             }
-            return row;
+            if (null == row || opened == segments.size())
+            {
+                return row;
+            }
+            // A month that began on a late business day would reach into the next file.
+            final long gapUs = segments.get(opened).first().timeUs() - row.timeUs();
+            return gapUs < row.lengthUs() ? row.withLength(gapUs) : row;
         }
 
         @Override
