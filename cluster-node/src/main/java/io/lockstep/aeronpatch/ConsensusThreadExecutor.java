@@ -1,5 +1,6 @@
 package io.lockstep.aeronpatch;
 
+import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.ExecutionException;
@@ -17,7 +18,7 @@ public final class ConsensusThreadExecutor
     private static final long TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
 
     private final AtomicReference<FutureTask<Void>> next = new AtomicReference<>();
-    private volatile Runnable afterEachCycle;
+    private volatile Runnable[] afterEachCycle = {};
 
     /** Wraps the consensus module's idle strategy so that it runs the pending task first. */
     public IdleStrategy runWith(final IdleStrategy idleStrategy)
@@ -25,10 +26,10 @@ public final class ConsensusThreadExecutor
         return new DutyCycleHook(this::runNext, idleStrategy);
     }
 
-    /** Sets the one task that runs after every duty cycle. It must be very cheap when it has no work. */
-    public void runAfterEachCycle(final Runnable task)
+    /** Adds a task that runs after every duty cycle. It must be very cheap when it has no work. */
+    public synchronized void runAfterEachCycle(final Runnable task)
     {
-        afterEachCycle = task;
+        afterEachCycle = ArrayUtil.add(afterEachCycle, task);
     }
 
     private void runNext()
@@ -42,8 +43,7 @@ public final class ConsensusThreadExecutor
                 task.run();
             }
         }
-        final Runnable always = afterEachCycle;
-        if (null != always)
+        for (final Runnable always : afterEachCycle)
         {
             always.run();
         }

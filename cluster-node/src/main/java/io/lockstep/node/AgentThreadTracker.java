@@ -54,6 +54,19 @@ final class AgentThreadTracker
         return kernelIds.keySet().containsAll(names);
     }
 
+    /** Returns an exception that carries the stack of each agent's thread, for the log. */
+    Throwable stacks()
+    {
+        final Throwable all = new Throwable("the agents' threads");
+        for (final Thread thread : threads)
+        {
+            final Throwable stack = new Throwable(thread.getName());
+            stack.setStackTrace(thread.getStackTrace());
+            all.addSuppressed(stack);
+        }
+        return all;
+    }
+
     /** Returns the name of a terminated agent thread, or null. */
     String findEnded()
     {

@@ -10,6 +10,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.FormerLeaderGuard;
+import io.lockstep.aeronpatch.JoinTimeoutExtender;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.SnapshotRegistrar;
@@ -89,6 +90,7 @@ public final class ExchangeNode implements AutoCloseable
     private EventArchiver eventArchiver;
     private FailureDetector failureDetector;
     private HostLossDetector hostLossDetector;
+    private JoinStallDetector joinStallDetector;
     private LeaderMover leaderMover;
     private RebuildReporter rebuildReporter;
     /** Links the code that triggers an election, so that the first fail-over need not. Null once it has run. */
@@ -278,6 +280,9 @@ public final class ExchangeNode implements AutoCloseable
     {
         final ConsensusInternals consensus = new ConsensusInternals(consensusModule, contexts.consensusTasks());
         contexts.consensusTasks().runAfterEachCycle(new FormerLeaderGuard(consensusModule));
+        contexts.consensusTasks().runAfterEachCycle(new JoinTimeoutExtender(consensusModule));
+        joinStallDetector = new JoinStallDetector(configuration.peers().leaderTimeout(), () -> status.logPosition() +
+            counters.commitPosition() + counters.valueOf(archive.context().totalWriteBytesCounter()));
         failureDetector = new FailureDetector(configuration, (member) ->
         {
             final ConsensusInternals.Leader leader = consensus.followedLeader();
@@ -362,6 +367,12 @@ public final class ExchangeNode implements AutoCloseable
                 NodeLog.LOG.error("agent thread {} terminated; shutting down the node", ended);
                 failed.countDown();
             }
+            else if (status.isStarted() && joinStallDetector.onSample(counters.electionState(), WATCH_INTERVAL_MS))
+            {
+                NodeLog.LOG.error("joining the leader made no progress for {} s, in state {}; shutting down the node",
+                    joinStallDetector.timeoutMs() / 1_000, counters.electionState(), watch.stacks());
+                failed.countDown();
+            }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_INTERVAL_MS));
         }
     }
@@ -438,6 +449,9 @@ public final class ExchangeNode implements AutoCloseable
 
     private void closeBackgroundTasks()
     {
+        // The watchdog reads counters, which the media driver unmaps when it closes.
+        LockSupport.unpark(watchdog);
+        Threads.join(watchdog);
         CloseHelper.quietCloseAll(
             failureDetector, hostLossDetector, leaderMover, divergenceMonitor, diskPurge, eventArchiver,
             snapshotSchedule, backgroundSnapshot);

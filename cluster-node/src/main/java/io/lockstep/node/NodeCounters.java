@@ -48,7 +48,18 @@ final class NodeCounters
 
     boolean isElectionClosed()
     {
-        return ElectionState.CLOSED.code() == value(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, -1);
+        return ElectionState.CLOSED == electionState();
+    }
+
+    ElectionState electionState()
+    {
+        return ElectionState.get(value(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, ElectionState.INIT.code()));
+    }
+
+    /** Reads another agent's counter, whose own mapping ends when that agent terminates. */
+    long valueOf(final AtomicCounter counter)
+    {
+        return counters.getCounterValue(counter.id());
     }
 
     /** Whether the node has been a follower or the leader since it started. */

@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
@@ -122,6 +123,7 @@ final class NodeStatusPages implements AutoCloseable
         return "{\"nodeId\":" + nodeId +
             ",\"role\":\"" + (isClosed ? "FOLLOWER" : counters.role().name()) + '"' +
             ",\"ready\":" + (null == notReadyReason()) +
+            ",\"electionState\":\"" + (isClosed ? ElectionState.CLOSED : counters.electionState()) + '"' +
             ",\"leadershipTermId\":" + status.leadershipTermId() +
             ",\"logPosition\":" + status.logPosition() +
             ",\"commitPosition\":" + (isClosed ? status.logPosition() : counters.commitPosition()) +

@@ -80,7 +80,7 @@ class AbandonedLeaderTest
         }
     }
 
-    private static void abandonLeader(final ExchangeNode node) throws Exception
+    static void abandonLeader(final ExchangeNode node) throws Exception
     {
         final ConsensusModule.Context context = ((ConsensusModule)read(node, "consensusModule")).context();
         final ConsensusInternals consensus = (ConsensusInternals)read(read(node, "leaderMover"), "consensus");

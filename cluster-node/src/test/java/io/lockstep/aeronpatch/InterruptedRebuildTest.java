@@ -99,7 +99,7 @@ class InterruptedRebuildTest
         }
     }
 
-    private static ConsensusThreadExecutor executor(final ExchangeNode node) throws ReflectiveOperationException
+    static ConsensusThreadExecutor executor(final ExchangeNode node) throws ReflectiveOperationException
     {
         return (ConsensusThreadExecutor)read(read(read(node, "leaderMover"), "consensus"), "executor");
     }
