@@ -84,7 +84,9 @@ public final class LeaderMove
             return new Result(false, "there is no new leader after " + timeoutMs / 1000 + " s; " +
                 "the log of the node with " + dataDir + " gives the reason");
         }
-        return new Result(next == target, "the leader moved from " + name(leader) + " to " + name(next) +
+        final String outcome = next == leader ?
+            name(leader) + " was elected again" : "the leader moved from " + name(leader) + " to " + name(next);
+        return new Result(next == target, outcome +
             (next == target ? "" : ", because " + name(target) + " fell behind or failed during the election"));
     }
 
