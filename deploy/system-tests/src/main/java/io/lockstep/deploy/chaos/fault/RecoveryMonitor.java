@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Waits until the exchange serves again. An outage that does not end by itself fails the run. Not thread-safe. */
 public final class RecoveryMonitor
@@ -22,6 +24,11 @@ public final class RecoveryMonitor
     private static final long STUCK_MS = TimeUnit.MINUTES.toMillis(4);
     private static final long POLL_INTERVAL_MS = 150;
     private static final long THREAD_DUMP_MS = 3_000;
+    /** Reaches back beyond a thread dump. */
+    private static final int LOG_LINES = 2_000;
+    private static final int WARNINGS = 3;
+    private static final Pattern WARNING =
+        Pattern.compile("\"level\":\"(?:WARN|ERROR)\".*?\"formattedMessage\":\"([^\"]{0,140})");
 
     private final Topology topology;
     private final Workload workload;
@@ -119,6 +126,14 @@ public final class RecoveryMonitor
             }
         }
         pause(THREAD_DUMP_MS);
+        // Often only the end of a run's output is kept.
+        for (final int node : Topology.NODES)
+        {
+            final List<String> warnings = topology.logTail(Instance.node(node), LOG_LINES).stream()
+                .map(WARNING::matcher).filter(Matcher::find).map((found) -> found.group(1)).toList();
+            progress.say(Instance.node(node) + " is in election state " + topology.status(node).get("electionState") +
+                "; its last warnings: " + warnings.subList(Math.max(0, warnings.size() - WARNINGS), warnings.size()));
+        }
     }
 
     /** Lets a fault or a workload last. */
