@@ -3,6 +3,7 @@ package io.lockstep.aeronpatch;
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.Image;
+import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.AuthConnectRequestDecoder;
 import io.aeron.archive.codecs.BoundedReplayRequestDecoder;
@@ -34,12 +35,14 @@ import java.util.function.Predicate;
  * <li>A reader replays only events and the core's part of a snapshot. The log and the snapshot's sessions have the keys
  * for proof of sender.</li>
  * <li>A reader stops only its own replays.</li>
+ * <li>Readers cannot use up the replays, because elections, catch-ups and snapshots need them too.</li>
  * </ul>
  */
 public final class ArchiveRequestGuard implements AuthorisationService
 {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int SNAPSHOT_STREAM_ID = ClusteredServiceContainer.Configuration.snapshotStreamId();
+    private static final int RESERVED_REPLAYS = 8;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AuthorisationService byAction;
@@ -47,6 +50,8 @@ public final class ArchiveRequestGuard implements AuthorisationService
     private final Path archiveDir;
     private Object conductor;
     private FragmentHandler adapter;
+    private Archive.Context context;
+    private int maxReplays;
     private boolean areArgumentsAllowed;
 
     /** @param isNode tests an encoded principal. All others are readers. */
@@ -66,6 +71,8 @@ public final class ArchiveRequestGuard implements AuthorisationService
             try
             {
                 conductor = ((AgentRunner)task).agent();
+                context = (Archive.Context)ofConductor("ctx");
+                maxReplays = context.maxConcurrentReplays();
                 adapter = (FragmentHandler)ofConductor("controlSessionAdapter");
                 Reflection.field(adapter.getClass(), "fragmentAssembler")
                     .set(adapter, new FragmentAssembler(this::onRequest));
@@ -89,6 +96,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
     {
         final UnsafeBuffer request = new UnsafeBuffer(new byte[length + BoundedReplayRequestDecoder.BLOCK_LENGTH]);
         request.putBytes(0, buffer, offset, length);
+        context.maxConcurrentReplays(maxReplays);
         try
         {
             areArgumentsAllowed = AuthConnectRequestDecoder.TEMPLATE_ID != header.wrap(request, 0).templateId() &&
@@ -117,7 +125,12 @@ public final class ArchiveRequestGuard implements AuthorisationService
             return false;
         }
         final Object session = Reflection.read(info, "controlSession");
-        return isNode.test((byte[])Reflection.read(session, "encodedPrincipal")) || checkReader(request, session);
+        if (isNode.test((byte[])Reflection.read(session, "encodedPrincipal")))
+        {
+            context.maxConcurrentReplays(maxReplays + RESERVED_REPLAYS);
+            return true;
+        }
+        return checkReader(request, session);
     }
 
     private boolean checkReader(final UnsafeBuffer request, final Object session) throws ReflectiveOperationException

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -32,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ArchiveAccessTest
 {
     private static final int REPLAY_STREAM_ID = 4_711;
+    private static final int MAX_READERS = 40;
     private static final String NODE = Principals.NODE_PRINCIPAL_ID;
 
     private final TestCluster cluster = TestCluster.launch(1);
@@ -75,6 +77,26 @@ class ArchiveAccessTest
             assertEquals(Set.of(100, 106), withSessions);
             assertEquals(Set.of(106, EventStream.STREAM_ID), readable);
             assertControlsOnlyItsOwn(reader, node);
+        }
+    }
+
+    @Test
+    void shouldReplayToANodeWhenReadersHaveReachedTheLimit()
+    {
+        new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
+        try (AeronArchive node = connect(NODE);
+            AeronArchive reader = connect(TestPrincipals.FEED);
+            Subscription subscription = subscribe(reader))
+        {
+            final long events = cluster.eventRecording(0);
+            final String channel = subscription.tryResolveChannelEndpointPort();
+            final Runnable follow = () -> reader.startReplay(events, 0, Long.MAX_VALUE, channel, REPLAY_STREAM_ID);
+            assertEquals(ArchiveException.MAX_REPLAYS, assertThrows(ArchiveException.class,
+                () -> Collections.nCopies(MAX_READERS + 1, follow).forEach(Runnable::run)).errorCode());
+
+            assertTrue(read(node, Recording.list(node).get(0)).contains("BTC"));
+
+            assertEquals(ArchiveException.MAX_REPLAYS, assertThrows(ArchiveException.class, follow::run).errorCode());
         }
     }
 
