@@ -21,13 +21,13 @@ groups:
       description: Without a gateway, the HTTP and WebSocket APIs are unavailable. Without the bridge, both stores lag and catch up later. Read the end of its log, and restart it. A restart loses no data.
       runbook: docs/reference/alerts.md#lockstepprocessdown
   - alert: LockstepNotReady
-    expr: lockstep_ready == 0
+    expr: last_over_time(lockstep_ready[1m]) == 0
     for: 2m
     labels:
       severity: critical
     annotations:
       summary: '{{ $labels.job }} {{ $labels.instance }} is running but not ready.'
-      description: The process responds, but its /readyz returns 503. Read the reason from /readyz. After a start it may still be replaying events, which needs no action.
+      description: The process responds, but its /readyz returns 503. Short restarts do not reset the alert. Read the reason from /readyz. After a start it may still be replaying events, which needs no action.
       runbook: docs/reference/alerts.md#lockstepnotready
   - alert: LockstepNoLeader
     expr: (count(cluster_node_role == 2) or vector(0)) == 0

@@ -25,9 +25,9 @@ alerts:
 - name: LockstepNotReady
   severity: critical
   for: 2m
-  expr: lockstep_ready == 0
+  expr: last_over_time(lockstep_ready[1m]) == 0
   summary: "{{ $labels.job }} {{ $labels.instance }} is running but not ready."
-  meaning: The process responds, but its /readyz returns 503.
+  meaning: The process responds, but its /readyz returns 503. Short restarts do not reset the alert.
   action: Read the reason from /readyz. After a start it may still be replaying events, which needs no action.
 
 - name: LockstepNoLeader

@@ -79,6 +79,8 @@ cases:
   series: {'up{job="lockstep-bridge",instance="b"}': 1x100 0x300}
 - alert: LockstepNotReady
   series: {'lockstep_ready{instance="g"}': 1x100 0x300}
+- alert: LockstepNotReady # it restarts every two minutes
+  series: {'lockstep_ready{instance="g"}': 1x130 0x5 stale _ 0x5 stale _ 0x5 stale _ 0x5 stale _}
 - alert: LockstepNoLeader
   series: {'cluster_node_role{instance="n0"}': 2x100 1x300}
 - alert: LockstepLeaderChanges
