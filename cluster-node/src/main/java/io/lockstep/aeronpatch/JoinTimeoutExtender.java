@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  * timeout, which is short here for a fast fail-over. A step creates streams and fsyncs the catalog, so on a slow host
  * every attempt could time out.
  * <p>
- * From the third attempt on, the election's timeout doubles, up to Aeron's default. That applies only while a leader is
- * heard. Outside an election, the consensus module uses its own copy of the timeout. This runs on its thread.
+ * From the third attempt on, the timeout doubles, up to Aeron's default. It reverts when the election ends or the
+ * leader falls silent. Only a replication that has begun keeps its timeout. This runs on the consensus module's thread.
  */
 public final class JoinTimeoutExtender implements Runnable
 {
@@ -23,6 +23,7 @@ public final class JoinTimeoutExtender implements Runnable
     private final long leaderTimeoutNs;
     private final Object agent;
     private final Field leaderHeardNs;
+    private final Field agentTimeoutNs;
     private ElectionState previousState = ElectionState.CLOSED;
     private long cycleStartNs;
     private long joinTimeoutNs;
@@ -37,6 +38,7 @@ public final class JoinTimeoutExtender implements Runnable
         {
             agent = Reflection.read(consensusModule, "conductor");
             leaderHeardNs = Reflection.field(agent.getClass(), "timeOfLastLeaderUpdateNs");
+            agentTimeoutNs = Reflection.field(agent.getClass(), "leaderHeartbeatTimeoutNs");
         }
         catch (final ReflectiveOperationException ex)
         {
@@ -60,14 +62,17 @@ public final class JoinTimeoutExtender implements Runnable
             {
                 onFailedAttempt();
             }
-            context.leaderHeartbeatTimeoutNs(hasFailed && isLeaderHeard() ? joinTimeoutNs : leaderTimeoutNs);
+            if (hasFailed)
+            {
+                updateTimeout();
+            }
             cycleStartNs = context.clusterClock().timeNanos();
         }
         else if (hasFailed)
         {
             hasFailed = false;
             joinTimeoutNs = leaderTimeoutNs;
-            context.leaderHeartbeatTimeoutNs(leaderTimeoutNs);
+            updateTimeout();
         }
         previousState = state;
     }
@@ -82,13 +87,15 @@ public final class JoinTimeoutExtender implements Runnable
         hasFailed = true;
     }
 
-    /** Heartbeats are polled at the start of a duty cycle, so a long cycle says nothing about the leader. */
-    private boolean isLeaderHeard()
+    private void updateTimeout()
     {
         try
         {
-            return Cluster.Role.FOLLOWER.code() == context.clusterNodeRoleCounter().getPlain() &&
+            // Heartbeats are polled at the start of a duty cycle, so a long cycle says nothing about the leader.
+            final boolean isLeaderHeard = Cluster.Role.FOLLOWER.code() == context.clusterNodeRoleCounter().getPlain() &&
                 cycleStartNs - leaderHeardNs.getLong(agent) < leaderTimeoutNs;
+            context.leaderHeartbeatTimeoutNs(isLeaderHeard ? joinTimeoutNs : leaderTimeoutNs);
+            agentTimeoutNs.setLong(agent, context.leaderHeartbeatTimeoutNs());
         }
         catch (final ReflectiveOperationException ex)
         {

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import static io.lockstep.aeronpatch.InterruptedRebuildTest.executor;
 import static io.lockstep.aeronpatch.Reflection.field;
 import static io.lockstep.aeronpatch.Reflection.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A follower on a slow host has to join its leader's log again. */
@@ -81,10 +82,18 @@ class SlowJoinTest
     {
         executor(follower).runAfterEachCycle(this::delaySetUp);
 
-        rejoin();
+        // An attempt is not timed if the thread is descheduled until everything is in place.
+        while (attempts.getAndSet(0) <= 1)
+        {
+            rejoin();
+            Await.until("the follower has joined", follower::isReady);
+        }
 
-        Await.until("the follower has retried and joined", () -> attempts.get() > 1 && follower.isReady());
         Await.until("the timeout is restored", () -> LEADER_TIMEOUT.toNanos() == context.leaderHeartbeatTimeoutNs());
+        // A task runs only after the previous duty cycle's hooks have returned.
+        final FutureTask<Object> agentTimeoutNs = new FutureTask<>(() -> read(agent, "leaderHeartbeatTimeoutNs"));
+        executor(follower).run(agentTimeoutNs);
+        assertEquals(LEADER_TIMEOUT.toNanos(), agentTimeoutNs.get());
         cluster.awaitEvent(cluster.node(leaderId).status().eventSeq());
     }
 
@@ -111,7 +120,7 @@ class SlowJoinTest
         Await.until("the stream has ended", image::isClosed);
         serviceHold.released.complete(null);
         final Object detector = read(follower, "joinStallDetector");
-        field(detector.getClass(), "timeoutMs").setLong(detector, 5_000);
+        field(detector.getClass(), "timeoutMs").setLong(detector, (Long)read(detector, "stalledMs") + 5_000);
 
         Await.until("the node fails, so that it is restarted", follower::hasFailed);
         assertTrue(isIn(thread, "awaitServicesReady"));

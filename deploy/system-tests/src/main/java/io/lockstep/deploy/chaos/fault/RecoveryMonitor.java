@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
 public final class RecoveryMonitor
 {
     private static final long STUCK_MS = TimeUnit.MINUTES.toMillis(4);
+    /** A node whose join has stalled exits soon after this, and its restart would hide the cause. */
+    private static final long SLOW_MS = 80_000;
     private static final long POLL_INTERVAL_MS = 150;
     private static final long THREAD_DUMP_MS = 3_000;
     /** Reaches back beyond a thread dump. */
@@ -101,6 +103,7 @@ public final class RecoveryMonitor
     {
         final WaitReporter waiting = new WaitReporter(progress::say);
         final long stuckAtMs = progress.elapsedMs() + STUCK_MS;
+        long slowAtMs = progress.elapsedMs() + SLOW_MS;
         for (List<String> left = missing.get(); !left.isEmpty(); left = missing.get())
         {
             final String text = String.join(", ", left);
@@ -108,6 +111,11 @@ public final class RecoveryMonitor
             {
                 describeNodes();
                 throw new OutageException("still without " + text + " after " + STUCK_MS / 1_000 + " s");
+            }
+            if (progress.elapsedMs() >= slowAtMs)
+            {
+                slowAtMs = Long.MAX_VALUE;
+                describeElections();
             }
             waiting.on(() -> text);
             pause(POLL_INTERVAL_MS);
@@ -126,7 +134,11 @@ public final class RecoveryMonitor
             }
         }
         pause(THREAD_DUMP_MS);
-        // Often only the end of a run's output is kept.
+        describeElections();
+    }
+
+    private void describeElections()
+    {
         for (final int node : Topology.NODES)
         {
             final List<String> warnings = topology.logTail(Instance.node(node), LOG_LINES).stream()
