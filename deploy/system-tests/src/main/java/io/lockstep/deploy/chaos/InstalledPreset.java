@@ -98,6 +98,11 @@ final class InstalledPreset extends Preset
     {
         final InstalledTopology topology =
             new InstalledTopology(instance, exchange, progress, deb(), installed.release());
+        if (options.isShort())
+        {
+            // Ten JVMs share the cores, and would spend the whole run compiling with C2.
+            topology.addJavaOption("-XX:TieredStopAtLevel=1");
+        }
         final Workload clients = installed.isLight() ? new OrderWorkload(topology, progress, true) :
             new ClientWorkload(topology, progress, new ReplicaChecker(topology, progress)::requireEqual, PACE,
             null == installed.release());

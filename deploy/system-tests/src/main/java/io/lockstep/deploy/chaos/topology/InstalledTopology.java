@@ -74,6 +74,12 @@ public final class InstalledTopology extends Topology
         InstalledProcess.HOSTS.forEach((name) -> hosts.put(name, new SystemdHost(instance, name, share)));
     }
 
+    /** Gives every service this JVM option. Call it before the start. */
+    public void addJavaOption(final String option)
+    {
+        hosts.values().forEach((host) -> host.addJavaOption(option));
+    }
+
     @Override
     public void start(final Facility first)
     {

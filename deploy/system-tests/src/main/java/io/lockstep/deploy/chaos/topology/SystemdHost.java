@@ -71,6 +71,13 @@ final class SystemdHost
         disk.format();
     }
 
+    /** Adds a drop-in file to all of Lockstep's units. Call it before the boot. */
+    void addJavaOption(final String option)
+    {
+        TextFile.write(dir.resolve("upper/etc/systemd/system/lockstep-.service.d/java.conf"),
+            "[Service]\nEnvironment=JAVA_TOOL_OPTIONS=" + option + "\n");
+    }
+
     /** Returns once systemd runs. */
     void boot()
     {
