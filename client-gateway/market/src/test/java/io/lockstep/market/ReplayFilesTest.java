@@ -114,8 +114,8 @@ class ReplayFilesTest
     void shouldNameAnOptionThatPlaysARowAboveTheLimit() throws IOException
     {
         final Path file = write("BTC-USD.csv", HEADER + "1738314000,100000,200000000");
-        final ReadOptions part =
-            new ReadOptions(null, null, null, null, null, null, null, new BigDecimal("0.01"), null, null, false);
+        final ReadOptions part = new ReadOptions(
+            null, null, null, null, null, null, null, false, null, new BigDecimal("0.01"), null, null, false);
 
         assertRejected("--contract-size 0.01 ", file);
         assertEquals(1, trades(part, file).size());
@@ -276,7 +276,7 @@ class ReplayFilesTest
 
     private static ReadOptions options(final ReadOptions.DateOrder order)
     {
-        return new ReadOptions("btcusdt", null, null, ',', order, null, null, null, 2, 2, false);
+        return new ReadOptions("btcusdt", null, null, ',', order, null, null, false, null, null, 2, 2, false);
     }
 
     @Test

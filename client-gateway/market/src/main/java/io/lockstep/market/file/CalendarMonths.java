@@ -10,11 +10,12 @@ import java.util.stream.IntStream;
 /** Recognises candles of a month, a quarter or a year, whose lengths follow the calendar. */
 final class CalendarMonths
 {
+    /** A weekend and a holiday put a month's first or last business day this far from the turn of the month. */
+    static final int MAX_SHIFT_DAYS = 4;
+
     private static final long DAY_US = TimeUnit.DAYS.toMicros(1);
     private static final double MEAN_MONTH_US = 30.44 * DAY_US;
     private static final long MAX_DEVIATION_US = 3 * DAY_US;
-    /** A weekend and a holiday put a month's first or last business day this far from the turn of the month. */
-    private static final int MAX_SHIFT_DAYS = 4;
     /** Equal steps in this range are an interval of their own. Business quarters often have 91 days each. */
     private static final int MIN_FIXED_DAYS = 20;
     private static final int MAX_FIXED_DAYS = 90;
@@ -53,12 +54,17 @@ final class CalendarMonths
     {
         final List<LocalDate> days = daysNearTurns(times);
         final long stepDays = stepDays(days);
-        if (2 * days.size() <= times.size() || stepDays >= MIN_FIXED_DAYS && stepDays <= MAX_FIXED_DAYS ||
-            1 == days.stream().map(LocalDate::getDayOfMonth).distinct().count())
+        if (!areAroundTurns(times) || stepDays >= MIN_FIXED_DAYS && stepDays <= MAX_FIXED_DAYS)
         {
             return 0;
         }
         return inGaps(days.stream().map((day) -> (day.toEpochDay() + daysToTurn(day)) * DAY_US).toList());
+    }
+
+    static boolean areAroundTurns(final List<Long> times)
+    {
+        final List<LocalDate> days = daysNearTurns(times);
+        return 2 * days.size() > times.size() && days.stream().map(LocalDate::getDayOfMonth).distinct().count() > 1;
     }
 
     /** Whether the times advance by 28 or 30 days, and are not all the first, or all the last, days of months. */

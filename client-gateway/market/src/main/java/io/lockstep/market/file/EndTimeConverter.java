@@ -39,15 +39,18 @@ final class EndTimeConverter
      *
      * @param sample the times of the oldest candles.
      * @param isDeclared whether the header or the user says that the times are ends.
+     * @param given the user's interval; null if there is none.
      */
-    static EndTimeConverter detect(final List<Long> sample, final long candleUs, final boolean isDeclared)
+    static EndTimeConverter detect(
+        final List<Long> sample, final long candleUs, final boolean isDeclared, final Interval given)
     {
         final EndTimeConverter fixed = new EndTimeConverter(candleUs, isDeclared, 0, false);
-        if (CalendarMonths.areDrifting(sample))
+        if (null == given ? CalendarMonths.areDrifting(sample) : 0 == given.months())
         {
             return fixed.fits(sample) ? fixed : null;
         }
-        final long businessMonths = CalendarMonths.betweenBusinessDays(sample);
+        final long businessMonths = null == given ? CalendarMonths.betweenBusinessDays(sample) :
+            CalendarMonths.areAroundTurns(sample) ? given.months() : 0;
         if (businessMonths > 0 && (fixed.fits(sample) || CalendarMonths.areLastBusinessDays(sample)))
         {
             return new EndTimeConverter(candleUs, isDeclared, businessMonths, true);
@@ -57,10 +60,10 @@ final class EndTimeConverter
             // Taken alone, most of these times look like starts.
             return new EndTimeConverter(candleUs, true, businessMonths, true);
         }
-        final long months = CalendarMonths.inGaps(sample);
+        final long months = null == given ? CalendarMonths.inGaps(sample) : given.months();
         final EndTimeConverter monthly = new EndTimeConverter(candleUs, isDeclared, months, false);
         final boolean isMonthly = months > 0 && isUsual(sample, (timeUs) -> beginsMonth(monthly.endUs(timeUs)));
-        final EndTimeConverter converter = isMonthly ? monthly : fixed;
+        final EndTimeConverter converter = isMonthly || null != given ? monthly : fixed;
         return converter.fits(sample) ? converter : null;
     }
 

@@ -109,7 +109,11 @@ final class FileReport
         lines.add("  symbol:  " + segments.stream().map((segment) -> segment.first().symbol().separated())
             .collect(Collectors.joining(", ")) + " (from " + format.symbol().origin() + ")");
         lines.add("  time:    " + String.join("; ", timeForms) +
-            (segments.stream().anyMatch(Segment::hasEndTimes) ? "; the times are the candles' ends" : startsRemark()));
+            (segments.stream().anyMatch(Segment::hasEndTimes) ? endsRemark() : startsRemark()));
+        if (null == options.interval() && segments.stream().anyMatch(Segment::mayBeMonths))
+        {
+            lines.add("  length:  from the times (--interval says otherwise, as in 30d, 1M or 3M)");
+        }
         lines.add("  volume:  " + (segments.size() > 1 ?
             format.volume().describe(new Symbol("the base asset", "the quote asset"), format.layout().hasCandles()) :
             format.volume().describe(format.symbol().symbol(), format.layout().hasCandles())));
@@ -129,11 +133,23 @@ final class FileReport
         return lines;
     }
 
+    private String endsRemark()
+    {
+        final ColumnsOption columns = ColumnsOption.parse(options.columns());
+        final boolean isGiven = format.layout().hasEndTimes() &&
+            (columns.byTitle().containsKey(Column.CLOSE_TIME) || columns.inOrder().containsKey(Column.CLOSE_TIME));
+        return "; the times are the candles' ends" + (isGiven ? "" : " (for starts, say --start-times)");
+    }
+
     /** No value tells a candle that is stamped exactly at its end from one that is stamped at its start. */
     private String startsRemark()
     {
         final ColumnLayout layout = format.layout();
         final String title = layout.title(Column.TIME);
+        if (layout.hasCandles() && options.hasStartTimes())
+        {
+            return "; the times are the candles' starts";
+        }
         if (!layout.hasCandles() || layout.has(Column.CLOSE_TIME) || title.matches("(?i).*(open|start).*"))
         {
             return "";

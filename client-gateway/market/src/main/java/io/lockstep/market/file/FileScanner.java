@@ -155,9 +155,9 @@ public final class FileScanner implements AutoCloseable
         }
     }
 
-    private static Segment segment(final Map<Symbol, Segment> segments, final FileFormat format, final MarketRow row)
+    private Segment segment(final Map<Symbol, Segment> segments, final FileFormat format, final MarketRow row)
     {
-        return segments.computeIfAbsent(row.symbol(), (symbol) -> new Segment(format.layout(), row));
+        return segments.computeIfAbsent(row.symbol(), (symbol) -> new Segment(format.layout(), options, row));
     }
 
     private void keep(final Collection<Segment> segments, final FileReport report, final String order)

@@ -8,12 +8,14 @@ import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Decides how a text is read. Where two readings fit, a note or the rejection names the option that decides. */
 final class FormatDetector
 {
+    private static final int MAX_SELECTED_PRICES = 1_000;
     private static final String COLUMNS_ADVICE =
         "name its columns in order, as in --columns time,-,price,quantity or --columns time,open,high,low,close,volume";
 
@@ -60,12 +62,16 @@ final class FormatDetector
         {
             throw new ToolException(source.name() + ": has no symbol column, so omit --select");
         }
+        if (null != options.interval() && !layout.hasCandles())
+        {
+            throw new ToolException(source.name() + ": has trades, not candles, so omit --interval");
+        }
         final char mark = null != options.decimalMark() ? options.decimalMark() : findDecimalMark();
         final DateOrder order = null != options.dateOrder() ? options.dateOrder() : findDateOrder();
         final CellParser parser = CellParser.of(mark);
         final List<String> advice = new ArrayList<>();
         symbol = symbol.checkAgainst(head.sample().stream().map((row) -> layout.cell(row, Column.SYMBOL)),
-            detector(parser)::price, source, head, advice::add);
+            (cell) -> price(cell, parser), source, head, advice::add);
         if (null == symbol.symbol())
         {
             throw new ToolException(source.name() + (symbol.cell().isEmpty() ?
@@ -93,11 +99,31 @@ final class FormatDetector
             symbol, KnownSource.of(head), volume, detector(parser).firstQuotePerUnit(), advice);
     }
 
+    /** As {@link ColumnDetector#price}, but reads on if the selected symbol has no price in the sample. */
+    private double price(final String cell, final CellParser parser)
+    {
+        final double sampled = detector(parser).price(cell);
+        if (!Double.isNaN(sampled) || !cell.equals(options.select()))
+        {
+            return sampled;
+        }
+        final Column column = layout.hasCandles() ? Column.CLOSE : Column.PRICE;
+        try (TextRowReader reader = TextRowReader.open(source, head.separator()))
+        {
+            final double[] prices = Stream.generate(reader::next).takeWhile(Objects::nonNull)
+                .filter((row) -> !row.isComment() && layout.cell(row, Column.SYMBOL).equalsIgnoreCase(cell))
+                .mapToDouble((row) -> parser.approximate(layout.cell(row, column))).filter((price) -> price > 0)
+                .limit(MAX_SELECTED_PRICES).sorted().toArray();
+            return 0 == prices.length ? Double.NaN : prices[prices.length / 2];
+        }
+    }
+
     /** Corrects the columns that the user did not name, and returns advice on those that remain in doubt. */
     private List<String> correctColumns(final CellParser parser, final DateOrder order)
     {
         final List<String> advice = new ArrayList<>();
-        if (!isNamed(Column.CLOSE_TIME) && new TimeDetector(layout, head.sample(), parser, order).hasEndDatesOnly())
+        if (!isNamed(Column.CLOSE_TIME) && !options.hasStartTimes() &&
+            new TimeDetector(layout, head.sample(), parser, order).hasEndDatesOnly())
         {
             final String title = layout.name(Column.TIME);
             throw source.failure(head.headerLine(), title + " has no time of day; say --columns time=" + title +

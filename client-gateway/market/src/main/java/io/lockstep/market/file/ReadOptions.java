@@ -12,6 +12,8 @@ import java.time.ZoneId;
  * @param decimalMark a point or a comma.
  * @param dateOrder of dates such as 01/02/2025.
  * @param timeZone of dates without an offset.
+ * @param interval the length of a candle.
+ * @param hasStartTimes whether the times are the candles' starts, even if they look like ends.
  * @param volumeAsset in which the quantity column counts.
  * @param contractSize by which the quantity column is multiplied.
  * @param priceDecimals to which prices are rounded.
@@ -25,6 +27,8 @@ public record ReadOptions(
     Character decimalMark,
     DateOrder dateOrder,
     ZoneId timeZone,
+    Interval interval,
+    boolean hasStartTimes,
     VolumeAsset volumeAsset,
     BigDecimal contractSize,
     Integer priceDecimals,
@@ -32,7 +36,7 @@ public record ReadOptions(
     boolean isSkippingBadRows)
 {
     public static final ReadOptions NONE =
-        new ReadOptions(null, null, null, null, null, null, null, null, null, null, false);
+        new ReadOptions(null, null, null, null, null, null, null, false, null, null, null, null, false);
 
     /** Whether the day or the month comes first. */
     public enum DateOrder

@@ -18,6 +18,9 @@ final class Segment
 
     private final boolean hasCandles;
     private final boolean isDeclaredEnd;
+    private final boolean isDeclaredStart;
+    /** The user's interval; null if there is none. */
+    private final Interval given;
     private final CandleIntervals intervals = new CandleIntervals();
     private RowStatistics statistics = new RowStatistics();
     private MarketRow first;
@@ -29,14 +32,17 @@ final class Segment
     private RepeatDetector repeats = new RepeatDetector();
     private Supplier<RowStream> origin;
     private MarketRow last;
+    private long lastGapUs = Long.MAX_VALUE;
     private long maxLengthUs;
     /** The length of a candle in calendar months; 0 if the candles do not follow the calendar. */
     private long months;
 
-    Segment(final ColumnLayout layout, final MarketRow first)
+    Segment(final ColumnLayout layout, final ReadOptions options, final MarketRow first)
     {
         hasCandles = layout.hasCandles();
         isDeclaredEnd = layout.hasEndTimes();
+        isDeclaredStart = options.hasStartTimes();
+        given = options.interval();
         this.first = first;
     }
 
@@ -62,7 +68,7 @@ final class Segment
             }
             if (hasCandles && null != last)
             {
-                intervals.add(row.timeUs() - last.timeUs(), last.line());
+                addGap(row.timeUs() - last.timeUs());
             }
             if (hasCandles && times.size() < MAX_SAMPLED_TIMES)
             {
@@ -100,6 +106,18 @@ final class Segment
         {
             report.skipBadRow(row.line(), conflict());
         }
+    }
+
+    /** Checks each gap only when another follows, because a last row with a live price may come sooner. */
+    private void addGap(final long gapUs)
+    {
+        if (null != given && lastGapUs < given.minGapUs())
+        {
+            throw last.failure("is only " + FileReport.length(lastGapUs) +
+                " after the candle before, which is too close for --interval " + given.name());
+        }
+        lastGapUs = gapUs;
+        intervals.add(gapUs, last.line());
     }
 
     private void skipUnfinished(final MarketRow unfinished, final MarketRow added, final FileReport report)
@@ -152,8 +170,10 @@ final class Segment
         statistics.add(last);
         origin = rows;
         repeats = null;
-        endTimes = hasCandles && 0 == maxLengthUs ? EndTimeConverter.detect(times, candleUs(), isDeclaredEnd) : null;
-        months = hasEndTimes() ? endTimes.months() : CalendarMonths.areDrifting(times) ? 0 : monthsFromStarts();
+        endTimes = hasCandles && 0 == maxLengthUs && !isDeclaredStart ?
+            EndTimeConverter.detect(times, candleUs(), isDeclaredEnd, given) : null;
+        months = null != given ? given.months() :
+            hasEndTimes() ? endTimes.months() : CalendarMonths.areDrifting(times) ? 0 : monthsFromStarts();
         times = null;
         if (hasEndTimes())
         {
@@ -186,6 +206,13 @@ final class Segment
     boolean hasEndTimes()
     {
         return null != endTimes;
+    }
+
+    /** Whether the candles are so long, or on average so far apart, that days and months can be confused. */
+    boolean mayBeMonths()
+    {
+        final long meanGapUs = (last.timeUs() - first.timeUs()) / Math.max(1, statistics.count() - 1);
+        return hasCandles && (months > 0 || Math.max(candleUs(), meanGapUs) >= CalendarMonths.shortestUs(1));
     }
 
     void reportIntervals(final FileReport report)
@@ -286,12 +313,16 @@ final class Segment
         return months > 0 ? CalendarMonths.plus(last.timeUs(), months) : last.timeUs() + candleUs();
     }
 
-    /** The length of each candle, or of the shortest month, from the close times or the gaps; 0 for trades. */
+    /** The length of each candle, or of the shortest month, as given or as the times show; 0 for trades. */
     private long candleUs()
     {
         if (!hasCandles)
         {
             return 0;
+        }
+        if (null != given)
+        {
+            return given.lengthUs();
         }
         final long gapUs = intervals.lengthUs();
         if (maxLengthUs > 0)

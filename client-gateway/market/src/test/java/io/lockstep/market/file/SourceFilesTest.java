@@ -96,6 +96,7 @@ class SourceFilesTest
             .collect(Collectors.toMap((parts) -> parts[0], (parts) -> parts[1]));
         return new ReadOptions(values.get("symbol"), values.get("select"), values.get("columns"), null, null,
             values.containsKey("zone") ? ZoneId.of(values.get("zone")) : null,
+            Interval.parse(values.getOrDefault("interval", "")), values.containsKey("starts"),
             values.containsKey("volume") ? ReadOptions.VolumeAsset.valueOf(values.get("volume")) : null,
             values.containsKey("contract") ? new BigDecimal(values.get("contract")) : null, null, null,
             values.containsKey("skip"));
@@ -219,7 +220,56 @@ class SourceFilesTest
         {
             assertContainsAll(List.of("candles of " + interval + ","), scanner.readings().get(0));
             assertEquals(days, days(scanner));
+            assertEquals(!"1d".equals(interval), scanner.readings().toString().contains("--interval"));
         }
+    }
+
+    /** Each case gives the file's times, the options, the first start, and the days that each candle lasts. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "2025-04-01 2025-05-01                   | interval=30d            | 2025-04-01 | 30 30",
+        "2025-03-31 2025-04-30                   | interval=30d            | 2025-03-31 | 30 30",
+        "2025-03-31T23:59:59 2025-04-30T23:59:59 | interval=30d            | 2025-03-02 | 30 30",
+        "2023-01-01 2024-01-01                   | interval=365d           | 2023-01-01 | 365 365",
+        "2025-01-06                              | interval=1w             | 2025-01-06 | 7",
+        "2024-12-31                              | interval=12M            | 2024-01-01 | 366",
+        "2025-03-31 2025-04-30 2025-05-30        | interval=1M             | 2025-03-01 | 31 30 31",
+        "2021-01-04 2021-02-01 2021-03-01        | interval=1M             | 2021-01-04 | 28 28 31",
+        "2025-04-14T23:59:59 2025-05-14T23:59:59 | interval=1M             | 2025-03-15 | 31 30",
+        "2021-01-04 2021-04-01 2021-04-15        | interval=3M             | 2021-01-04 | 87 14 91",
+        "2025-03-31 2025-04-30 2025-05-30        | interval=1M starts=true | 2025-03-31 | 30 30 31",
+        "2025-01-31 2025-02-28 2025-03-31        | starts=true             | 2025-01-31 | 28 31 30"})
+    void shouldLetOptionsDecideTheCandles(final String times, final String given, final String start, final String days)
+        throws IOException
+    {
+        final String[] cells = times.split(" ");
+        final Path file = write("BTCUSDT.csv", CANDLES, cells.length, (i) -> cells[i] + ",5,6,4,5,1");
+        final ReadOptions options = options(("BTCUSDT.csv " + given).split(" "));
+
+        try (FileScanner scanner = FileScanner.scan(List.of(file), options, System.out::println))
+        {
+            assertContainsAll(List.of(start + "T00:00:00Z to"), scanner.histories().get(0).describe());
+            assertEquals(days, days(scanner));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BTC-XRP, 0.00002", "KRW-BTC, 150000000", "ETH_YFI, 0.05", "BTC-USDT, 0.00001", "USDT_BTC, 0.00001"})
+    void shouldCheckASelectedPairWhereverItBegins(final String cell, final String price) throws IOException
+    {
+        final ReadOptions options = options(new String[]{"trades.csv", "select=" + cell});
+        final List<List<String>> reports = new ArrayList<>();
+        for (final int position : List.of(1, 1_500))
+        {
+            final Path file = write("trades.csv", "symbol,price,time,qty", 2_000,
+                (i) -> (position == i ? cell + "," + price : "KRW-XRP,3000") + "," + BEGIN_S + ",2");
+            try (FileScanner scanner = FileScanner.scan(List.of(file), options, System.out::println))
+            {
+                reports.add(scanner.readings());
+            }
+        }
+
+        assertEquals(reports.get(0), reports.get(1));
     }
 
     @Test
@@ -323,7 +373,8 @@ class SourceFilesTest
             assertEquals(rows(expected), rows(actual));
             assertEquals(expected.histories().get(0).first().timeUs(), actual.histories().get(0).first().timeUs());
             assertEquals(checksum(expected), checksum(actual));
-            assertContainsAll(List.of("the times are the candles' ends"), String.join("\n", actual.readings()));
+            assertContainsAll(List.of("the times are the candles' ends (for starts, say --start-times)"),
+                String.join("\n", actual.readings()));
         }
     }
 

@@ -18,6 +18,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.PidFile;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.market.FileReplay;
+import io.lockstep.market.file.Interval;
 import io.lockstep.market.file.ReadOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,6 +105,13 @@ public final class PlayCommand extends BaseCommand implements Callable<Integer>
         description = "Of dates without an offset, such as Asia/Seoul or +01:00. Default: UTC")
     private String timeZone;
 
+    @Option(names = "--interval", paramLabel = "LENGTH",
+        description = "Of a candle, such as 1s, 15m, 4h, 30d, 1w, or 3M for three months. Default: from the times.")
+    private String interval;
+
+    @Option(names = "--start-times", description = "The times are the candles' starts, even if they look like ends.")
+    private boolean hasStartTimes;
+
     @Option(names = "--price-decimals", paramLabel = "N", description = "Round prices to N decimals.")
     private Integer priceDecimals;
 
@@ -122,8 +130,8 @@ public final class PlayCommand extends BaseCommand implements Callable<Integer>
         requireValidOptions();
         final Progress progress = new Progress(System.out);
         final ReadOptions options = new ReadOptions(
-            symbol, select, columns, decimalMark, dateOrder, zone(), volumeAsset, contractSize, priceDecimals,
-            quantityDecimals, isSkippingBadRows);
+            symbol, select, columns, decimalMark, dateOrder, zone(), interval(), hasStartTimes, volumeAsset,
+            contractSize, priceDecimals, quantityDecimals, isSkippingBadRows);
         try (FileReplay replay = new FileReplay(files, options, progress::say))
         {
             replay.readings().forEach(out()::println);
@@ -144,6 +152,14 @@ public final class PlayCommand extends BaseCommand implements Callable<Integer>
             "--contract-size", "from 0.000000001 to 1000000000", contractSize);
         requireDecimals("--price-decimals", priceDecimals);
         requireDecimals("--quantity-decimals", quantityDecimals);
+    }
+
+    private Interval interval()
+    {
+        final Interval parsed = null == interval ? null : Interval.parse(interval);
+        require(null == interval || null != parsed,
+            "--interval", "a number from 1 to 999 with s, m, h, d, w or M (months), as in 30d", interval);
+        return parsed;
     }
 
     private ZoneId zone()

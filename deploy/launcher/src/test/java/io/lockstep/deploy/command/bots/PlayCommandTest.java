@@ -81,6 +81,15 @@ class PlayCommandTest
     }
 
     @Test
+    void shouldTakeTheGivenIntervalAndStarts() throws IOException
+    {
+        assertEquals(0,
+            play("time,open,high,low,close\n2025-03-31,5,5,5,5\n", "--check", "--interval=1M", "--start-times"));
+
+        assertOutput("2025-03-31T00:00:00Z to 2025-04-30T00:00:00Z");
+    }
+
+    @Test
     void shouldRejectAnExchangeThatIsNotForTesting() throws IOException
     {
         final Instance instance = new Instance(dir.resolve("run"));
@@ -96,7 +105,8 @@ class PlayCommandTest
     @CsvSource({
         "--speed=0, --speed must be from 0.01", "--speed=NaN, --speed must be", "--delay=-1, --delay must be from 0",
         "--decimal-mark=x, a point or a comma", "--price-decimals=9, --price-decimals must be from 0 to 8",
-        "--contract-size=0, --contract-size must be from", "--time-zone=Mars, --time-zone must be a region"})
+        "--contract-size=0, --contract-size must be from", "--time-zone=Mars, --time-zone must be a region",
+        "--interval=0d, --interval must be", "--interval=1y, --interval must be", "--interval=1000M, from 1 to 999"})
     void shouldRejectAnOptionOutOfRange(final String option, final String message) throws IOException
     {
         assertEquals(2, play(TRADES, option));
