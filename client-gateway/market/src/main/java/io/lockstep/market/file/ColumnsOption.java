@@ -30,6 +30,11 @@ record ColumnsOption(Map<Column, Integer> inOrder, int count, Map<Column, String
         return text.contains("=") ? byTitle(items) : inOrder(items);
     }
 
+    boolean names(final Column column)
+    {
+        return byTitle.containsKey(column) || inOrder.containsKey(column);
+    }
+
     private static ColumnsOption byTitle(final List<String> items)
     {
         final Map<Column, String> titles = new EnumMap<>(Column.class);

@@ -136,8 +136,7 @@ final class FileReport
     private String endsRemark()
     {
         final ColumnsOption columns = ColumnsOption.parse(options.columns());
-        final boolean isGiven = format.layout().hasEndTimes() &&
-            (columns.byTitle().containsKey(Column.CLOSE_TIME) || columns.inOrder().containsKey(Column.CLOSE_TIME));
+        final boolean isGiven = format.layout().hasEndTimes() && columns.names(Column.CLOSE_TIME);
         return "; the times are the candles' ends" + (isGiven ? "" : " (for starts, say --start-times)");
     }
 

@@ -66,6 +66,10 @@ final class FormatDetector
         {
             throw new ToolException(source.name() + ": has trades, not candles, so omit --interval");
         }
+        if (options.hasStartTimes() && layout.hasEndTimes() && columns.names(Column.CLOSE_TIME))
+        {
+            throw new ToolException(source.name() + ": --columns says that the times are ends, so omit --start-times");
+        }
         final char mark = null != options.decimalMark() ? options.decimalMark() : findDecimalMark();
         final DateOrder order = null != options.dateOrder() ? options.dateOrder() : findDateOrder();
         final CellParser parser = CellParser.of(mark);
