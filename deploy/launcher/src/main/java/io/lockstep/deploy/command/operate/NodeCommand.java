@@ -34,7 +34,7 @@ public final class NodeCommand extends BaseCommand
     }
 
     @Command(name = "start", mixinStandardHelpOptions = true,
-        description = "Start a node and wait until it is ready. After a kill this takes ten seconds or more.")
+        description = "Start a node and wait until it is ready.")
     int start(
         @Mixin final InstanceOption instanceOption,
         @Parameters(paramLabel = "N", description = "Node id: 0, 1 or 2.") final int node)
