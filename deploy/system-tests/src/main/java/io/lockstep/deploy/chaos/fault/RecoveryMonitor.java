@@ -141,6 +141,12 @@ public final class RecoveryMonitor
     {
         for (final int node : Topology.NODES)
         {
+            // The log of a host without power cannot be read.
+            if (!topology.isRunning(Instance.node(node)))
+            {
+                progress.say(Instance.node(node) + " is not running");
+                continue;
+            }
             final List<String> warnings = topology.logTail(Instance.node(node), LOG_LINES).stream()
                 .map(WARNING::matcher).filter(Matcher::find).map((found) -> found.group(1)).toList();
             progress.say(Instance.node(node) + " is in election state " + topology.status(node).get("electionState") +
