@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 /**
  * Detects a follower that makes no progress in joining its leader. Several of Aeron's waits have no timeout. For
  * example, if the log's stream ends just before the service subscribes to it, the service and the consensus module wait
- * for ever. Only a restart ends that. Canvassing and voting do not count. Not thread-safe.
+ * for ever. Only a restart ends that. Time in a canvass or a ballot is not counted. Not thread-safe.
  */
 final class JoinStallDetector
 {

@@ -56,7 +56,7 @@ final class NodeCounters
         return ElectionState.get(value(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, ElectionState.INIT.code()));
     }
 
-    /** Reads another agent's counter, whose own mapping ends when that agent terminates. */
+    /** Reads through the driver's mapping, because an agent unmaps its own when it terminates. */
     long valueOf(final AtomicCounter counter)
     {
         return counters.getCounterValue(counter.id());

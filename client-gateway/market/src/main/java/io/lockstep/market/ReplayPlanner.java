@@ -146,7 +146,8 @@ final class ReplayPlanner
     /**
      * A trade's quote amount must be a whole number of minor units, which limits the decimals of price and quantity
      * together. Where a file has more, the quantities are rounded. The prices give up decimals only while the lot would
-     * be too large for the smallest order, and they keep five digits. Without volume, the lot is for bots alone.
+     * be too large for the smallest order, and they keep five digits.
+     * This also applies to a file without volume, so that bots get a usable lot.
      */
     private int priceDecimals(final Symbol symbol, final RowStatistics statistics)
     {

@@ -100,7 +100,7 @@ final class InstalledPreset extends Preset
             new InstalledTopology(instance, exchange, progress, deb(), installed.release());
         if (options.isShort())
         {
-            // Ten JVMs share the cores, and would spend the whole run compiling with C2.
+            // Ten JVMs share the cores, and C2 would compete with them.
             topology.addJavaOption("-XX:TieredStopAtLevel=1");
         }
         final Workload clients = installed.isLight() ? new OrderWorkload(topology, progress, true) :
