@@ -120,13 +120,18 @@ final class NodeStatusPages implements AutoCloseable
 
     private synchronized String statusJson()
     {
+        // These precede the role, so a leader that is deposed meanwhile does not show a later position as its own.
+        final long raftTermId = isClosed ? status.leadershipTermId() : counters.leadershipTermId();
+        final long logPosition = status.logPosition();
+        final long commitPosition = isClosed ? logPosition : counters.commitPosition();
         return "{\"nodeId\":" + nodeId +
             ",\"role\":\"" + (isClosed ? "FOLLOWER" : counters.role().name()) + '"' +
             ",\"ready\":" + (null == notReadyReason()) +
             ",\"electionState\":\"" + (isClosed ? ElectionState.CLOSED : counters.electionState()) + '"' +
+            ",\"raftTermId\":" + raftTermId +
             ",\"leadershipTermId\":" + status.leadershipTermId() +
-            ",\"logPosition\":" + status.logPosition() +
-            ",\"commitPosition\":" + (isClosed ? status.logPosition() : counters.commitPosition()) +
+            ",\"logPosition\":" + logPosition +
+            ",\"commitPosition\":" + commitPosition +
             ",\"eventSeq\":" + status.eventSeq() +
             ",\"eventPosition\":" + status.eventPosition() +
             ",\"chainHash\":\"" + Long.toUnsignedString(status.chainHash()) + '"' +

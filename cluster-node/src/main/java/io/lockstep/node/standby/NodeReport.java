@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * One answer of a node's {@code /status}. The node made it between the two times, which are those of
  * {@link System#nanoTime()}.
  *
- * @param isReady false until the node's service has applied a term, which it does shortly after the first election.
+ * @param isReady false until the node's service has applied the current term, which it does shortly after an election.
  * @param snapshotPosition the log position of the node's latest snapshot; -1 for none.
  * @param restoreId empty if the cluster was never restored.
  */
@@ -40,11 +40,13 @@ record NodeReport(
         try
         {
             final long termId = Long.parseLong(fields.get("leadershipTermId"));
+            // A node of an earlier release tells only the applied term.
+            final long raftTermId = Long.parseLong(fields.getOrDefault("raftTermId", Long.toString(termId)));
             return new NodeReport(
                 nodeId,
                 requestedNs,
                 receivedNs,
-                Boolean.parseBoolean(fields.get("ready")) && termId >= 0,
+                Boolean.parseBoolean(fields.get("ready")) && termId >= 0 && termId == raftTermId,
                 "LEADER".equals(fields.get("role")),
                 termId,
                 Long.parseLong(fields.get("commitPosition")),

@@ -57,11 +57,7 @@ final class ReplicaFollower implements AutoCloseable
     private EventCopier events;
     private LogPurger purger;
     private String restoreId;
-    /** The cluster is known to have committed this much. */
-    private long committedPosition;
-    private long termId;
-    /** When the leader of that term last answered. */
-    private long termSeenNs = openedNs;
+    private LogLossDetector lossDetector;
     /** The report up to which events are to be copied; null between copies. */
     private NodeReport eventTarget;
     private long nextEventsNs = System.nanoTime();
@@ -90,7 +86,7 @@ final class ReplicaFollower implements AutoCloseable
             log = new LogCopier(nodes, host, local);
             events = new EventCopier(host, local);
             purger = new LogPurger(host.storage().clusterDir(), host.storage()::connectArchive);
-            committedPosition = log.position();
+            lossDetector = new LogLossDetector(nodes.size(), log.position(), openedNs);
         }
         catch (final RuntimeException ex)
         {
@@ -112,23 +108,10 @@ final class ReplicaFollower implements AutoCloseable
         {
             setHistory(leader.restoreId());
         }
-        if (isSameHistory(leader) && leader.termId() >= termId && leader.requestedNs() - openedNs > 0)
+        final String loss = isSameHistory(leader) ? lossDetector.check(leader, reports) : null;
+        if (null != loss)
         {
-            if (leader.commitPosition() < committedPosition)
-            {
-                LOG.error("the cluster's log ends at position {}, but it had committed up to {}",
-                    leader.commitPosition(), committedPosition);
-                setHistory(ENDED_HISTORY);
-            }
-            termId = leader.termId();
-            termSeenNs = leader.receivedNs();
-            committedPosition = leader.commitPosition();
-        }
-        // A deposed leader may still answer, but a majority never returns to an earlier term.
-        else if (isSameHistory(leader) && nodes.size() < 2 * reports.stream().filter((node) ->
-            node.isReady() && node.termId() < termId && node.requestedNs() - termSeenNs > 0).count())
-        {
-            LOG.error("the cluster is in term {}, but it had reached term {}", leader.termId(), termId);
+            LOG.error("{}", loss);
             setHistory(ENDED_HISTORY);
         }
     }
@@ -137,7 +120,7 @@ final class ReplicaFollower implements AutoCloseable
     private void compareHistory(final NodeReport leader) throws IOException
     {
         isCompared = false;
-        if (!isSameHistory(leader) || leader.termId() < termId || leader.commitPosition() < log.position())
+        if (!isSameHistory(leader) || lossDetector.isDeposed(leader) || leader.commitPosition() < log.position())
         {
             return;
         }
@@ -164,7 +147,7 @@ final class ReplicaFollower implements AutoCloseable
     /** Whether this leader tells how far the copy's log has been committed, which a deposed one does not. */
     boolean isFollowed(final NodeReport leader)
     {
-        return null != leader && isCompared && isSameHistory(leader) && leader.termId() >= termId;
+        return null != leader && isCompared && isSameHistory(leader) && !lossDetector.isDeposed(leader);
     }
 
     private void setHistory(final String id) throws IOException
