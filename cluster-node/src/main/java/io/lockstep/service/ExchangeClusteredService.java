@@ -134,6 +134,7 @@ public final class ExchangeClusteredService implements DeferringService
             {
                 new SnapshotLoader(core, events, verdicts).load(snapshotImage, cluster.idleStrategy());
                 status.onSnapshot(events.eventPosition());
+                status.onCommand(cluster.logPosition());
             }
             sessions.forEach(revoker::onOpen);
             recording = recordings.open(cluster, events.eventPosition());

@@ -79,7 +79,7 @@ class ScheduledSnapshotTest
         {
             cluster.snapshotMode(mode);
             cluster.snapshotEvery(Duration.ofMillis(intervalMs));
-            startAll(cluster, nodes);
+            startNodes(cluster, 0, nodes);
             final TestTrading trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
             trading.setUp();
             trading.limit(1001, Side.SELL, PRICE, QUANTITY, "resting");
@@ -92,13 +92,18 @@ class ScheduledSnapshotTest
                 assertEquals(1, cluster.node(i).status().stateHashCount());
                 assertEquals(SnapshotMode.PAUSE == mode, hasStoodStill(cluster, i), "node " + i + " stood still");
             }
+            assertReportsTermAfterRestart(cluster, (cluster.awaitReady() + 1) % nodes);
             for (int i = 0; i < nodes; i++)
             {
                 cluster.stop(i);
             }
 
             cluster.snapshotEvery(Duration.ZERO);
-            startAll(cluster, nodes);
+            // Without a quorum, no entry follows the snapshot.
+            cluster.start(0);
+            Await.until("the snapshot is loaded", cluster.node(0).status()::isStarted);
+            assertTrue(cluster.node(0).status().logPosition() > before.logPosition(), "the snapshot's position");
+            startNodes(cluster, 1, nodes);
             for (int i = 0; i < nodes; i++)
             {
                 assertEquals(0, cluster.node(i).status().stateHashCount(), "nothing before the snapshot is replayed");
@@ -110,9 +115,22 @@ class ScheduledSnapshotTest
         }
     }
 
-    private static void startAll(final TestCluster cluster, final int nodes)
+    /** A follower rejoins its term, whose first entry lies before the snapshot. */
+    private void assertReportsTermAfterRestart(final TestCluster cluster, final int nodeId)
     {
-        for (int i = 0; i < nodes; i++)
+        cluster.stop(nodeId);
+        cluster.start(nodeId);
+        Await.until(() -> "the leader's term in " + get(cluster, nodeId, "/status"), () ->
+        {
+            final long termId = cluster.node(cluster.awaitReady()).status().leadershipTermId();
+            return get(cluster, nodeId, "/status")
+                .contains("\"raftTermId\":" + termId + ",\"leadershipTermId\":" + termId + ",");
+        });
+    }
+
+    private static void startNodes(final TestCluster cluster, final int firstId, final int nodes)
+    {
+        for (int i = firstId; i < nodes; i++)
         {
             cluster.start(i);
         }

@@ -86,6 +86,7 @@ public final class EventPublisher implements EventStreamState
         this.eventPosition = eventPosition;
         this.chainHash = chainHash;
         this.leadershipTermId = leadershipTermId;
+        status.onLeadershipTerm(leadershipTermId);
     }
 
     @Override
