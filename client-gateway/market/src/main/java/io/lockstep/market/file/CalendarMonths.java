@@ -49,22 +49,33 @@ final class CalendarMonths
         return 0 == months && 2 * sameDays >= starts.size() ? inGaps(starts) : months;
     }
 
-    /** As {@link #inGaps}, but 0 unless most times lie on varying days around the turn of a month. */
+    /** As {@link #inGaps}, but 0 unless most times lie around the turn of a month. */
     static long betweenBusinessDays(final List<Long> times)
     {
         final List<LocalDate> days = daysNearTurns(times);
         final long stepDays = stepDays(days);
-        if (!areAroundTurns(times) || stepDays >= MIN_FIXED_DAYS && stepDays <= MAX_FIXED_DAYS)
+        final boolean isFixed = stepDays >= MIN_FIXED_DAYS && stepDays <= MAX_FIXED_DAYS &&
+            (areDrifting(times) || !days.stream().allMatch(CalendarMonths::mayEndMonth));
+        if (isFixed || !areAroundTurns(times))
         {
             return 0;
         }
         return inGaps(days.stream().map((day) -> (day.toEpochDay() + daysToTurn(day)) * DAY_US).toList());
     }
 
+    /** Candles may run from one 28th to the next, but last business days can also share their day of the month. */
     static boolean areAroundTurns(final List<Long> times)
     {
         final List<LocalDate> days = daysNearTurns(times);
-        return 2 * days.size() > times.size() && days.stream().map(LocalDate::getDayOfMonth).distinct().count() > 1;
+        return 2 * days.size() > times.size() && (days.stream().allMatch(CalendarMonths::mayEndMonth) ||
+            days.stream().map(LocalDate::getDayOfMonth).distinct().count() > 1);
+    }
+
+    /** Whether no more than a weekend and one holiday follow the day in its month. */
+    private static boolean mayEndMonth(final LocalDate day)
+    {
+        return daysToTurn(day) > 0 && day.datesUntil(day.plusDays(daysToTurn(day))).skip(1)
+            .filter(CalendarMonths::isWeekdayBeforeTurn).count() <= 1;
     }
 
     /** Whether the times advance by 28 or 30 days, and are not all the first, or all the last, days of months. */

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 final class Segment
 {
     private static final long DEFAULT_CANDLE_US = TimeUnit.MINUTES.toMicros(1);
+    private static final long MIN_MONTH_US = Interval.parse("1M").minGapUs();
     private static final double PRICE_TOLERANCE = 0.001;
     private static final double VOLUME_TOLERANCE = 0.05;
     private static final int MAX_SAMPLED_TIMES = 1_000;
@@ -212,7 +213,7 @@ final class Segment
     boolean mayBeMonths()
     {
         final long meanGapUs = (last.timeUs() - first.timeUs()) / Math.max(1, statistics.count() - 1);
-        return hasCandles && (months > 0 || Math.max(candleUs(), meanGapUs) >= CalendarMonths.shortestUs(1));
+        return hasCandles && (months > 0 || Math.max(candleUs(), meanGapUs) >= MIN_MONTH_US);
     }
 
     void reportIntervals(final FileReport report)
