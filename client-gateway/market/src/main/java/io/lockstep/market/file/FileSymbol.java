@@ -135,10 +135,10 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         {
             return this;
         }
-        final Symbol reversed = new Symbol(symbol.quote(), symbol.base());
+        final Symbol reversed = symbol.reversed();
         final FileSymbol quoteFirst =
             new FileSymbol(reversed, origin + ", which has the quote asset first", cell, parser, true);
-        final Order order = order(price);
+        final Order order = order(symbol, price);
         if (Order.QUOTE_FIRST == order || Order.EITHER == order && isFromPoloniex(head) || isUpbitMarket(price, head))
         {
             return quoteFirst;
@@ -190,10 +190,10 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
             !("BTC".equals(symbol.base()) && price > MAX_PRICE_IN_COINS);
     }
 
-    private Order order(final double price)
+    private static Order order(final Symbol symbol, final double price)
     {
         // Many coins cost less than a won, but no market prices the won in such a coin.
-        if ("KRW".equals(symbol.base()) && (price > 1 || !Assets.isMoney(symbol.quote()) && mayCost(price)))
+        if ("KRW".equals(symbol.base()) && (price > 1 || !Assets.isMoney(symbol.quote()) && mayCost(symbol, price)))
         {
             return Order.QUOTE_FIRST;
         }
@@ -205,8 +205,8 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         }
         if (Assets.isMoney(symbol.base()))
         {
-            final boolean fitsAsWritten = mayCost(1 / price);
-            return fitsAsWritten == mayCost(price) ? Order.EITHER :
+            final boolean fitsAsWritten = mayCost(symbol, 1 / price);
+            return fitsAsWritten == mayCost(symbol, price) ? Order.EITHER :
                 fitsAsWritten ? Order.BASE_FIRST : Order.QUOTE_FIRST;
         }
         if (symbol.separated().matches("(BTC|XBT)/.*|ETH/(?!.*(BTC|XBT)).*") && price < MIN_PRICE_OF_COIN)
@@ -218,7 +218,7 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
     }
 
     /** Whether the coin of a pair such as USDC_SOL can have cost so much of its money. */
-    private boolean mayCost(final double price)
+    private static boolean mayCost(final Symbol symbol, final double price)
     {
         if (symbol.quote().matches(Assets.DEAR_COINS))
         {
@@ -227,10 +227,32 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         return !symbol.quote().matches(Assets.CHEAP_COINS) || !Assets.isLikeDollar(symbol.base()) || price < 1;
     }
 
-    /** Reads another value of the symbol column. Returns null if it names no pair. */
-    Symbol parse(final String otherCell)
+    /**
+     * Reads another value of the symbol column, with its assets in the order of the first. Returns null if it names no
+     * pair.
+     *
+     * @param note gets a remark on the row if the other order fits too.
+     * @throws IllegalArgumentException if the price rules that order out.
+     */
+    Symbol parse(final String otherCell, final BigDecimal price, final Consumer<String> note)
     {
-        final Symbol other = parser.parse(otherCell);
-        return null != other && isQuoteFirst ? new Symbol(other.quote(), other.base()) : other;
+        final Symbol written = parser.parse(otherCell);
+        if (null == written)
+        {
+            return null;
+        }
+        final Symbol other = isQuoteFirst ? written.reversed() : written;
+        final Order order = order(other, price.doubleValue());
+        if (Order.QUOTE_FIRST == order)
+        {
+            throw new IllegalArgumentException(TextRow.quote(otherCell) + " is unlikely to be " + other.separated() +
+                " at a price of " + price.toPlainString() + ", but " + TextRow.quote(cell) + " is read in that order");
+        }
+        if (Order.EITHER == order || isQuoteFirst && Order.BASE_FIRST == order(written, price.doubleValue()))
+        {
+            note.accept("where " + other.separated() + " begins; if its prices are in " + other.base() +
+                ", say --select " + TextRow.printable(otherCell) + " --symbol " + other.reversed().separated());
+        }
+        return other;
     }
 }

@@ -103,11 +103,11 @@ final class FormatDetector
             symbol, KnownSource.of(head), volume, detector(parser).firstQuotePerUnit(), advice);
     }
 
-    /** As {@link ColumnDetector#price}, but reads on if the selected symbol has no price in the sample. */
+    /** As {@link ColumnDetector#price}, but reads on if the symbol has no price in the sample. */
     private double price(final String cell, final CellParser parser)
     {
         final double sampled = detector(parser).price(cell);
-        if (!Double.isNaN(sampled) || !cell.equals(options.select()))
+        if (!Double.isNaN(sampled))
         {
             return sampled;
         }

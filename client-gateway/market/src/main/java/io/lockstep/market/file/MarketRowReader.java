@@ -183,7 +183,7 @@ final class MarketRowReader implements RowStream
     {
         final long timeUs = timeUs();
         final BigDecimal price = price(Column.PRICE);
-        final Symbol symbol = symbol();
+        final Symbol symbol = symbol(price);
         final BigDecimal signed = parse(quantityColumn, parser::volume);
         if (signed.signum() < 0 && Column.SIGNED_QUANTITY != quantityColumn)
         {
@@ -254,7 +254,7 @@ final class MarketRowReader implements RowStream
             throw givenHigh.compareTo(open.max(close)) < 0 ? invalid(Column.HIGH, "is below the open or the close") :
                 invalid(Column.LOW, "is above the open or the close");
         }
-        final Symbol symbol = symbol();
+        final Symbol symbol = symbol(close);
         final BigDecimal volume = isMissing(quantityColumn) ? BigDecimal.ZERO : volume(quantityColumn);
         final BigDecimal mean = open.add(high).add(low).add(close).multiply(QUARTER);
         final BigDecimal quantity = isTooLargeForCoins(volume, low, symbol) ?
@@ -487,7 +487,7 @@ final class MarketRowReader implements RowStream
             layout.cell(row, Column.SYMBOL), (cell) -> new LocalTimeConverter(format.zone(), layout.hasCandles()));
     }
 
-    private Symbol symbol()
+    private Symbol symbol(final BigDecimal price)
     {
         final FileSymbol first = format.symbol();
         final String cell = layout.cell(row, Column.SYMBOL);
@@ -499,10 +499,10 @@ final class MarketRowReader implements RowStream
         {
             symbols.clear();
         }
-        return symbols.computeIfAbsent(parse(Column.SYMBOL, Function.identity()), this::otherSymbol);
+        return symbols.computeIfAbsent(parse(Column.SYMBOL, Function.identity()), (key) -> otherSymbol(key, price));
     }
 
-    private Symbol otherSymbol(final String cell)
+    private Symbol otherSymbol(final String cell, final BigDecimal price)
     {
         final String select = "play one symbol's rows with --select";
         if (null != options.symbol())
@@ -516,7 +516,7 @@ final class MarketRowReader implements RowStream
         }
         try
         {
-            final Symbol symbol = format.symbol().parse(cell);
+            final Symbol symbol = format.symbol().parse(cell, price, (remark) -> report.note(row.line(), remark));
             if (null == symbol)
             {
                 throw failure(Column.SYMBOL, "does not name two assets; " + select);

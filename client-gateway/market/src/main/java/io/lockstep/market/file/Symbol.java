@@ -9,6 +9,11 @@ public record Symbol(String base, String quote)
         return base + "/" + quote;
     }
 
+    Symbol reversed()
+    {
+        return new Symbol(quote, base);
+    }
+
     @Override
     public String toString()
     {

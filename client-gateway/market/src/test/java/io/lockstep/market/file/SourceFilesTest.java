@@ -426,6 +426,15 @@ class SourceFilesTest
         assertEquals(answer.startsWith("may be"), report(file).contains("may be in"));
     }
 
+    @Test
+    void shouldCheckAFirstPairWhosePricesBeginLate() throws IOException
+    {
+        final Path file = write("trades.csv", "symbol,time,price,qty", 2_000,
+            (i) -> "BTC_ETH," + BEGIN_S + (i < 1_500 ? ",NaN,NaN" : ",0.03,2"));
+
+        assertContainsAll(List.of("symbol:  ETH/BTC"), report(file));
+    }
+
     /** A day has 23 hours where daylight saving time begins. */
     @Test
     void shouldShortenOnlyTheCandleBeforeAStrayTime() throws IOException
