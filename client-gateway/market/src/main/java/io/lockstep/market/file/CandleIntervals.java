@@ -10,6 +10,7 @@ final class CandleIntervals
     /** So many equal gaps in a row are an interval of their own, and no pause in trading. */
     private static final int MIN_RUN = 10;
     private static final double MAX_STRAY_SHARE = 0.1;
+    private static final double MIN_NOTED_RATIO = 1.5;
 
     private final NavigableMap<Long, Gap> gaps = new TreeMap<>();
     private Gap current;
@@ -70,6 +71,30 @@ final class CandleIntervals
             shorter += gap.count;
         }
         return gaps.isEmpty() ? Long.MAX_VALUE : gaps.firstKey();
+    }
+
+    /** Rejects a user's interval that is too long for most gaps, and notes one that is much too short. */
+    void check(final Interval given, final MarketRow first, final FileReport report)
+    {
+        if (0 == total)
+        {
+            return;
+        }
+        // A last row with a live price may come sooner, so the last gap does not count.
+        final long tooClose = gaps.headMap(given.minGapUs()).values().stream()
+            .mapToLong((gap) -> gap == current ? gap.count - 1 : gap.count).sum();
+        final Gap regular = gaps.get(lengthUs());
+        if (2 * tooClose >= total)
+        {
+            throw first.source().failure(regular.firstLine, "is only " + FileReport.length(regular.lengthUs) +
+                " before the next candle, which is too close for --interval " + given.name());
+        }
+        // A run of equal gaps gets a note of its own.
+        if (regular.lengthUs >= MIN_NOTED_RATIO * given.lengthUs() && 0 == regular.countInRuns)
+        {
+            report.note(first.line(), total + 1, "about " + FileReport.length(regular.lengthUs) +
+                " apart, where each is played within --interval " + given.name());
+        }
     }
 
     /**

@@ -62,9 +62,10 @@ final class FormatDetector
         {
             throw new ToolException(source.name() + ": has no symbol column, so omit --select");
         }
-        if (null != options.interval() && !layout.hasCandles())
+        if ((null != options.interval() || options.hasStartTimes()) && !layout.hasCandles())
         {
-            throw new ToolException(source.name() + ": has trades, not candles, so omit --interval");
+            throw new ToolException(source.name() + ": has trades, not candles, so omit " +
+                (null != options.interval() ? "--interval" : "--start-times"));
         }
         if (options.hasStartTimes() && layout.hasEndTimes() && columns.names(Column.CLOSE_TIME))
         {

@@ -29,13 +29,18 @@ public record Interval(String name, long months, long lengthUs)
         return new Interval(text, 'M' == unit ? count : 0, count * UNITS_US.get(unit));
     }
 
-    /** A month may begin on a late business day, and a day has 23 hours where daylight saving time begins. */
+    long endUs(final long startUs)
+    {
+        return months > 0 ? CalendarMonths.plus(startUs, months) : startUs + lengthUs;
+    }
+
+    /** A month or a week may begin on a late business day, and daylight saving time takes an hour from a candle. */
     long minGapUs()
     {
-        if (months > 0)
+        if (months > 0 || 0 == lengthUs % UNITS_US.get('w'))
         {
-            return CalendarMonths.shortestUs(months) - CalendarMonths.MAX_SHIFT_DAYS * DAY_US;
+            return (months > 0 ? CalendarMonths.shortestUs(months) : lengthUs) - CalendarMonths.MAX_SHIFT_DAYS * DAY_US;
         }
-        return lengthUs >= DAY_US ? lengthUs - HOUR_US : lengthUs;
+        return lengthUs > HOUR_US ? lengthUs - HOUR_US : lengthUs;
     }
 }

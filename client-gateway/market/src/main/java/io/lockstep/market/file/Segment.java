@@ -33,7 +33,6 @@ final class Segment
     private RepeatDetector repeats = new RepeatDetector();
     private Supplier<RowStream> origin;
     private MarketRow last;
-    private long lastGapUs = Long.MAX_VALUE;
     private long maxLengthUs;
     /** The length of a candle in calendar months; 0 if the candles do not follow the calendar. */
     private long months;
@@ -69,7 +68,12 @@ final class Segment
             }
             if (hasCandles && null != last)
             {
-                addGap(row.timeUs() - last.timeUs());
+                intervals.add(row.timeUs() - last.timeUs(), last.line());
+            }
+            if (null != given && row.lengthUs() > 0 && row.timeUs() + row.lengthUs() != given.endUs(row.timeUs()))
+            {
+                // This is no fault, because a day's candle may close with its trading session.
+                report.note(row.line(), "with a close time that --interval " + given.name() + " overrides");
             }
             if (hasCandles && times.size() < MAX_SAMPLED_TIMES)
             {
@@ -109,18 +113,6 @@ final class Segment
         }
     }
 
-    /** Checks each gap only when another follows, because a last row with a live price may come sooner. */
-    private void addGap(final long gapUs)
-    {
-        if (null != given && lastGapUs < given.minGapUs())
-        {
-            throw last.failure("is only " + FileReport.length(lastGapUs) +
-                " after the candle before, which is too close for --interval " + given.name());
-        }
-        lastGapUs = gapUs;
-        intervals.add(gapUs, last.line());
-    }
-
     private void skipUnfinished(final MarketRow unfinished, final MarketRow added, final FileReport report)
     {
         if (!isNear(added, last))
@@ -156,8 +148,9 @@ final class Segment
 
     void requireAfter(final Segment previous)
     {
-        // A file's last month may be incomplete.
-        final long previousEndUs = Math.min(previous.endUs(), previous.last.timeUs() + previous.candleUs());
+        // A file's last candle may be a short one.
+        final long shortestUs = null == given ? previous.candleUs() : given.minGapUs();
+        final long previousEndUs = Math.min(previous.endUs(), previous.last.timeUs() + shortestUs);
         if (first.timeUs() < previousEndUs || first.timeUs() == previous.first.timeUs())
         {
             throw first.failure(first.symbol() + " at " + instant(first.timeUs()) + " overlaps " +
@@ -218,7 +211,12 @@ final class Segment
 
     void reportIntervals(final FileReport report)
     {
-        intervals.report(months > 0 ? CalendarMonths.shortestUs(months) : candleUs(), interval(), report);
+        if (null != given)
+        {
+            intervals.check(given, first, report);
+        }
+        intervals.report(months > 0 ? CalendarMonths.shortestUs(months) : candleUs(),
+            null == given ? interval() : "--interval " + given.name(), report);
     }
 
     /** Names the length of a candle. */

@@ -435,6 +435,19 @@ class SourceFilesTest
         assertContainsAll(List.of("symbol:  ETH/BTC"), report(file));
     }
 
+    @Test
+    void shouldEndAShortWeekWhereTheNextFileBegins() throws IOException
+    {
+        final List<Path> files = List.of(write("BTCUSDT-a.csv", List.of(CANDLES, "2025-01-21,5,6,4,5,1")),
+            write("BTCUSDT-b.csv", List.of(CANDLES, "2025-01-27,5,6,4,5,1")));
+        final ReadOptions options = options(new String[]{"", "interval=1w"});
+
+        try (FileScanner scanner = FileScanner.scan(files, options, System.out::println))
+        {
+            assertEquals("6 7", days(scanner));
+        }
+    }
+
     /** A day has 23 hours where daylight saving time begins. */
     @Test
     void shouldShortenOnlyTheCandleBeforeAStrayTime() throws IOException
