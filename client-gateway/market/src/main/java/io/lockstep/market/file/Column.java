@@ -7,14 +7,17 @@ import java.util.Locale;
 /** The columns that a file may have. A header's names are compared in lower case, by letters and digits alone. */
 enum Column
 {
-    /** CoinMarketCap's timestamp is the close and Upbit's the last trade, so their other times come first. */
-    TIME("opentime", "timeopen", "candledatetime", "timestamp", "transacttime", "tradetime", "unix", "datetime", "time",
-        "ts", "date", "unixtimestamp", "unixtime", "epoch", "createdtime", "createdat", "starttime", "start",
-        "opentimestamp", "timeperiodstart", "timeexchange", "snappedat", "gmttime", "utctime", "localtime", "execdate",
+    /**
+     * CoinAPI's time_open is the first trade, CoinMarketCap's timestamp the close and Upbit's the last trade, so their
+     * other times come first.
+     */
+    TIME("timeperiodstart", "opentime", "timeopen", "candledatetime", "timestamp", "transacttime", "tradetime", "unix",
+        "datetime", "time", "ts", "date", "unixtimestamp", "unixtime", "epoch", "createdtime", "createdat", "starttime",
+        "start", "opentimestamp", "timeexchange", "snappedat", "gmttime", "utctime", "localtime", "execdate",
         "dtyyyymmdd", "mts", "t"),
     /** Used only if the time column has a time of day. */
     DATE("date", "dtyyyymmdd"),
-    CLOSE_TIME("closetime", "timeclose"),
+    CLOSE_TIME("timeperiodend", "closetime", "timeclose"),
     SYMBOL("symbol", "pair", "instrumentname", "instid", "productid", "ticker"),
     ID("id", "tradeid", "aggtradeid", "aggregatetradeid", "tid", "trdmatchid"),
     PRICE("price", "px", "tradeprice", "p"),

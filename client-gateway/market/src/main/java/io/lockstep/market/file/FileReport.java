@@ -117,6 +117,9 @@ final class FileReport
         lines.add("  volume:  " + (segments.size() > 1 ?
             format.volume().describe(new Symbol("the base asset", "the quote asset"), format.layout().hasCandles()) :
             format.volume().describe(format.symbol().symbol(), format.layout().hasCandles())));
+        segments.stream().filter(Segment::hasUnusualInterval).map(Segment::interval).distinct().forEach((length) ->
+            lines.add("  note:    " + length + " is an unusual interval; --interval gives another, and --columns " +
+            "chooses the time and the close_time"));
         format.advice().forEach((advice) -> lines.add("  note:    " + advice));
         if (',' == format.decimalMark())
         {

@@ -29,6 +29,13 @@ public record Interval(String name, long months, long lengthUs)
         return new Interval(text, 'M' == unit ? count : 0, count * UNITS_US.get(unit));
     }
 
+    /** Whether a length divides a minute, or is whole minutes that divide a day, or is whole days. */
+    static boolean isRound(final long lengthUs)
+    {
+        final long minuteUs = UNITS_US.get('m');
+        return 0 == minuteUs % lengthUs || 0 == lengthUs % minuteUs && 0 == DAY_US % lengthUs || 0 == lengthUs % DAY_US;
+    }
+
     long endUs(final long startUs)
     {
         return months > 0 ? CalendarMonths.plus(startUs, months) : startUs + lengthUs;

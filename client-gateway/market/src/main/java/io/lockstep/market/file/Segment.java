@@ -209,6 +209,11 @@ final class Segment
         return hasCandles && (months > 0 || Math.max(candleUs(), meanGapUs) >= MIN_MONTH_US);
     }
 
+    boolean hasUnusualInterval()
+    {
+        return hasCandles && null == given && 0 == months && !Interval.isRound(candleUs());
+    }
+
     void reportIntervals(final FileReport report)
     {
         if (null != given)
