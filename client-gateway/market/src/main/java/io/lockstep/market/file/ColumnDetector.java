@@ -196,10 +196,15 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
             sample.stream().anyMatch((row) -> value(row, Column.QUANTITY) > 0);
     }
 
-    double firstQuotePerUnit()
+    /** As {@link VolumeConverter#quotePerUnit}, but null if the row does not decide. */
+    Double quotePerUnit(final TextRow row)
     {
-        return rowsWithBothVolumes().stream().findFirst().map((row) -> VolumeConverter.quotePerUnit(
-            value(row, Column.QUANTITY), value(row, Column.QUOTE_QUANTITY), low(row), high(row))).orElse(0.0);
+        final double first = value(row, Column.QUANTITY);
+        final double second = value(row, Column.QUOTE_QUANTITY);
+        final boolean decides = first > 0 && second > 0 && low(row) > 0 &&
+            !VolumeConverter.fitEitherWay(first, second, low(row), high(row)) &&
+            Pairing.UNRELATED != VolumeConverter.pairing(first, second, low(row), high(row));
+        return decides ? VolumeConverter.quotePerUnit(first, second, low(row), high(row)) : null;
     }
 
     /** Of the rows that have both volumes; NaN if there are none. */

@@ -12,7 +12,7 @@ import java.util.List;
  * @param dataLine the line of the first row of data.
  * @param dateOrder null if no date needs one.
  * @param zone of the times of day that have no offset; null if neither the user nor the header names one.
- * @param firstQuotePerUnit {@link VolumeConverter#quotePerUnit} of the first row that has both volumes, or 0.
+ * @param firstQuotePerUnit {@link VolumeConverter#quotePerUnit} of the first row whose volumes decide it, or 0.
  * @param advice for the report, where the reading is in doubt.
  */
 record FileFormat(

@@ -101,7 +101,18 @@ final class FormatDetector
             new VolumeDetector(source, head, layout, symbol, parser, order, advice::add).detect(options);
         return new FileFormat(
             source, head.separator(), head.headerLine(), head.sample().get(0).line(), layout, mark, order, zone,
-            symbol, KnownSource.of(head), volume, detector(parser).firstQuotePerUnit(), advice);
+            symbol, KnownSource.of(head), volume, firstQuotePerUnit(detector(parser)), advice);
+    }
+
+    private double firstQuotePerUnit(final ColumnDetector detector)
+    {
+        if (!layout.has(Column.QUANTITY) || !layout.has(Column.QUOTE_QUANTITY))
+        {
+            return 0;
+        }
+        return Objects.requireNonNullElse(search((row) ->
+            null == options.select() || layout.cell(row, Column.SYMBOL).equalsIgnoreCase(options.select()) ?
+            detector.quotePerUnit(row) : null), 0.0);
     }
 
     /** As {@link ColumnDetector#price}, but reads on if the symbol has no price in the sample. */

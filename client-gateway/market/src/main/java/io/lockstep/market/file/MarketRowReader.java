@@ -39,7 +39,7 @@ final class MarketRowReader implements RowStream
     /** Null unless the next row was read early. */
     private TextRow rowBelow;
     private int timeLength;
-    /** {@link VolumeConverter#quotePerUnit} of the last row that had both volumes. */
+    /** {@link VolumeConverter#quotePerUnit} of the last row whose volumes decided it. */
     private double quotePerUnit;
 
     /** A fault of one row, which {@code --skip-bad-rows} turns into a skipped row. */
@@ -394,14 +394,16 @@ final class MarketRowReader implements RowStream
         {
             return 0 == quotePerUnit ? volume : coinsOfQuote(volume, symbol, mean);
         }
-        final Pairing pairing =
+        final boolean staysSwapped = 1 == quotePerUnit &&
+            VolumeConverter.fitEitherWay(volume.doubleValue(), second, low.doubleValue(), high.doubleValue());
+        final Pairing pairing = staysSwapped ? Pairing.SWAPPED :
             VolumeConverter.pairing(volume.doubleValue(), second, low.doubleValue(), high.doubleValue());
         if (Pairing.AS_NAMED == pairing)
         {
             quotePerUnit = 0;
             return volume;
         }
-        if (Pairing.UNRELATED != pairing)
+        if (Pairing.UNRELATED != pairing && !staysSwapped)
         {
             quotePerUnit =
                 VolumeConverter.quotePerUnit(volume.doubleValue(), second, low.doubleValue(), high.doubleValue());

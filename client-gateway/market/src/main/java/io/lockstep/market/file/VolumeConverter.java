@@ -93,6 +93,13 @@ record VolumeConverter(VolumeAsset asset, Evidence evidence, BigDecimal contract
         return asNamed <= ROUNDING_TOLERANCE ? Pairing.AS_NAMED : Pairing.UNRELATED;
     }
 
+    /** Whether the volumes fit as named and swapped alike, as at a price near 1. Both must be above 0. */
+    static boolean fitEitherWay(final double first, final double second, final double low, final double high)
+    {
+        return Math.max(distance(second / first, low, high), distance(first / second, low, high)) <=
+            (arePaired(first, second, low, high) ? TOLERANCE : ROUNDING_TOLERANCE);
+    }
+
     /** How much of the quote asset one unit of the first volume is; 0 unless the second volume counts coins. */
     static double quotePerUnit(final double first, final double second, final double low, final double high)
     {

@@ -448,6 +448,15 @@ class SourceFilesTest
         }
     }
 
+    @Test
+    void shouldSwapVolumesThatOnlyALateRowDecides() throws IOException
+    {
+        final Path file = write("XMRUSDT.csv", CANDLES + ",quoteVolume", 2_000,
+            (i) -> BEGIN_S + 60 * i + (i < 1_500 ? ",1,1.2,0.8,1,11,10" : ",5,5,5,5,50,10"));
+
+        assertContainsAll(List.of("2000 rows with volume and quoteVolume swapped"), report(file));
+    }
+
     /** A day has 23 hours where daylight saving time begins. */
     @Test
     void shouldShortenOnlyTheCandleBeforeAStrayTime() throws IOException
