@@ -29,6 +29,8 @@ public record MarketRow(
     BigDecimal quantity,
     BigDecimal takerBuyQuantity)
 {
+    private static final double OPEN_TOLERANCE = 0.001;
+
     /** The prices that trades must reach, in the likelier order: a rising candle has its low first. */
     public List<BigDecimal> turningPoints()
     {
@@ -65,7 +67,13 @@ public record MarketRow(
         {
             return true;
         }
-        return open.equals(other.open) && high.compareTo(other.high) >= 0 && low.compareTo(other.low) <= 0 &&
+        if (!open.equals(other.open))
+        {
+            // One download may open at the previous close, which then also widens its range.
+            return growth > 0 && open.subtract(other.open).abs().doubleValue() <= OPEN_TOLERANCE * open.doubleValue() &&
+                high.max(other.open).compareTo(other.high) >= 0 && low.min(other.open).compareTo(other.low) <= 0;
+        }
+        return high.compareTo(other.high) >= 0 && low.compareTo(other.low) <= 0 &&
             (growth > 0 || 0 == growth && !(high.equals(other.high) && low.equals(other.low)));
     }
 

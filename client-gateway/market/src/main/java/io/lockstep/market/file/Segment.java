@@ -91,14 +91,14 @@ final class Segment
         {
             report.skip(row.line(), hasCandles ? "repeating a candle" : "repeating a trade and its id");
         }
-        else if (row.completes(last))
+        else if (completes(row, last))
         {
             skipUnfinished(last, row, report);
             maxLengthUs = Math.max(maxLengthUs, row.lengthUs());
             first = first == last ? row : first;
             last = row;
         }
-        else if (last.completes(row))
+        else if (completes(last, row))
         {
             skipUnfinished(row, row, report);
         }
@@ -121,6 +121,12 @@ final class Segment
                 added.line(), conflict(), "the unfinished one, " + unfinished.source().place(unfinished.line()));
         }
         report.skip(unfinished.line(), "with an unfinished candle that another row completes");
+    }
+
+    /** Where all values differ only slightly, the open too, a larger volume may be just a rounded one. */
+    private static boolean completes(final MarketRow a, final MarketRow b)
+    {
+        return a.completes(b) && (a.open().equals(b.open()) || !isNear(a, b) || !isNear(b, a));
     }
 
     private String conflict()
@@ -272,7 +278,7 @@ final class Segment
                     {
                         break;
                     }
-                    row = pending.completes(row) ? pending : row;
+                    row = completes(pending, row) ? pending : row;
                 }
                 final MarketRow started = hasEndTimes() ? endTimes.toStart(row, previous) : row;
                 previous = row;
