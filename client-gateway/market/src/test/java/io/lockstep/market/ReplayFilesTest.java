@@ -222,7 +222,7 @@ class ReplayFilesTest
         "time,price,qty~1738314000,5,1~1738314000,#N/A,1   | line 3: price \"#N/A\" is not a number",
         "time,price,qty~1738314000,-5,1                    | line 2: price \"-5\" must be above 0",
         "time,price,qty~1738314000,5,1~1738314000,5        | line 3: qty is empty",
-        "time,price,qty~1738314000,5,25,1                  | line 2: has 4 cells, but line 1 has 3",
+        "time,price,qty~1738314000,5,25,1                  | line 2: has a value in cell 4, but line 1 has none",
         "time,price,qty~1738314000,5,1~Total,5,1           | line 3: time \"Total\" is not a time",
         "time;price;qty~1738314000;1.234;1                 | line 2: price 1.234 may have three decimals or",
         "time;price;qty~1738314000;1,5;1~1738314000;1.5;1  | line 3: price \"1.5\" is not a number such as 1234,5",

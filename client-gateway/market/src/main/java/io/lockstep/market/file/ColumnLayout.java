@@ -33,6 +33,11 @@ record ColumnLayout(Map<Column, Integer> indexes, List<String> titles, int width
             indexes.get(Column.CLOSE_TIME).equals(indexes.get(Column.TIME));
     }
 
+    boolean hasSide()
+    {
+        return has(Column.SIDE) || has(Column.MAKER_SIDE) || has(Column.IS_BUYER_MAKER) || has(Column.SIGNED_QUANTITY);
+    }
+
     boolean hasHeader()
     {
         return !titles.isEmpty();

@@ -117,6 +117,10 @@ final class FileReport
         lines.add("  volume:  " + (segments.size() > 1 ?
             format.volume().describe(new Symbol("the base asset", "the quote asset"), format.layout().hasCandles()) :
             format.volume().describe(format.symbol().symbol(), format.layout().hasCandles())));
+        if (!format.layout().hasCandles() && !format.layout().hasSide())
+        {
+            lines.add("  side:    none, so an uptick is a buy");
+        }
         segments.stream().filter(Segment::hasUnusualInterval).map(Segment::interval).distinct().forEach((length) ->
             lines.add("  note:    " + length + " is an unusual interval; --interval gives another, and --columns " +
             "chooses the time and the close_time"));

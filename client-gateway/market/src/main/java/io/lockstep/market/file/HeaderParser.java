@@ -130,7 +130,10 @@ final class HeaderParser
     {
         for (int i = 0; i < titles.size() && !title.isEmpty(); i++)
         {
-            if (titles.get(i).equalsIgnoreCase(title))
+            // A control character is invisible in an editor, and a question mark in the report.
+            final String written = titles.get(i);
+            if (Stream.of(written, written.replaceAll("\\p{Cc}", ""), written.replaceAll("\\p{Cc}", "?"))
+                .anyMatch(title::equalsIgnoreCase))
             {
                 return i;
             }

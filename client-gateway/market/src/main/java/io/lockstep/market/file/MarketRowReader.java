@@ -143,8 +143,10 @@ final class MarketRowReader implements RowStream
             layout.indexes().getOrDefault(Column.SIDE, -1) != layout.width() - 1;
         if (isTooLong || !layout.hasHeader() && row.fieldCount() < layout.width())
         {
-            throw new BadRowException("has " + size + " cells, but " + format.source().place(format.headerLine()) +
-                " has " + layout.width());
+            final String first = format.source().place(format.headerLine());
+            throw new BadRowException(isTooLong ?
+                "has a value in cell " + size + ", but " + first + " has none after cell " + layout.width() :
+                "has " + FileReport.plural(row.fieldCount(), "cell") + ", but " + first + " has " + layout.width());
         }
     }
 

@@ -122,8 +122,8 @@ public final class RowStatistics
     /** One line for the user. Its checksum covers times to the millisecond, prices, quantities and sides. */
     String describe()
     {
-        return "%d rows, prices %s to %s, volume %s, checksum %016x".formatted(
-            count, low().toPlainString(), high().toPlainString(), volume.stripTrailingZeros().toPlainString(),
-            checksum);
+        return "%s, prices %s to %s, volume %s, checksum %016x".formatted(
+            FileReport.plural(count, "row"), low().toPlainString(), high().toPlainString(),
+            volume.stripTrailingZeros().toPlainString(), checksum);
     }
 }

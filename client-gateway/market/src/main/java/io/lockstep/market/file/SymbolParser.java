@@ -45,7 +45,9 @@ final class SymbolParser
         Pattern.compile("(?<![A-Z0-9])X([A-Z]{3})(?:Z(USD|EUR|GBP|JPY|CAD)|X(XBT|ETH))(?![A-Z0-9])");
     private static final Pattern SETTLEMENT_ASSET = Pattern.compile("(?<=[-_/])(" + QUOTES + ")[_:]\\1(?![A-Z0-9])");
     private static final Pattern VENUE_OR_KIND = Pattern.compile(
-        "^[A-Z]+:|[-_.](SWAP|PERP|PERPETUAL|SPOT|P)$|(?<=[A-Z0-9]USD)_" + ContractNameParser.DELIVERY + "$");
+        "^[A-Z]+:|[-_.](SWAP|PERP|PERPETUAL|SPOT|P)$|(?<=[A-Z0-9]USD)_" + ContractNameParser.DELIVERY + "$|" +
+        // ccxt appends the asset in which a contract settles.
+        "(?<=/[A-Z]{3,5}):[A-Z0-9]+$");
     /** Binance has no spot market in USD, so in its files a name that ends in BUSD or TUSD means that asset. */
     private static final Pattern BINANCE_FILE =
         Pattern.compile("[A-Z0-9]+-(trades|aggTrades|\\d+(s|m|h|d|w|mo))-\\d{4}-\\d\\d.*");

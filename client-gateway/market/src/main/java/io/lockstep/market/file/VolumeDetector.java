@@ -137,6 +137,11 @@ record VolumeDetector(
         {
             noteDoubt("as for an inverse contract, and " + layout.name(Column.QUOTE_QUANTITY) + " is 0");
         }
+        else if (Evidence.NONE == converter.evidence() && symbol.cell().matches(".+/.+:.+"))
+        {
+            advice.accept(layout.name(layout.quantity()) + " may count contracts, as in ccxt's futures; if so, " +
+                CONTRACT_ADVICE);
+        }
         return converter;
     }
 

@@ -457,6 +457,19 @@ class SourceFilesTest
         assertContainsAll(List.of("2000 rows with volume and quoteVolume swapped"), report(file));
     }
 
+    @ParameterizedTest
+    @CsvSource({"when(x)", "when(x?)"})
+    void shouldFindATitleWithAControlCharacter(final String name) throws IOException
+    {
+        final Path file = write("BTCUSDT.csv", List.of("price,qty,when(x\035)", "5,1," + BEGIN_S));
+        final ReadOptions options = options(new String[]{"", "columns=time=" + name});
+
+        try (FileScanner scanner = FileScanner.scan(List.of(file), options, System.out::println))
+        {
+            assertEquals(List.of("BTC/USDT 2025-01-31T09:00:00Z 5 1"), rows(scanner));
+        }
+    }
+
     /** A day has 23 hours where daylight saving time begins. */
     @Test
     void shouldShortenOnlyTheCandleBeforeAStrayTime() throws IOException

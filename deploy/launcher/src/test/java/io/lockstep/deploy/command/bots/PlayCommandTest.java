@@ -50,7 +50,7 @@ class PlayCommandTest
         assertEquals(0, play(TRADES, "--check"));
 
         assertOutput("columns: time, price, quantity = \"qty\" (from the header)");
-        assertOutput("1 rows, prices 42000.5 to 42000.5, volume 0.25");
+        assertOutput("1 row, prices 42000.5 to 42000.5, volume 0.25");
         assertFalse(Files.exists(dir.resolve("run")));
     }
 
@@ -69,7 +69,7 @@ class PlayCommandTest
         assertEquals(0, play("1738314000,A,3,50\n1738314001,B,1,1\n1738314002,A,oops,1\n", "--check", "--select=A",
             "--columns=time,symbol,quantity,price", "--volume-in=QUOTE", "--contract-size=100", "--skip-bad-rows"));
 
-        assertOutput("1 rows, prices 50 to 50, volume 6,");
+        assertOutput("1 row, prices 50 to 50, volume 6,");
     }
 
     @Test
