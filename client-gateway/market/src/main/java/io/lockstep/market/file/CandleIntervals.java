@@ -73,6 +73,11 @@ final class CandleIntervals
         return gaps.isEmpty() ? Long.MAX_VALUE : gaps.firstKey();
     }
 
+    boolean endsWith(final long gapUs)
+    {
+        return null != current && current.lengthUs == gapUs;
+    }
+
     /** Rejects a user's interval that is too long for most gaps, and notes one that is much too short. */
     void check(final Interval given, final MarketRow first, final FileReport report)
     {
@@ -84,7 +89,10 @@ final class CandleIntervals
         final long tooClose = gaps.headMap(given.minGapUs()).values().stream()
             .mapToLong((gap) -> gap == current ? gap.count - 1 : gap.count).sum();
         final Gap regular = gaps.get(lengthUs());
-        if (2 * tooClose >= total)
+        // A holiday or a change of the clocks shortens single candles, but never most.
+        final boolean isUsuallyShort =
+            0 == given.months() && regular.lengthUs < given.lengthUs() && 2 * regular.count > Math.max(2, total);
+        if (2 * tooClose >= total || isUsuallyShort)
         {
             throw first.source().failure(regular.firstLine, "is only " + FileReport.length(regular.lengthUs) +
                 " before the next candle, which is too close for --interval " + given.name());

@@ -51,7 +51,7 @@ public final class FileScanner implements AutoCloseable
         {
             files.stream().flatMap((file) -> TextSource.of(file).stream()).toList()
                 .forEach((source) -> scanner.scan(FormatDetector.detect(source, options)));
-            scanner.histories.values().forEach(SymbolHistory::finish);
+            scanner.histories().forEach((history) -> history.finish(scanner.readings::add));
             return scanner;
         }
         catch (final RuntimeException ex)

@@ -41,6 +41,14 @@ public record Interval(String name, long months, long lengthUs)
         return months > 0 ? CalendarMonths.plus(startUs, months) : startUs + lengthUs;
     }
 
+    /** How long after the first day of its month or week a candle starts; 0 unless holidays can explain it. */
+    long delayUs(final long startUs)
+    {
+        final int days = months > 0 ? TimeZones.nearestDay(startUs).getDayOfMonth() - 1 :
+            0 == lengthUs % UNITS_US.get('w') ? TimeZones.nearestDay(startUs).getDayOfWeek().getValue() - 1 : 0;
+        return days <= CalendarMonths.MAX_SHIFT_DAYS ? days * DAY_US : 0;
+    }
+
     /** A month or a week may begin on a late business day, and daylight saving time takes an hour from a candle. */
     long minGapUs()
     {

@@ -2,10 +2,12 @@ package io.lockstep.market.file;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** One symbol's rows in one text, oldest first and without duplicates. Single-threaded. */
@@ -22,6 +24,8 @@ final class Segment
     private final boolean isDeclaredStart;
     /** The user's interval; null if there is none. */
     private final Interval given;
+    /** The user's time zone; null if there is none. */
+    private final ZoneId zone;
     private final CandleIntervals intervals = new CandleIntervals();
     private RowStatistics statistics = new RowStatistics();
     private MarketRow first;
@@ -43,6 +47,7 @@ final class Segment
         isDeclaredEnd = layout.hasEndTimes();
         isDeclaredStart = options.hasStartTimes();
         given = options.interval();
+        zone = options.timeZone();
         this.first = first;
     }
 
@@ -152,16 +157,40 @@ final class Segment
         return hasCandles ? null != last && last.timeUs() == row.timeUs() : repeats.isRepeat(row);
     }
 
-    void requireAfter(final Segment previous)
+    void requireAfter(final Segment previous, final Consumer<String> report)
     {
-        // A file's last candle may be a short one.
-        final long shortestUs = null == given ? previous.candleUs() : given.minGapUs();
-        final long previousEndUs = Math.min(previous.endUs(), previous.last.timeUs() + shortestUs);
-        if (first.timeUs() < previousEndUs || first.timeUs() == previous.first.timeUs())
+        if (first.timeUs() < previous.earliestEndUs() || first.timeUs() == previous.first.timeUs())
         {
             throw first.failure(first.symbol() + " at " + instant(first.timeUs()) + " overlaps " +
                 previous.first.source().name() + ", which ends at " + instant(previous.endUs()));
         }
+        if (first.timeUs() < previous.endUs())
+        {
+            report.accept(previous.first.source().name() + ": the last candle of " + first.symbol() + " lasts only " +
+                FileReport.length(first.timeUs() - previous.last.timeUs()) + ", until " + first.source().name() +
+                " begins");
+        }
+    }
+
+    /** The last candle is a short one if it starts after a holiday, or if the clocks change during it. */
+    private long earliestEndUs()
+    {
+        final long startUs = last.timeUs();
+        if (null == given)
+        {
+            // A file's last month may be incomplete.
+            return Math.min(endUs(), startUs + candleUs());
+        }
+        if (months > 0)
+        {
+            return given.endUs(startUs - given.delayUs(startUs)) - TimeUnit.HOURS.toMicros(1);
+        }
+        // Weeks that always start on a Thursday are not late.
+        final long delayUs = intervals.endsWith(given.lengthUs()) ? 0 : given.delayUs(startUs);
+        final long skippedS = null == zone ? 0 : zone.getRules().getOffset(instant(endUs())).getTotalSeconds() -
+            zone.getRules().getOffset(instant(startUs)).getTotalSeconds();
+        return Math.max(startUs + given.minGapUs(),
+            endUs() - delayUs - TimeUnit.SECONDS.toMicros(Math.max(0, skippedS)));
     }
 
     /** @param rows opens the rows that were added, in the same order. Those of other symbols may be among them. */

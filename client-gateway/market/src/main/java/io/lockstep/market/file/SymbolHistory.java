@@ -3,6 +3,7 @@ package io.lockstep.market.file;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The validated rows of one symbol in all files. It keeps their statistics, and reads them again on demand. */
 public final class SymbolHistory
@@ -20,13 +21,13 @@ public final class SymbolHistory
         statistics.addAll(segment.statistics());
     }
 
-    /** Sorts the files by time, and rejects an overlap. */
-    void finish()
+    /** Sorts the files by time, rejects an overlap, and reports a candle that the next file shortens. */
+    void finish(final Consumer<String> report)
     {
         segments.sort(Comparator.comparingLong((segment) -> segment.first().timeUs()));
         for (int i = 1; i < segments.size(); i++)
         {
-            segments.get(i).requireAfter(segments.get(i - 1));
+            segments.get(i).requireAfter(segments.get(i - 1), report);
         }
     }
 

@@ -470,6 +470,34 @@ class SourceFilesTest
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "2025-01-31T08:00      | 2025-01-31T11:00 | interval=4h                    | overlaps",
+        "2025-01-30T00:00      | 2025-01-30T23:00 | interval=1d zone=Europe/Berlin | overlaps",
+        "2025-01-20            | 2025-01-24       | interval=1w                    | overlaps",
+        "2025-01-16 2025-01-23 | 2025-01-27       | interval=1w                    | overlaps",
+        "2025-01-01            | 2025-01-26       | interval=1M                    | overlaps",
+        "2025-01-01            | 2025-01-30       | interval=1M starts=true        | overlaps",
+        "2025-01-13 2025-01-21 | 2025-01-27       | interval=1w                    | lasts only 6d",
+        "2018-09-04            | 2018-10-01       | interval=1M                    | lasts only 27d",
+        "2025-03-30            | 2025-03-31       | interval=1d zone=Europe/Berlin | lasts only 23h"})
+    void shouldTellAShortLastCandleFromAnOverlap(
+        final String times, final String next, final String given, final String answer) throws IOException
+    {
+        final String[] cells = times.split(" ");
+        final List<Path> files = List.of(write("BTCUSDT-a.csv", CANDLES, cells.length, (i) -> cells[i] + ",5,6,4,5,1"),
+            write("BTCUSDT-b.csv", List.of(CANDLES, next + ",5,6,4,5,1")));
+
+        try (FileScanner scanner = FileScanner.scan(files, options((" " + given).split(" ")), System.out::println))
+        {
+            assertContainsAll(List.of(answer), String.join("\n", scanner.readings()));
+        }
+        catch (final ToolException ex)
+        {
+            assertContainsAll(List.of(answer), ex.getMessage());
+        }
+    }
+
     /** A day has 23 hours where daylight saving time begins. */
     @Test
     void shouldShortenOnlyTheCandleBeforeAStrayTime() throws IOException
