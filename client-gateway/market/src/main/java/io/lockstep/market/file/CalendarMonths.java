@@ -123,9 +123,11 @@ final class CalendarMonths
     }
 
     /** Moves a time in a month's last days to the next month's first. */
-    static long toMonthEnd(final long timeUs)
+    static long toMonthEnd(final long timeUs, final int lastDays)
     {
-        return timeUs + Math.max(0, daysToTurn(TimeZones.nearestDay(timeUs))) * DAY_US;
+        final LocalDate day = TimeZones.nearestDay(timeUs);
+        final int daysLeft = day.lengthOfMonth() - day.getDayOfMonth() + 1;
+        return daysLeft <= lastDays ? timeUs + daysLeft * DAY_US : timeUs;
     }
 
     private static List<LocalDate> daysNearTurns(final List<Long> times)

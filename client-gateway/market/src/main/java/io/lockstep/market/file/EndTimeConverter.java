@@ -11,6 +11,7 @@ final class EndTimeConverter
     private static final long MINUTE_US = TimeUnit.MINUTES.toMicros(1);
     private static final long HOUR_US = TimeUnit.HOURS.toMicros(1);
     private static final long DAY_US = TimeUnit.DAYS.toMicros(1);
+    private static final int WEEK_DAYS = 7;
     /** The last microsecond, millisecond or second of a candle stands for its end. */
     private static final long[] LAST_UNITS_US = {1, 1_000, 1_000_000};
 
@@ -20,16 +21,15 @@ final class EndTimeConverter
     private final long gridUs;
     /** The length of a candle in calendar months; 0 if the candles do not follow the calendar. */
     private final long months;
-    /** Whether a month's last business day stands for its end. */
-    private final boolean hasBusinessDays;
+    /** So many of a month's last days stand for its end, because each may be its last business day. */
+    private final int lastDays;
 
-    private EndTimeConverter(
-        final long candleUs, final boolean isDeclared, final long months, final boolean hasBusinessDays)
+    private EndTimeConverter(final long candleUs, final boolean isDeclared, final long months, final int lastDays)
     {
         this.candleUs = candleUs;
         this.isDeclared = isDeclared;
         this.months = months;
-        this.hasBusinessDays = hasBusinessDays;
+        this.lastDays = lastDays;
         gridUs = 0 != candleUs % MINUTE_US ? candleUs :
             BigInteger.valueOf(candleUs).gcd(BigInteger.valueOf(TimeZones.STEP_US)).longValue();
     }
@@ -44,24 +44,30 @@ final class EndTimeConverter
     static EndTimeConverter detect(
         final List<Long> sample, final long candleUs, final boolean isDeclared, final Interval given)
     {
-        final EndTimeConverter fixed = new EndTimeConverter(candleUs, isDeclared, 0, false);
+        final EndTimeConverter fixed = new EndTimeConverter(candleUs, isDeclared, 0, 0);
         if (null == given ? CalendarMonths.areDrifting(sample) : 0 == given.months())
         {
             return fixed.fits(sample) ? fixed : null;
+        }
+        if (isDeclared && null != given &&
+            isUsual(sample, (timeUs) -> beginsMonth(CalendarMonths.toMonthEnd(timeUs, WEEK_DAYS))))
+        {
+            // The times are known to end months, so any number of holidays may follow them.
+            return new EndTimeConverter(candleUs, true, given.months(), WEEK_DAYS);
         }
         final long businessMonths = null == given ? CalendarMonths.betweenBusinessDays(sample) :
             CalendarMonths.areAroundTurns(sample) ? given.months() : 0;
         if (businessMonths > 0 && (fixed.fits(sample) || CalendarMonths.areLastBusinessDays(sample)))
         {
-            return new EndTimeConverter(candleUs, isDeclared, businessMonths, true);
+            return new EndTimeConverter(candleUs, isDeclared, businessMonths, CalendarMonths.MAX_SHIFT_DAYS);
         }
         if (businessMonths > 0 && CalendarMonths.areClosingHours(sample))
         {
             // Taken alone, most of these times look like starts.
-            return new EndTimeConverter(candleUs, true, businessMonths, true);
+            return new EndTimeConverter(candleUs, true, businessMonths, CalendarMonths.MAX_SHIFT_DAYS);
         }
         final long months = null == given ? CalendarMonths.inGaps(sample) : given.months();
-        final EndTimeConverter monthly = new EndTimeConverter(candleUs, isDeclared, months, false);
+        final EndTimeConverter monthly = new EndTimeConverter(candleUs, isDeclared, months, 0);
         final boolean isMonthly = months > 0 && isUsual(sample, (timeUs) -> beginsMonth(monthly.endUs(timeUs)));
         final EndTimeConverter converter = isMonthly || null != given ? monthly : fixed;
         return converter.fits(sample) ? converter : null;
@@ -122,7 +128,7 @@ final class EndTimeConverter
 
     private long endUs(final long timeUs)
     {
-        return hasBusinessDays ? CalendarMonths.toMonthEnd(boundaryUs(timeUs)) : boundaryUs(timeUs);
+        return CalendarMonths.toMonthEnd(boundaryUs(timeUs), lastDays);
     }
 
     private long boundaryUs(final long timeUs)

@@ -15,6 +15,7 @@ final class Segment
 {
     private static final long DEFAULT_CANDLE_US = TimeUnit.MINUTES.toMicros(1);
     private static final long MIN_MONTH_US = Interval.parse("1M").minGapUs();
+    private static final long MIN_MONTH_END_GAP_US = TimeUnit.DAYS.toMicros(21);
     private static final double PRICE_TOLERANCE = 0.001;
     private static final double VOLUME_TOLERANCE = 0.05;
     private static final int MAX_SAMPLED_TIMES = 1_000;
@@ -26,7 +27,7 @@ final class Segment
     private final Interval given;
     /** The user's time zone; null if there is none. */
     private final ZoneId zone;
-    private final CandleIntervals intervals = new CandleIntervals();
+    private CandleIntervals intervals = new CandleIntervals();
     private RowStatistics statistics = new RowStatistics();
     private MarketRow first;
     /** Of the oldest candles. Null once all rows are added. */
@@ -221,14 +222,24 @@ final class Segment
     private void moveToStarts()
     {
         statistics = new RowStatistics();
+        final CandleIntervals betweenStarts = new CandleIntervals();
         try (RowStream rows = open())
         {
             first = rows.next();
             for (MarketRow row = first; null != row; row = rows.next())
             {
                 statistics.add(row);
+                if (row != first)
+                {
+                    betweenStarts.add(row.timeUs() - last.timeUs(), last.line());
+                }
                 last = row;
             }
+        }
+        // Holidays bring two last business days closer, but shorten no month.
+        if (null != given && 1 == months && intervals.lengthUs() >= MIN_MONTH_END_GAP_US)
+        {
+            intervals = betweenStarts;
         }
     }
 
