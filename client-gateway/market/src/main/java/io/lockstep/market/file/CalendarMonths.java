@@ -71,6 +71,13 @@ final class CalendarMonths
             days.stream().map(LocalDate::getDayOfMonth).distinct().count() > 1);
     }
 
+    /** Whether more times share one day of the month than holidays would explain. */
+    static boolean keepTheirDay(final List<Long> times)
+    {
+        return times.size() > 2 &&
+            1 == times.stream().map((timeUs) -> TimeZones.nearestDay(timeUs).getDayOfMonth()).distinct().count();
+    }
+
     /** Whether no more than a weekend and one holiday follow the day in its month. */
     private static boolean mayEndMonth(final LocalDate day)
     {

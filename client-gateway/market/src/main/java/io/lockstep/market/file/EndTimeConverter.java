@@ -49,7 +49,7 @@ final class EndTimeConverter
         {
             return fixed.fits(sample) ? fixed : null;
         }
-        if (isDeclared && null != given &&
+        if (isDeclared && null != given && !CalendarMonths.keepTheirDay(sample) &&
             isUsual(sample, (timeUs) -> beginsMonth(CalendarMonths.toMonthEnd(timeUs, WEEK_DAYS))))
         {
             // The times are known to end months, so any number of holidays may follow them.

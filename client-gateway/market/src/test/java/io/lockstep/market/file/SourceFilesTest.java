@@ -244,6 +244,7 @@ class SourceFilesTest
         "2025-01-25                       | interval=1M columns=close_time=time | 2025-01-01 | 31",
         "2025-01-31 2025-02-22 2025-03-25 | interval=1M columns=close_time=time | 2025-01-01 | 31 28 31",
         "2025-01-15 2025-02-15            | interval=1M columns=close_time=time | 2024-12-15 | 31 31",
+        "2025-03-27 2025-04-27 2025-05-27 | interval=1M columns=close_time=time | 2025-02-27 | 28 31 30",
         "2025-01-28 2025-02-28                   | interval=1M             | 2025-01-28 | 31 28",
         "2021-01-04 2021-02-01 2021-03-01        | interval=1M             | 2021-01-04 | 28 28 31",
         "2025-04-14T23:59:59 2025-05-14T23:59:59 | interval=1M             | 2025-03-15 | 31 30",
