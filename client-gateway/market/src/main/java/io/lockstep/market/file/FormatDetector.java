@@ -110,9 +110,12 @@ final class FormatDetector
         {
             return 0;
         }
-        return Objects.requireNonNullElse(search((row) ->
+        final Function<TextRow, Double> decision = (row) ->
             null == options.select() || layout.cell(row, Column.SYMBOL).equalsIgnoreCase(options.select()) ?
-            detector.quotePerUnit(row) : null), 0.0);
+            detector.quotePerUnit(row) : null;
+        // No row of a stablecoin decides. Only candles have swapped titles, so other files are spared a second pass.
+        return layout.hasCandles() && layout.hasHeader() ? Objects.requireNonNullElse(search(decision), 0.0) :
+            head.sample().stream().map(decision).filter(Objects::nonNull).findFirst().orElse(0.0);
     }
 
     /** As {@link ColumnDetector#price}, but reads on if the symbol has no price in the sample. */
