@@ -33,6 +33,7 @@ final class MarketRowReader implements RowStream
     private final CellParser parser;
     private final TextRowReader reader;
     private final Map<String, Symbol> symbols = new HashMap<>();
+    private final Map<Symbol, String> firstCells = new HashMap<>();
     private final Map<String, LocalTimeConverter> localTimes = new HashMap<>();
     private TextRow row;
     private TextRow rowAbove;
@@ -502,6 +503,7 @@ final class MarketRowReader implements RowStream
         if (symbols.size() == MAX_CACHED_SYMBOLS)
         {
             symbols.clear();
+            firstCells.clear();
         }
         return symbols.computeIfAbsent(parse(Column.SYMBOL, Function.identity()), (key) -> otherSymbol(key, price));
     }
@@ -529,6 +531,13 @@ final class MarketRowReader implements RowStream
             {
                 throw failure(Column.SYMBOL, "may not have the quote asset first, as " +
                     TextRow.quote(format.symbol().cell()) + " above has; " + select);
+            }
+            final String earlier =
+                symbol.equals(format.symbol().symbol()) ? format.symbol().cell() : firstCells.putIfAbsent(symbol, cell);
+            if (null != earlier && !earlier.equalsIgnoreCase(cell))
+            {
+                report.note(row.line(), "with a new name for " + symbol.separated() +
+                    ", whose rows join the same market; --select plays only one name");
             }
             return symbol;
         }
