@@ -118,10 +118,28 @@ final class NodeStatusPages implements AutoCloseable
         return isClosed ? null : metrics.text(null == notReadyReason());
     }
 
+    /** A standby draws conclusions from the role and the positions, so they must be of one term. */
     private synchronized String statusJson()
     {
+        while (true)
+        {
+            final long raftTermId = raftTermId();
+            final String json = statusJson(raftTermId);
+            if (raftTermId == raftTermId())
+            {
+                return json;
+            }
+        }
+    }
+
+    private long raftTermId()
+    {
+        return isClosed ? status.leadershipTermId() : counters.leadershipTermId();
+    }
+
+    private String statusJson(final long raftTermId)
+    {
         // These precede the role, so a leader that is deposed meanwhile does not show a later position as its own.
-        final long raftTermId = isClosed ? status.leadershipTermId() : counters.leadershipTermId();
         final long logPosition = status.logPosition();
         final long commitPosition = isClosed ? logPosition : counters.commitPosition();
         return "{\"nodeId\":" + nodeId +

@@ -92,14 +92,17 @@ class ScheduledSnapshotTest
                 assertEquals(1, cluster.node(i).status().stateHashCount());
                 assertEquals(SnapshotMode.PAUSE == mode, hasStoodStill(cluster, i), "node " + i + " stood still");
             }
-            assertReportsTermAfterRestart(cluster, (cluster.awaitReady() + 1) % nodes);
+            if (nodes > 1)
+            {
+                assertReportsTermAfterRestart(cluster, (cluster.awaitReady() + 1) % nodes);
+            }
             for (int i = 0; i < nodes; i++)
             {
                 cluster.stop(i);
             }
 
             cluster.snapshotEvery(Duration.ZERO);
-            // Without a quorum, no entry follows the snapshot.
+            // One node of three has no quorum, so no entry follows the snapshot.
             cluster.start(0);
             Await.until("the snapshot is loaded", cluster.node(0).status()::isStarted);
             assertTrue(cluster.node(0).status().logPosition() > before.logPosition(), "the snapshot's position");

@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * Tells from the nodes' reports whether the cluster has lost committed entries. A deposed leader may still answer, and
- * it lacks entries too, so only the latest known term's leader, a later one or a majority proves a loss.
+ * it lacks entries too. So a short log proves a loss only if its leader's term is at least the latest known one, or if
+ * a majority confirms that there is no later term.
  */
 final class LogLossDetector
 {

@@ -14,7 +14,7 @@ class LogLossDetectorTest
 
     /**
      * Semicolons separate the polls of three nodes. {@code L5/4@200} is a leader in Raft term 5 whose service has
-     * applied term 4, with commit position 200. A question mark makes a report older than the copy's opening.
+     * applied term 4, with commit position 200. A question mark makes a report one poll older.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -42,7 +42,7 @@ class LogLossDetectorTest
             final List<NodeReport> reports = new ArrayList<>();
             for (final String node : poll.split(" "))
             {
-                reports.add(report(reports.size(), node, node.endsWith("?") ? -1 : nowNs));
+                reports.add(report(reports.size(), node, node.endsWith("?") ? nowNs - 1 : nowNs));
             }
             final NodeReport leader = NodeReport.leader(reports);
             if (null == loss && null != leader)
