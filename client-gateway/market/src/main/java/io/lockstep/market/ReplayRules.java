@@ -147,9 +147,11 @@ final class ReplayRules
         final int digits = (int)Math.ceil(Math.log10(row.quantity().doubleValue() / most.doubleValue()));
         // As an amount of the quote asset, a quantity below the price would buy less than one coin.
         final boolean mayCountQuote = row.quantity().compareTo(row.high()) > 0;
-        return (mayCountQuote ? "if the file counts " + market.quote() + ", say --volume-in quote; otherwise " : "") +
-            "play a part of each volume with --contract-size " +
-            BigDecimal.ONE.movePointLeft(Math.max(1, digits)).toPlainString() + " and the file's --volume-in";
+        final String part = "--contract-size " + BigDecimal.ONE.movePointLeft(Math.max(1, digits)).toPlainString();
+        return mayCountQuote ?
+            "if the file counts " + market.quote() + ", say --volume-in quote; if the row is still too large, add " +
+            part + " to play a part of each volume" :
+            "play a part of each volume with " + part + " and the file's --volume-in";
     }
 
     private static boolean isOffStep(final BigDecimal value, final BigDecimal step)

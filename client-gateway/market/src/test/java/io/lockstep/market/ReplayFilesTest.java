@@ -117,7 +117,7 @@ class ReplayFilesTest
         final ReadOptions part = new ReadOptions(
             null, null, null, null, null, null, null, false, null, new BigDecimal("0.01"), null, null, false);
 
-        assertRejected("--contract-size 0.01 ", file);
+        assertRejected("still too large, add --contract-size 0.01 ", file);
         assertEquals(1, trades(part, file).size());
     }
 

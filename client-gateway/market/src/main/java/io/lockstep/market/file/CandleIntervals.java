@@ -1,5 +1,6 @@
 package io.lockstep.market.file;
 
+import java.util.Comparator;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -113,7 +114,8 @@ final class CandleIntervals
      */
     void report(final long candleUs, final String length, final FileReport report)
     {
-        for (final Gap gap : gaps.values())
+        // A note keeps the line that it is given first.
+        for (final Gap gap : gaps.values().stream().sorted(Comparator.comparingLong((it) -> it.firstLine)).toList())
         {
             if (gap.lengthUs < candleUs)
             {
