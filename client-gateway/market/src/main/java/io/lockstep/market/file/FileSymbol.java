@@ -231,7 +231,7 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
      * Reads another value of the symbol column, with its assets in the order of the first. Returns null if it names no
      * pair.
      *
-     * @param note gets a remark on the row if the other order fits too.
+     * @param note gets a remark on the row if the other order, or another split, fits too.
      * @throws IllegalArgumentException if the price rules that order out.
      */
     Symbol parse(final String otherCell, final BigDecimal price, final Consumer<String> note)
@@ -252,6 +252,12 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         {
             note.accept("where " + other.separated() + " begins; if its prices are in " + other.base() +
                 ", say --select " + TextRow.printable(otherCell) + " --symbol " + other.reversed().separated());
+        }
+        final Symbol split = parser.otherReading(other, otherCell);
+        if (null != split)
+        {
+            note.accept("where " + other + " begins, which can be split in two ways; for the other, say --select " +
+                TextRow.printable(otherCell) + " --symbol " + split.separated());
         }
         return other;
     }
