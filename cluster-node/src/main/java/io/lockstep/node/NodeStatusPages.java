@@ -16,6 +16,7 @@ import io.lockstep.service.status.ServiceStatus;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 import static io.lockstep.net.StatusServer.TEXT;
@@ -121,13 +122,18 @@ final class NodeStatusPages implements AutoCloseable
     /** A standby draws conclusions from the role and the positions, so they must be of one term. */
     private synchronized String statusJson()
     {
+        return readInOneTerm(this::raftTermId, this::statusJson);
+    }
+
+    static String readInOneTerm(final LongSupplier term, final LongFunction<String> page)
+    {
         while (true)
         {
-            final long raftTermId = raftTermId();
-            final String json = statusJson(raftTermId);
-            if (raftTermId == raftTermId())
+            final long termId = term.getAsLong();
+            final String text = page.apply(termId);
+            if (termId == term.getAsLong())
             {
-                return json;
+                return text;
             }
         }
     }
