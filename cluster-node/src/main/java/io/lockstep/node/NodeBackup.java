@@ -49,6 +49,7 @@ public final class NodeBackup implements Callable<Integer>
     public Integer call() throws IOException
     {
         run(NodeConfiguration.read(config), target.toAbsolutePath());
+        System.out.println("backup: " + target.toAbsolutePath());
         return 0;
     }
 

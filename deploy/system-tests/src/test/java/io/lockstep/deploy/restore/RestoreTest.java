@@ -103,7 +103,7 @@ class RestoreTest
     {
         local(0, "up", "--free-ports", "--no-warm-up", "--profile", "fast");
         openForBusiness();
-        local(0, "backup", backup.toString());
+        assertContains(local(0, "backup", backup.toString()), "backup: " + backup);
         changeAfterTheBackup();
         assertNoSecretIsInTheStores();
 
