@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -222,6 +223,81 @@ class StandbyTest
             StandbyPromoter.promote(standby.configuration(), said::add);
             assertTrue(said.toString().contains("WARNING: the cluster was restored or replaced"), said::toString);
         }
+    }
+
+    @Test
+    void shouldFollowAndFenceBesideANodeOfAnEarlierCluster() throws IOException
+    {
+        try (TestCluster earlier = TestCluster.launch(NODES); TestCluster cluster = TestCluster.launch(1))
+        {
+            final int first = earlier.awaitReady();
+            earlier.kill(first);
+            final int stray = (first + 1) % NODES;
+            Await.until("a later term", () ->
+                earlier.node(stray).status().leadershipTermId() > cluster.node(0).status().leadershipTermId());
+            earlier.kill((first + 2) % NODES);
+            Await.until("the node misses its majority", () -> !earlier.node(stray).isReady());
+            final String[] members = earlier.properties(0).getProperty("cluster.members").split(",");
+
+            try (TestStandby standby = standbyWithPeers(cluster, members[first], members[stray]))
+            {
+                new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
+                standby.await("both nodes answer", (status) -> 2 == status.nodes());
+                standby.awaitLog();
+
+                assertPromotionCloses(cluster, standby, "holds its log up to the closure");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, holds its log up to the closure", "true, WARNING: the last leader that answered was behind"})
+    void shouldCloseALeaderWhosePeersDoNotAnswer(final boolean isWiped, final String summary) throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch(1);
+            TestStandby standby =
+                standbyWithPeers(cluster, "127.0.0.1:" + cluster.freePort(), "127.0.0.1:" + cluster.freePort()))
+        {
+            final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
+            // The ticks of a wiped cluster must not overtake the copy.
+            for (int i = 0; i < 20; i++)
+            {
+                client.send(new UnsafeBuffer(new byte[MESSAGE_BYTES]), MESSAGE_BYTES);
+            }
+            new TestTrading(client).setUp();
+            standby.awaitLog();
+            standby.stop();
+            if (isWiped)
+            {
+                cluster.stop(0);
+                cluster.wipe(0);
+                cluster.start(0);
+                cluster.awaitReady();
+            }
+            new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
+
+            assertPromotionCloses(cluster, standby, summary);
+        }
+    }
+
+    /** The standby takes the cluster's only node for one of three. */
+    private static TestStandby standbyWithPeers(final TestCluster cluster, final String second, final String third)
+    {
+        final Properties properties = TestStandby.properties(cluster);
+        properties.setProperty(
+            "cluster.members", String.join(",", properties.getProperty("cluster.members"), second, third));
+        return new TestStandby(cluster, properties);
+    }
+
+    private static void assertPromotionCloses(
+        final TestCluster cluster, final TestStandby standby, final String summary) throws IOException
+    {
+        final List<String> said = new ArrayList<>();
+        StandbyPromoter.promote(standby.configuration(), said::add);
+
+        assertTrue(said.toString().contains(summary), said::toString);
+        assertEquals(summary.contains("WARNING"), said.toString().contains("WARNING"), said::toString);
+        assertEquals(ClosureReason.SUPERSEDED, cluster.node(0).status().closure());
     }
 
     private static void awaitWithdrawal(final TestTrading trading, final String transferId)

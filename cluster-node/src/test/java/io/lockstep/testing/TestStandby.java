@@ -21,8 +21,13 @@ public final class TestStandby implements AutoCloseable
     /** Starts the standby. */
     public TestStandby(final TestCluster cluster)
     {
+        this(cluster, properties(cluster));
+    }
+
+    public TestStandby(final TestCluster cluster, final Properties properties)
+    {
         this.cluster = cluster;
-        configuration = StandbyConfiguration.of(properties(cluster));
+        configuration = StandbyConfiguration.of(properties);
         start();
     }
 

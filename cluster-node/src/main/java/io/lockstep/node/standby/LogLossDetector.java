@@ -33,12 +33,18 @@ final class LogLossDetector
         return leader.termId() < termId;
     }
 
+    /** Whether the leader lacks committed entries, as a deposed one and that of a wiped cluster both do. */
+    boolean isBehind(final NodeReport leader)
+    {
+        return isDeposed(leader) || leader.requestedNs() - openedNs > 0 && leader.commitPosition() < committedPosition;
+    }
+
     /** Returns the evidence of a loss, or null if there is none. */
     String check(final NodeReport leader, final List<NodeReport> reports)
     {
         if (isDeposed(leader))
         {
-            return isMajorityBefore(termId, reports) ?
+            return isConfirmed(leader, reports) ?
                 "the cluster is in term " + leader.termId() + ", but it had reached term " + termId : null;
         }
         if (leader.requestedNs() - openedNs <= 0)
@@ -47,7 +53,7 @@ final class LogLossDetector
         }
         if (leader.commitPosition() < committedPosition)
         {
-            return UNKNOWN_TERM != termId || isMajorityBefore(leader.termId() + 1, reports) ?
+            return UNKNOWN_TERM != termId || isConfirmed(leader, reports) ?
                 "the cluster's log ends at position " + leader.commitPosition() + ", but it had committed up to " +
                 committedPosition : null;
         }
@@ -58,10 +64,11 @@ final class LogLossDetector
     }
 
     /** A majority never returns to an earlier term. */
-    private boolean isMajorityBefore(final long laterTermId, final List<NodeReport> reports)
+    private boolean isConfirmed(final NodeReport leader, final List<NodeReport> reports)
     {
         return nodeCount < 2 * reports.stream()
-            .filter((node) -> node.isReady() && node.termId() < laterTermId && node.requestedNs() - knownNs > 0)
+            .filter((node) -> node.isReady() && node.termId() <= leader.termId() &&
+                node.restoreId().equals(leader.restoreId()) && node.requestedNs() - knownNs > 0)
             .count();
     }
 }

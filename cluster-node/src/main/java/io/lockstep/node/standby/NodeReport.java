@@ -68,10 +68,13 @@ record NodeReport(
         return Feature.SITE_EPOCHS.isOn(featureLevel);
     }
 
-    /** The report of the ready leader of the latest term; null if there is none. */
+    /**
+     * The leader of the latest term in which a node is ready; null if there is none. It may just have been deposed.
+     * A node that a restore or a wipe left out keeps its high term for good, but without a majority it is not ready.
+     */
     static NodeReport leader(final List<NodeReport> reports)
     {
-        final long termId = reports.stream().mapToLong(NodeReport::termId).max().orElse(0);
+        final long termId = reports.stream().filter(NodeReport::isReady).mapToLong(NodeReport::termId).max().orElse(0);
         return reports.stream().filter((report) -> report.isReady && report.isLeader && termId == report.termId)
             .findAny().orElse(null);
     }

@@ -150,6 +150,12 @@ final class ReplicaFollower implements AutoCloseable
         return null != leader && isCompared && isSameHistory(leader) && !lossDetector.isDeposed(leader);
     }
 
+    /** Whether this leader lacks committed entries, although no majority has confirmed their loss. */
+    boolean isBehind(final NodeReport leader)
+    {
+        return isSameHistory(leader) && lossDetector.isBehind(leader);
+    }
+
     private void setHistory(final String id) throws IOException
     {
         DurableFiles.write(folder.resolve(HISTORY_FILE), id);

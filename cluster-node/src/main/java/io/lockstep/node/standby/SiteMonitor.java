@@ -52,10 +52,11 @@ final class SiteMonitor implements AutoCloseable
         return IntStream.range(0, reports.length()).mapToObj(reports::get).filter(Objects::nonNull).toList();
     }
 
-    /** Whether each node has had a chance to answer after this time. */
-    boolean hasPolledSince(final long timeNs)
+    /** The time since which each node has had a chance to answer. */
+    long polledNs()
     {
-        return IntStream.range(0, polledNs.length()).allMatch((id) -> polledNs.get(id) - timeNs > 0);
+        return IntStream.range(0, polledNs.length()).mapToLong(polledNs::get)
+            .reduce((a, b) -> a - b < 0 ? a : b).orElseThrow();
     }
 
     @Override

@@ -44,6 +44,8 @@ public final class Standby implements AutoCloseable
     private boolean isSeeding;
     /** Whether the last leader that answered had another history than the copy. */
     private boolean wasDiverged;
+    /** Whether that leader was {@link ReplicaFollower#isBehind behind} the copy. */
+    private boolean wasBehind;
     private volatile StandbyState state = StandbyState.CUT_OFF;
     private volatile int sourceId = Aeron.NULL_VALUE;
     private volatile long snapshotPosition = Aeron.NULL_VALUE;
@@ -142,7 +144,11 @@ public final class Standby implements AutoCloseable
         follower.poll(reports);
         final boolean isFollowed = follower.isFollowed(leader);
         final boolean isDiverged = null != leader && !follower.isSameHistory(leader);
-        wasDiverged = null == leader ? wasDiverged : isDiverged;
+        if (null != leader)
+        {
+            wasDiverged = isDiverged;
+            warnIfBehind(leader);
+        }
         sourceId = follower.sourceId();
         if (isFollowed)
         {
@@ -173,6 +179,18 @@ public final class Standby implements AutoCloseable
         {
             LockSupport.parkNanos(INTERVAL_NS);
         }
+    }
+
+    private void warnIfBehind(final NodeReport leader)
+    {
+        final boolean isBehind = follower.isBehind(leader);
+        if (isBehind && !wasBehind)
+        {
+            LOG.warn("node {} leads term {} at position {}, which is behind the copy. It is deposed, or the cluster " +
+                "was wiped; waiting for a majority to answer", leader.nodeId(), leader.termId(),
+                leader.commitPosition());
+        }
+        wasBehind = isBehind;
     }
 
     /** Returns whether the payout fence is about to be set. */
@@ -227,10 +245,19 @@ public final class Standby implements AutoCloseable
             lag.onCopied(follower.seal());
             closeFollower();
             folder.setSeedAside();
-            folder.markPromoted(handover + "; the copy ends at log position " + lag.position() + (wasDiverged ?
-                ". WARNING: the cluster was restored or replaced, and the copy lacks all that it did since" : ""));
+            folder.markPromoted(handover + "; the copy ends at log position " + lag.position() + historyWarning());
         }
         enter(StandbyState.PROMOTED);
+    }
+
+    private String historyWarning()
+    {
+        if (wasDiverged)
+        {
+            return ". WARNING: the cluster was restored or replaced, and the copy lacks all that it did since";
+        }
+        return wasBehind ? ". WARNING: the last leader that answered was behind the copy. If the cluster was wiped, " +
+            "the copy lacks all that it did since" : "";
     }
 
     /** If the old cluster answers, follows it until it is closed and the copy holds its log. Returns what happened. */
@@ -238,19 +265,21 @@ public final class Standby implements AutoCloseable
     {
         final long startNs = System.nanoTime();
         long deadlineNs = startNs + HANDOVER_TIMEOUT_NS;
+        final SilenceDetector silence = new SilenceDetector(configuration.nodes().size(), startNs);
         NodeReport closed = null;
         while (!isClosed && System.nanoTime() - deadlineNs < 0)
         {
             final long position = lag.position();
             follow();
-            final NodeReport leader = NodeReport.leader(site.reports());
+            final long polledNs = site.polledNs();
+            final List<NodeReport> reports = site.reports();
+            final NodeReport leader = NodeReport.leader(reports);
             closed = null == closed && null != leader && leader.isSuperseded() ? leader : closed;
             if (null != closed && lag.holds(closed.receivedNs()))
             {
                 return "the old cluster is closed, and the copy holds its log up to the closure";
             }
-            // A majority that answers is about to elect a leader.
-            if (site.hasPolledSince(startNs) && 2 * site.reports().size() <= configuration.nodes().size())
+            if (null != closed && wasDiverged || silence.isSilent(polledNs, reports))
             {
                 break;
             }

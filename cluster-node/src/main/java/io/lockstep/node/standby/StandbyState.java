@@ -6,7 +6,7 @@ public enum StandbyState
     /** It makes a new copy: its first, or one that replaces a copy that the nodes' purging has outrun. */
     SEEDING,
     FOLLOWING,
-    /** It has no connection to a cluster with a leader. */
+    /** It reaches no leader that continues the copy. */
     CUT_OFF,
     /** The cluster was restored or replaced, and does not continue the copy. */
     DIVERGED,

@@ -3,7 +3,6 @@ package io.lockstep.node.standby;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.util.ArrayList;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,10 +11,7 @@ class LogLossDetectorTest
 {
     private static final long COPIED_POSITION = 100;
 
-    /**
-     * Semicolons separate the polls of three nodes. {@code L5/4@200} is a leader in Raft term 5 whose service has
-     * applied term 4, with commit position 200. A question mark makes a report one poll older.
-     */
+    /** Semicolons separate the polls of three nodes; see {@link ReportParser}. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         a fail-over                               | false | L4/4@200 F4/4@150; L5/5@300 F5/5@200
@@ -26,6 +22,8 @@ class LogLossDetectorTest
         as the first to answer                    | false | L4/4@50; L5/5@300
         as the first, with a lagging follower     | false | L4/4@50 F5/4@300
         a leader that was asked before the copy   | false | L4/4@50? F4/4@50 F4/4@50
+        beside a node of another restore          | false | L5/5@300; L4/4@200 F1/1@50*
+        wiped, except for one node                | true  | L5/5@200; L0/0@300 F0/0@300 E5/5@200
         wiped, in the same term                   | true  | L0/0@200; L0/0@150
         wiped, in a later term                    | true  | L0/0@200; L1/1@150
         wiped, in an earlier term                 | true  | L5/5@200; L0/0@300 F0/0@300
@@ -38,12 +36,7 @@ class LogLossDetectorTest
         long nowNs = 0;
         for (final String poll : polls.split("; "))
         {
-            nowNs++;
-            final List<NodeReport> reports = new ArrayList<>();
-            for (final String node : poll.split(" "))
-            {
-                reports.add(report(reports.size(), node, node.endsWith("?") ? nowNs - 1 : nowNs));
-            }
+            final List<NodeReport> reports = ReportParser.parse(poll, ++nowNs);
             final NodeReport leader = NodeReport.leader(reports);
             if (null == loss && null != leader)
             {
@@ -52,15 +45,5 @@ class LogLossDetectorTest
         }
 
         assertEquals(isLost, null != loss, name + ": " + loss);
-    }
-
-    private static NodeReport report(final int nodeId, final String node, final long timeNs)
-    {
-        final String[] numbers = node.substring(1).split("[/@?]");
-        final String status = """
-            {"ready":true,"role":"%s","raftTermId":%s,"leadershipTermId":%s,"commitPosition":%s,"eventPosition":0,\
-            "snapshotLogPosition":-1}"""
-            .formatted(node.startsWith("L") ? "LEADER" : "FOLLOWER", numbers[0], numbers[1], numbers[2]);
-        return NodeReport.parse(nodeId, status, timeNs, timeNs);
     }
 }

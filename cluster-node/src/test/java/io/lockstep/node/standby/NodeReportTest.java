@@ -20,4 +20,22 @@ class NodeReportTest
         assertEquals(counts, report.isReady());
         assertEquals(counts, null != NodeReport.leader(List.of(report)));
     }
+
+    /** See {@link ReportParser} for the notation. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        one term                              | 1 | F4/4@1 L4/4@1 F4/4@1
+        an election                           |   | E4/4@1 F4/4@1
+        a deposed leader and its successor    | 1 | L4/4@1 L5/5@1
+        a deposed leader and a later follower |   | L4/4@1 F5/5@1
+        a node that a wipe left out           | 0 | L0/0@1 F0/0@1 E9/9@1
+        that node, and only the leader        | 0 | L0/0@1 E9/9@1
+        a node that a restore left out        | 0 | L2/2@1* F2/2@1* E9/9@1
+        """)
+    void shouldFindTheLeader(final String name, final Integer leaderId, final String poll)
+    {
+        final NodeReport leader = NodeReport.leader(ReportParser.parse(poll, 1));
+
+        assertEquals(leaderId, null == leader ? null : leader.nodeId(), name);
+    }
 }
