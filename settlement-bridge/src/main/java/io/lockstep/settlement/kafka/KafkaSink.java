@@ -27,9 +27,11 @@ import org.slf4j.LoggerFactory;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.zip.Deflater;
@@ -59,11 +61,12 @@ public final class KafkaSink implements EventSink
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSink.class);
     /** A send that blocks longer on metadata or buffer memory fails, and the sink is reopened. */
     private static final int MAX_BLOCK_MS = 5_000;
-    /** Events per chunk of a batch: small enough to pipeline chunks, large enough for efficient requests. */
-    private static final int CHUNK_EVENTS = 500;
+    /** Small, so that a batch's first events are compressed while its last legs are still in flight. */
+    private static final int CHUNK_EVENTS = 100;
+    private static final int MAX_CHUNKS_IN_FLIGHT = 10;
     /** Without a linger the first record is sent alone, and a chunk takes several requests instead of one. */
     private static final long MIN_LINGER_MS = 1;
-    /** A batch interval makes chunks larger, and says that latency matters less. The linger is a tenth of it. */
+    /** A batch interval makes batches larger, and says that latency matters less. The linger is a tenth of it. */
     private static final long LINGERS_PER_INTERVAL = 10;
     private static final long MAX_LINGER_MS = 5;
     /** After compression. Expanded, a batch still fits the 1 MiB that a broker allows if it stores it so. */
@@ -273,16 +276,18 @@ public final class KafkaSink implements EventSink
     private void writeChunks(final List<SettlementEvent> batch) throws Exception
     {
         chainIdText = RecordHeaders.unsignedText(batch.get(0).chainId());
-        AckTrackingProducer.Group balances = sendBalances(chunk(batch, 0));
+        final Queue<AckTrackingProducer.Group> balances = new ArrayDeque<>();
+        int next = 0;
         for (int begin = 0; begin < batch.size(); begin += CHUNK_EVENTS)
         {
-            final int next = begin + CHUNK_EVENTS;
-            final AckTrackingProducer.Group nextBalances =
-                next < batch.size() ? sendBalances(chunk(batch, next)) : balances;
-            sends.await(balances);
+            while (next < batch.size() && balances.size() < MAX_CHUNKS_IN_FLIGHT)
+            {
+                balances.add(sendBalances(chunk(batch, next)));
+                next += CHUNK_EVENTS;
+            }
+            sends.await(balances.remove());
             failPoints.accept(FailPoint.BALANCES_DURABLE);
             sendOutputs(chunk(batch, begin));
-            balances = nextBalances;
         }
         awaitAll();
     }

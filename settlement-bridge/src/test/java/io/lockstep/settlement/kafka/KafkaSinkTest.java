@@ -306,14 +306,17 @@ class KafkaSinkTest
     void shouldWaitForABrokerThatIsAwayAndGoOn() throws Exception
     {
         assumeTrue(null == OwnServers.KAFKA, "it would stop the brokers of LOCKSTEP_STORES");
-        try (KafkaSink sink = new KafkaSink(configuration(), status, "test"))
+        final AtomicReference<KafkaSink.FailPoint> reached = new AtomicReference<>();
+        try (KafkaSink sink = new KafkaSink(configuration(), status, "test", reached::set))
         {
             sink.open();
             writeFrom(sink, SinkPosition.EMPTY, 500);
+            reached.set(null);
             kafka.stop();
             final CompletableFuture<Void> write = CompletableFuture.runAsync(() -> assertWrites(sink));
             await().atMost(20, TimeUnit.SECONDS).until(() -> SinkStatus.State.RETRYING == status.state());
             assertFalse(write.isDone());
+            assertNotEquals(KafkaSink.FailPoint.OUTPUTS_SENT, reached.get(), "no leg was acknowledged");
             kafka.start();
             write.get(50, TimeUnit.SECONDS);
         }
