@@ -90,6 +90,10 @@ public final class LocalRestore
         progress.say("  " + instance.command("loss status") + "    lists the corrections");
         progress.say("  " + instance.command("loss apply") + "    applies them");
         progress.say("  " + instance.command("open"));
+        if (!processes(Instance.MARKET::equals).isEmpty())
+        {
+            progress.say("  " + instance.command("up") + "    starts the market simulator again");
+        }
         return manifest;
     }
 
