@@ -66,7 +66,7 @@ class KafkaSinkTest
     private static Path directory;
     private static EmbeddedKafka kafka;
 
-    private final List<SettlementEvent> events = EventStreamFixture.random(3, 1_000).events();
+    private List<SettlementEvent> events = EventStreamFixture.random(3, 1_000).events();
     private final SinkStatus status = new SinkStatus();
 
     /** What a crashed process would leave behind: nothing is awaited after it. */
@@ -269,7 +269,9 @@ class KafkaSinkTest
     @EnumSource(KafkaSink.FailPoint.class)
     void shouldResumeExactlyOnceAfterBeingKilledInALargeBatch(final KafkaSink.FailPoint point) throws Exception
     {
-        final SinkPosition start = killedAt(point, 2, SinkPosition.EMPTY, events.size());
+        // The twelfth chunk's legs are sent after the first chunks' events.
+        events = EventStreamFixture.random(3, 2_500).events();
+        final SinkPosition start = killedAt(point, 12, SinkPosition.EMPTY, events.size());
         assertNotEquals(events.size(), start.eventSeq(), "it was killed");
         try (KafkaSink sink = new KafkaSink(configuration(), status, "test"))
         {
