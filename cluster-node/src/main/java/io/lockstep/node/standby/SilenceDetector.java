@@ -10,13 +10,11 @@ final class SilenceDetector
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final int nodeCount;
-    private final long startNs;
     private long deadlineNs;
 
     SilenceDetector(final int nodeCount, final long startNs)
     {
         this.nodeCount = nodeCount;
-        this.startNs = startNs;
         deadlineNs = startNs;
     }
 
@@ -24,7 +22,7 @@ final class SilenceDetector
     boolean isSilent(final long polledNs, final List<NodeReport> reports)
     {
         final NodeReport leader = NodeReport.leader(reports);
-        if (null != leader && leader.requestedNs() - startNs > 0)
+        if (null != leader && leader.receivedNs() + GRACE_NS - deadlineNs > 0)
         {
             deadlineNs = leader.receivedNs() + GRACE_NS;
         }

@@ -15,7 +15,7 @@ class SilenceDetectorTest
     @CsvSource(delimiter = '|', textBlock = """
         before the next poll        | false | none
         a lost site                 | true  | none; none
-        a site that was just lost   | true  | L4/4@1; none
+        a lost first poll           | false | L4/4@1; none
         a minority in an election   | true  | none; E4/4@1
         a majority in an election   | false | none; E4/4@1 E4/4@1
         only the leader             | false | none; L4/4@1
