@@ -65,7 +65,7 @@ public final class ConsensusInternals
 
     /**
      * Returns null unless this node is a follower outside an election. The fields are read without a lock, so the
-     * result may be outdated. Use it only to decide on an election, which is safe at any time.
+     * result may be outdated. Use it only for a report, or to decide on an election, which is safe at any time.
      */
     public Leader followedLeader()
     {

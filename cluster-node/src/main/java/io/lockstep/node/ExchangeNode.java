@@ -279,6 +279,7 @@ public final class ExchangeNode implements AutoCloseable
     private void watchLeader(final NodeContexts contexts)
     {
         final ConsensusInternals consensus = new ConsensusInternals(consensusModule, contexts.consensusTasks());
+        statusPages.onConsensusStarted(consensus);
         contexts.consensusTasks().runAfterEachCycle(new FormerLeaderGuard(consensusModule));
         contexts.consensusTasks().runAfterEachCycle(new JoinTimeoutExtender(consensusModule));
         joinStallDetector = new JoinStallDetector(configuration.peers().leaderTimeout(), () -> status.logPosition() +

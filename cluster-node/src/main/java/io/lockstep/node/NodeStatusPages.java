@@ -1,8 +1,10 @@
 package io.lockstep.node;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.aeron.Aeron;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
@@ -35,6 +37,7 @@ final class NodeStatusPages implements AutoCloseable
     private final NodeMetrics metrics;
     private final FailureDetectorServer lifelines = new FailureDetectorServer();
     private final StatusServer server;
+    private volatile ConsensusInternals consensus;
     private boolean isClosed;
 
     NodeStatusPages(
@@ -68,6 +71,11 @@ final class NodeStatusPages implements AutoCloseable
     StatusServer server()
     {
         return server;
+    }
+
+    void onConsensusStarted(final ConsensusInternals consensus)
+    {
+        this.consensus = consensus;
     }
 
     private synchronized String notReadyReason()
@@ -143,15 +151,23 @@ final class NodeStatusPages implements AutoCloseable
         return isClosed ? status.leadershipTermId() : counters.leadershipTermId();
     }
 
+    private int followedLeaderId()
+    {
+        final ConsensusInternals.Leader leader = isClosed || null == consensus ? null : consensus.followedLeader();
+        return null == leader ? Aeron.NULL_VALUE : leader.memberId();
+    }
+
     private String statusJson(final long raftTermId)
     {
         // These precede the role, so a leader that is deposed meanwhile does not show a later position as its own.
         final long logPosition = status.logPosition();
         final long commitPosition = isClosed ? logPosition : counters.commitPosition();
+        final Cluster.Role role = isClosed ? Cluster.Role.FOLLOWER : counters.role();
         return "{\"nodeId\":" + nodeId +
-            ",\"role\":\"" + (isClosed ? "FOLLOWER" : counters.role().name()) + '"' +
+            ",\"role\":\"" + role.name() + '"' +
             ",\"ready\":" + (null == notReadyReason()) +
             ",\"electionState\":\"" + (isClosed ? ElectionState.CLOSED : counters.electionState()) + '"' +
+            ",\"leaderId\":" + (Cluster.Role.LEADER == role ? nodeId : followedLeaderId()) +
             ",\"raftTermId\":" + raftTermId +
             ",\"leadershipTermId\":" + status.leadershipTermId() +
             ",\"logPosition\":" + logPosition +

@@ -125,9 +125,10 @@ class ScheduledSnapshotTest
         cluster.start(nodeId);
         Await.until(() -> "the leader's term in " + get(cluster, nodeId, "/status"), () ->
         {
-            final long termId = cluster.node(cluster.awaitReady()).status().leadershipTermId();
-            return get(cluster, nodeId, "/status")
-                .contains("\"raftTermId\":" + termId + ",\"leadershipTermId\":" + termId + ",");
+            final int leader = cluster.awaitReady();
+            final long termId = cluster.node(leader).status().leadershipTermId();
+            return get(cluster, nodeId, "/status").contains(
+                "\"leaderId\":" + leader + ",\"raftTermId\":" + termId + ",\"leadershipTermId\":" + termId + ",");
         });
     }
 

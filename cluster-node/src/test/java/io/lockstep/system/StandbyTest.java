@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -225,46 +226,52 @@ class StandbyTest
         }
     }
 
+    /** A cluster of one node plays node 0: a leader of another history, in a later term, that never times out. */
     @Test
-    void shouldFollowAndFenceBesideANodeOfAnEarlierCluster() throws IOException
+    void shouldFollowAndFenceBesideALeaderOfAnEarlierCluster() throws IOException
     {
-        try (TestCluster earlier = TestCluster.launch(NODES); TestCluster cluster = TestCluster.launch(1))
+        try (TestCluster earlier = TestCluster.launch(1); TestCluster cluster = TestCluster.launch(NODES))
         {
-            final int first = earlier.awaitReady();
-            earlier.kill(first);
-            final int stray = (first + 1) % NODES;
-            Await.until("a later term", () ->
-                earlier.node(stray).status().leadershipTermId() > cluster.node(0).status().leadershipTermId());
-            earlier.kill((first + 2) % NODES);
-            Await.until("the node misses its majority", () -> !earlier.node(stray).isReady());
-            final String[] members = earlier.properties(0).getProperty("cluster.members").split(",");
-
-            try (TestStandby standby = standbyWithPeers(cluster, members[first], members[stray]))
+            cluster.stop(0);
+            new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
+            while (termId(earlier) <= termId(cluster))
             {
-                new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
-                standby.await("both nodes answer", (status) -> 2 == status.nodes());
-                standby.awaitLog();
+                earlier.stop(0);
+                earlier.start(0);
+            }
+            final String stray = members(earlier)[0];
+            final String[] all = {stray, members(cluster)[1], members(cluster)[2]};
 
+            try (TestStandby standby = standbyOf(cluster, stray))
+            {
+                standby.await("it polls", (status) -> 1 == status.nodes() && StandbyState.SEEDING == status.state());
+                assertEquals(-1, standby.status().sourceId(), "the node that an empty standby copies");
+            }
+            try (TestStandby standby = standbyOf(cluster, all))
+            {
+                standby.awaitLog();
+            }
+            lengthenLog(earlier);
+            try (TestStandby standby = standbyOf(cluster, stray))
+            {
+                standby.await("it polls", (status) -> 1 == status.nodes() && status.logPosition() > 0);
+                assertEquals(StandbyState.CUT_OFF, standby.status().state());
+            }
+            try (TestStandby standby = standbyOf(cluster, all))
+            {
+                standby.awaitLog();
                 assertPromotionCloses(cluster, standby, "holds its log up to the closure");
             }
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"false, holds its log up to the closure", "true, WARNING: the last leader that answered was behind"})
+    @CsvSource({"false, holds its log up to the closure", "true, WARNING: the last leader that answered may have"})
     void shouldCloseALeaderWhosePeersDoNotAnswer(final boolean isWiped, final String summary) throws IOException
     {
-        try (TestCluster cluster = TestCluster.launch(1);
-            TestStandby standby =
-                standbyWithPeers(cluster, "127.0.0.1:" + cluster.freePort(), "127.0.0.1:" + cluster.freePort()))
+        try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
         {
-            final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
-            // The ticks of a wiped cluster must not overtake the copy.
-            for (int i = 0; i < 20; i++)
-            {
-                client.send(new UnsafeBuffer(new byte[MESSAGE_BYTES]), MESSAGE_BYTES);
-            }
-            new TestTrading(client).setUp();
+            lengthenLog(cluster);
             standby.awaitLog();
             standby.stop();
             if (isWiped)
@@ -276,16 +283,42 @@ class StandbyTest
             }
             new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
 
-            assertPromotionCloses(cluster, standby, summary);
+            try (TestStandby oneOfThree = standbyOf(cluster, members(cluster)))
+            {
+                oneOfThree.stop();
+                assertPromotionCloses(cluster, oneOfThree, summary);
+            }
         }
     }
 
-    /** The standby takes the cluster's only node for one of three. */
-    private static TestStandby standbyWithPeers(final TestCluster cluster, final String second, final String third)
+    /** Makes the log longer than another cluster's ticks make theirs. */
+    private static void lengthenLog(final TestCluster cluster)
+    {
+        final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
+        for (int i = 0; i < 20; i++)
+        {
+            client.send(new UnsafeBuffer(new byte[MESSAGE_BYTES]), MESSAGE_BYTES);
+        }
+        new TestTrading(client).setUp();
+    }
+
+    private static long termId(final TestCluster cluster)
+    {
+        return cluster.node(cluster.awaitReady()).status().leadershipTermId();
+    }
+
+    private static String[] members(final TestCluster cluster)
+    {
+        return cluster.properties(0).getProperty("cluster.members").split(",");
+    }
+
+    /** A standby of three nodes, of which only these answer. */
+    private static TestStandby standbyOf(final TestCluster cluster, final String... members)
     {
         final Properties properties = TestStandby.properties(cluster);
-        properties.setProperty(
-            "cluster.members", String.join(",", properties.getProperty("cluster.members"), second, third));
+        properties.setProperty("cluster.members",
+            Stream.concat(Stream.of(members), Stream.generate(() -> "127.0.0.1:" + cluster.freePort()))
+            .distinct().limit(NODES).collect(Collectors.joining(",")));
         return new TestStandby(cluster, properties);
     }
 
@@ -297,7 +330,7 @@ class StandbyTest
 
         assertTrue(said.toString().contains(summary), said::toString);
         assertEquals(summary.contains("WARNING"), said.toString().contains("WARNING"), said::toString);
-        assertEquals(ClosureReason.SUPERSEDED, cluster.node(0).status().closure());
+        assertEquals(ClosureReason.SUPERSEDED, cluster.node(cluster.awaitReady()).status().closure());
     }
 
     private static void awaitWithdrawal(final TestTrading trading, final String transferId)

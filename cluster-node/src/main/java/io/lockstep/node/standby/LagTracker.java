@@ -24,9 +24,11 @@ final class LagTracker
         this.completeAtNs = completeAtNs;
     }
 
-    synchronized void onLeaderReport(final NodeReport leader)
+    /** @param isConfirmed whether a majority follows this leader. Otherwise only a new commit shows that it leads. */
+    synchronized void onLeaderReport(final NodeReport leader, final boolean isConfirmed)
     {
-        if (!leader.equals(pending.peekLast()))
+        final boolean hasCommitted = 0 != commitPosition && leader.commitPosition() > commitPosition;
+        if ((isConfirmed || hasCommitted) && !leader.equals(pending.peekLast()))
         {
             if (MAX_PENDING == pending.size())
             {

@@ -181,7 +181,7 @@ final class LogCopier implements AutoCloseable
 
     private int choose(final List<NodeReport> candidates)
     {
-        final NodeReport leader = NodeReport.leader(candidates);
+        final NodeReport leader = candidates.stream().filter((node) -> node.raft().isLeader()).findAny().orElse(null);
         return (0 == attempts && null != leader ? leader : candidates.get(attempts % candidates.size())).nodeId();
     }
 

@@ -14,7 +14,6 @@ import io.lockstep.node.storage.HistoryProbe;
 import io.lockstep.node.storage.LogPurger;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
 import io.lockstep.node.storage.StorageContext;
-import io.lockstep.restore.DurableFiles;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,16 +38,12 @@ import java.util.concurrent.locks.LockSupport;
 final class ReplicaFollower implements AutoCloseable
 {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFollower.class);
-    /** Holds the restore id of the cluster that the copy comes from. */
-    private static final String HISTORY_FILE = "history";
-    private static final String ENDED_HISTORY = "ended";
     private static final long EVENT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long QUERY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final List<Member> nodes;
-    private final Path folder;
     private final long openedNs = System.nanoTime();
     private final LagTracker lag = new LagTracker(openedNs);
     private DetachedArchive host;
@@ -56,8 +51,7 @@ final class ReplicaFollower implements AutoCloseable
     private LogCopier log;
     private EventCopier events;
     private LogPurger purger;
-    private String restoreId;
-    private LogLossDetector lossDetector;
+    private HistoryGuard history;
     /** The report up to which events are to be copied; null between copies. */
     private NodeReport eventTarget;
     private long nextEventsNs = System.nanoTime();
@@ -67,15 +61,12 @@ final class ReplicaFollower implements AutoCloseable
     private long purgedSnapshotPosition = Aeron.NULL_VALUE;
     private boolean isComplete;
     private boolean isOutrun;
-    /** Whether the cluster has been compared with the copy since the log last stopped arriving. */
-    private boolean isCompared;
 
     /** Opens the copy in this folder, or starts one, and repairs what a crash has torn. */
     ReplicaFollower(final StandbyConfiguration configuration, final Path folder) throws IOException
     {
         nodes = configuration.nodes();
-        this.folder = Files.createDirectories(folder);
-        restoreId = StandbyFolder.read(folder.resolve(HISTORY_FILE));
+        Files.createDirectories(folder);
         final Path archiveDir = folder.resolve(StorageContext.ARCHIVE_FOLDER);
         try
         {
@@ -86,113 +77,46 @@ final class ReplicaFollower implements AutoCloseable
             log = new LogCopier(nodes, host, local);
             events = new EventCopier(host, local);
             purger = new LogPurger(host.storage().clusterDir(), host.storage()::connectArchive);
-            lossDetector = new LogLossDetector(nodes.size(), log.position(), openedNs);
+            history = new HistoryGuard(folder, new LogLossDetector(log.position(), openedNs), (nodeId) ->
+                HistoryProbe.compare(folder, log.position(), events.position(),
+                (path) -> PeerHttpClient.require(nodes.get(nodeId), path)));
         }
-        catch (final RuntimeException ex)
+        catch (final IOException | RuntimeException ex)
         {
             close();
             throw ex;
         }
     }
 
-    /** Whether the node continues the history of this copy, which a restored or a new cluster does not. */
-    boolean isSameHistory(final NodeReport node)
-    {
-        return null == restoreId || restoreId.equals(node.restoreId());
-    }
-
-    /** A cluster that has lost committed entries soon writes others at their positions, so the finding is kept. */
-    private void checkHistory(final NodeReport leader, final List<NodeReport> reports) throws IOException
-    {
-        if (null == restoreId)
-        {
-            setHistory(leader.restoreId());
-        }
-        final String loss = isSameHistory(leader) ? lossDetector.check(leader, reports) : null;
-        if (null != loss)
-        {
-            LOG.error("{}", loss);
-            setHistory(ENDED_HISTORY);
-        }
-    }
-
-    /** A cluster that was wiped while the standby was away may have overtaken the copy since. */
-    private void compareHistory(final NodeReport leader) throws IOException
-    {
-        isCompared = false;
-        if (!isSameHistory(leader) || lossDetector.isDeposed(leader) || leader.commitPosition() < log.position())
-        {
-            return;
-        }
-        final HistoryProbe.Verdict verdict;
-        try
-        {
-            verdict = HistoryProbe.compare(folder, log.position(), events.position(),
-                (path) -> PeerHttpClient.require(nodes.get(leader.nodeId()), path));
-        }
-        catch (final IOException ex)
-        {
-            LOG.warn("cannot compare the copy with node {}: {}", leader.nodeId(), ex.toString());
-            return;
-        }
-        isCompared = true;
-        StandbyFolder.markContinued(folder, HistoryProbe.Verdict.SAME == verdict);
-        if (HistoryProbe.Verdict.OTHER == verdict)
-        {
-            LOG.error("the cluster has another history than the copy, which ends at log position {}", log.position());
-            setHistory(ENDED_HISTORY);
-        }
-    }
-
-    /** Whether this leader tells how far the copy's log has been committed, which a deposed one does not. */
-    boolean isFollowed(final NodeReport leader)
-    {
-        return null != leader && isCompared && isSameHistory(leader) && !lossDetector.isDeposed(leader);
-    }
-
-    /** Whether this leader lacks committed entries, although no majority has confirmed their loss. */
-    boolean isBehind(final NodeReport leader)
-    {
-        return isSameHistory(leader) && lossDetector.isBehind(leader);
-    }
-
-    private void setHistory(final String id) throws IOException
-    {
-        DurableFiles.write(folder.resolve(HISTORY_FILE), id);
-        restoreId = id;
-    }
-
-    /** Does the work that is due. */
-    void poll(final List<NodeReport> reports) throws IOException
+    /** Does the work that is due, and returns how the poll's leader relates to the copy. */
+    HistoryGuard.Verdict poll(final SitePoll poll) throws IOException
     {
         if (host.hasFailed())
         {
             throw new IllegalStateException("the archive or its media driver has terminated");
         }
-        final NodeReport leader = NodeReport.leader(reports);
-        if (null != leader)
+        final NodeReport leader = poll.leader();
+        if (Aeron.NULL_VALUE == log.sourceId() || null != leader && !history.isAccepted(leader))
         {
-            checkHistory(leader, reports);
-            if (Aeron.NULL_VALUE == log.sourceId())
-            {
-                compareHistory(leader);
-            }
+            log.close();
+            history.compareAgain();
         }
-        final boolean isFollowed = isFollowed(leader);
-        final List<NodeReport> ready =
-            reports.stream().filter((node) -> isFollowed && node.isReady() && isSameHistory(node)).toList();
-        if (null != leader && !isSameHistory(leader))
+        final HistoryGuard.Verdict verdict = history.judge(poll, log.position());
+        final boolean isFollowed = HistoryGuard.Verdict.CONTINUES == verdict;
+        final List<NodeReport> ready = isFollowed ? poll.nodesOf(leader) : List.of();
+        if (null != leader && !isFollowed)
         {
             log.close();
         }
         isOutrun |= !log.poll(ready);
         if (isFollowed)
         {
-            lag.onLeaderReport(leader);
+            lag.onLeaderReport(leader, poll.confirms(leader));
         }
         lag.onCopied(log.position());
         ready.stream().filter((node) -> log.sourceId() == node.nodeId() && Aeron.NULL_VALUE != log.position())
             .findAny().ifPresent((source) -> copyEventsAndSnapshot(source, ready));
+        return verdict;
     }
 
     private void copyEventsAndSnapshot(final NodeReport source, final List<NodeReport> ready)

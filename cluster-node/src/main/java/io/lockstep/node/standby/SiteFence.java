@@ -46,27 +46,30 @@ final class SiteFence implements AutoCloseable
     }
 
     /** The nodes that answer, without those of the promoted cluster, which may have taken over the old host names. */
-    List<NodeReport> oldNodes()
+    SitePoll oldNodes()
     {
         return UncheckedIo.get(() ->
         {
             final String successor = folder.successor();
-            return site.reports().stream().filter((node) -> !node.restoreId().equals(successor)).toList();
+            return site.latest().filter((node) -> !node.restoreId().equals(successor));
         });
     }
 
     private void run()
     {
+        int attempts = 0;
         while (!isClosed)
         {
             long pauseNs = INTERVAL_NS;
             try
             {
-                final NodeReport leader = NodeReport.leader(oldNodes());
-                if (null != leader && !leader.isSuperseded())
+                final List<NodeReport> open =
+                    oldNodes().claimants().stream().filter((node) -> !node.isSuperseded()).toList();
+                if (!open.isEmpty())
                 {
                     pauseNs = RETRY_NS;
-                    report(closeCluster(leader.nodeId()));
+                    // They take turns, because a stale leader cannot commit its closure.
+                    report(closeCluster(open.get(attempts++ % open.size()).nodeId()));
                 }
             }
             catch (final RuntimeException ex)

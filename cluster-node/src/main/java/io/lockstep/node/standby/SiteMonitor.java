@@ -46,17 +46,13 @@ final class SiteMonitor implements AutoCloseable
         }
     }
 
-    /** The latest report of each node that answers. */
-    List<NodeReport> reports()
+    SitePoll latest()
     {
-        return IntStream.range(0, reports.length()).mapToObj(reports::get).filter(Objects::nonNull).toList();
-    }
-
-    /** The time since which each node has had a chance to answer. */
-    long polledNs()
-    {
-        return IntStream.range(0, polledNs.length()).mapToLong(polledNs::get)
+        // The times are read first, so that no report is older.
+        final long oldestNs = IntStream.range(0, polledNs.length()).mapToLong(polledNs::get)
             .reduce((a, b) -> a - b < 0 ? a : b).orElseThrow();
+        return new SitePoll(reports.length(), oldestNs,
+            IntStream.range(0, reports.length()).mapToObj(reports::get).filter(Objects::nonNull).toList());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.lockstep.node.standby;
 import io.aeron.Aeron;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
+import io.lockstep.node.standby.HistoryGuard.Verdict;
 import io.lockstep.node.storage.DataDirLock;
 import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
@@ -11,7 +12,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -42,10 +42,8 @@ public final class Standby implements AutoCloseable
     /** Null while the copy cannot be promoted, and from its promotion on. */
     private LogAcknowledger acknowledger;
     private boolean isSeeding;
-    /** Whether the last leader that answered had another history than the copy. */
-    private boolean wasDiverged;
-    /** Whether that leader was {@link ReplicaFollower#isBehind behind} the copy. */
-    private boolean wasBehind;
+    /** How the last leader that could be judged relates to the copy. */
+    private Verdict lastVerdict = Verdict.PENDING;
     private volatile StandbyState state = StandbyState.CUT_OFF;
     private volatile int sourceId = Aeron.NULL_VALUE;
     private volatile long snapshotPosition = Aeron.NULL_VALUE;
@@ -89,7 +87,7 @@ public final class Standby implements AutoCloseable
     {
         final boolean isPromoted = StandbyState.PROMOTED == state;
         return new StandbyStatus(state, folder.hasReplica(), sourceId, lag.position(), snapshotPosition, lag.lagBytes(),
-            lag.lagMs(), isPromoted ? fence.oldNodes() : site.reports());
+            lag.lagMs(), (isPromoted ? fence.oldNodes() : site.latest()).reports());
     }
 
     public int httpPort()
@@ -133,26 +131,23 @@ public final class Standby implements AutoCloseable
         }
     }
 
-    private void follow() throws IOException
+    /** Returns the poll that it has acted on. */
+    private SitePoll follow() throws IOException
     {
         if (null == follower)
         {
             openFollower();
         }
-        final List<NodeReport> reports = site.reports();
-        final NodeReport leader = NodeReport.leader(reports);
-        follower.poll(reports);
-        final boolean isFollowed = follower.isFollowed(leader);
-        final boolean isDiverged = null != leader && !follower.isSameHistory(leader);
-        if (null != leader)
-        {
-            wasDiverged = isDiverged;
-            warnIfBehind(leader);
-        }
+        final SitePoll poll = site.latest();
+        final NodeReport leader = poll.leader();
+        final Verdict verdict = follower.poll(poll);
+        final boolean isFollowed = Verdict.CONTINUES == verdict;
+        final boolean isDiverged = Verdict.DIVERGED == verdict;
+        onVerdict(verdict, leader);
         sourceId = follower.sourceId();
         if (isFollowed)
         {
-            lag.onLeaderReport(leader);
+            lag.onLeaderReport(leader, poll.confirms(leader));
         }
         if (!isSeeding)
         {
@@ -179,18 +174,18 @@ public final class Standby implements AutoCloseable
         {
             LockSupport.parkNanos(INTERVAL_NS);
         }
+        return poll;
     }
 
-    private void warnIfBehind(final NodeReport leader)
+    private void onVerdict(final Verdict verdict, final NodeReport leader)
     {
-        final boolean isBehind = follower.isBehind(leader);
-        if (isBehind && !wasBehind)
+        if (Verdict.DOUBTED == verdict && verdict != lastVerdict)
         {
-            LOG.warn("node {} leads term {} at position {}, which is behind the copy. It is deposed, or the cluster " +
-                "was wiped; waiting for a majority to answer", leader.nodeId(), leader.termId(),
+            LOG.warn("node {} claims to lead term {} at position {}, but may have another history than the copy; " +
+                "waiting for a majority of the nodes to confirm a leader", leader.nodeId(), leader.termId(),
                 leader.commitPosition());
         }
-        wasBehind = isBehind;
+        lastVerdict = Verdict.PENDING == verdict ? lastVerdict : verdict;
     }
 
     /** Returns whether the payout fence is about to be set. */
@@ -252,12 +247,14 @@ public final class Standby implements AutoCloseable
 
     private String historyWarning()
     {
-        if (wasDiverged)
+        return switch (lastVerdict)
         {
-            return ". WARNING: the cluster was restored or replaced, and the copy lacks all that it did since";
-        }
-        return wasBehind ? ". WARNING: the last leader that answered was behind the copy. If the cluster was wiped, " +
-            "the copy lacks all that it did since" : "";
+            case DIVERGED ->
+                ". WARNING: the cluster was restored or replaced, and the copy lacks all that it did since";
+            case DOUBTED -> ". WARNING: the last leader that answered may have another history. If the cluster was " +
+                "restored or wiped, the copy lacks all that it did since";
+            case CONTINUES, PENDING -> "";
+        };
     }
 
     /** If the old cluster answers, follows it until it is closed and the copy holds its log. Returns what happened. */
@@ -265,21 +262,17 @@ public final class Standby implements AutoCloseable
     {
         final long startNs = System.nanoTime();
         long deadlineNs = startNs + HANDOVER_TIMEOUT_NS;
-        final SilenceDetector silence = new SilenceDetector(configuration.nodes().size(), startNs);
-        NodeReport closed = null;
+        final HandoverTracker handover = new HandoverTracker(startNs);
         while (!isClosed && System.nanoTime() - deadlineNs < 0)
         {
             final long position = lag.position();
-            follow();
-            final long polledNs = site.polledNs();
-            final List<NodeReport> reports = site.reports();
-            final NodeReport leader = NodeReport.leader(reports);
-            closed = null == closed && null != leader && leader.isSuperseded() ? leader : closed;
+            handover.onPoll(follow());
+            final NodeReport closed = handover.closure();
             if (null != closed && lag.holds(closed.receivedNs()))
             {
                 return "the old cluster is closed, and the copy holds its log up to the closure";
             }
-            if (null != closed && wasDiverged || silence.isSilent(polledNs, reports))
+            if (handover.isOver(Verdict.DIVERGED == lastVerdict))
             {
                 break;
             }
@@ -288,11 +281,12 @@ public final class Standby implements AutoCloseable
         }
         final String age = String.format(Locale.ROOT, ", and the copy was last known to be complete %.1f s ago",
             lag.lagMs() / 1e3);
-        if (null != closed)
+        if (null != handover.closure())
         {
-            return "the old cluster is closed" + age;
+            return (Verdict.DOUBTED == lastVerdict ? "the leader that answers" : "the old cluster") + " is closed" +
+                age;
         }
-        return (null == NodeReport.leader(site.reports()) ? "no leader of the old cluster answers" :
+        return (null == site.latest().leader() ? "no leader of the old cluster answers" :
             "WARNING: the old cluster is running and could not be closed") + age;
     }
 

@@ -1,0 +1,51 @@
+package io.lockstep.node.standby;
+
+import java.util.concurrent.TimeUnit;
+
+/** Tells a promotion whether the old cluster is closed, and when to stop waiting for it. */
+final class HandoverTracker
+{
+    /** A bad link loses single polls of a leader whose log still arrives. */
+    private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private long deadlineNs;
+    private boolean isSilent;
+    private NodeReport closure;
+
+    HandoverTracker(final long startNs)
+    {
+        deadlineNs = startNs;
+    }
+
+    void onPoll(final SitePoll poll)
+    {
+        final NodeReport leader = poll.leader();
+        if (null != leader && leader.receivedNs() + GRACE_NS - deadlineNs > 0)
+        {
+            deadlineNs = leader.receivedNs() + GRACE_NS;
+        }
+        // A stale leader's closure says nothing about the cluster.
+        if (null != leader && poll.claimants().stream().anyMatch((node) -> !node.isSuperseded()))
+        {
+            closure = null;
+        }
+        else if (null == closure)
+        {
+            closure = leader;
+        }
+        // A majority that answers is about to elect a leader.
+        isSilent = poll.polledNs() - deadlineNs > 0 && !poll.hasMajority();
+    }
+
+    /** The first report since which every leader has been closed as superseded; null if there is none. */
+    NodeReport closure()
+    {
+        return closure;
+    }
+
+    /** @param isDiverged whether the cluster's log is of no use to the copy. */
+    boolean isOver(final boolean isDiverged)
+    {
+        return isSilent || isDiverged && null != closure;
+    }
+}

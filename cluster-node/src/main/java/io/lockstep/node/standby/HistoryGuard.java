@@ -1,0 +1,143 @@
+package io.lockstep.node.standby;
+
+import io.lockstep.node.storage.HistoryProbe;
+import io.lockstep.restore.DurableFiles;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * Decides whether a leader continues the history of a copy. A leader that no majority confirms may be left over from
+ * another cluster. It cannot start a copy, and is followed only if it holds the copy's last entry. Single-threaded.
+ */
+final class HistoryGuard
+{
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryGuard.class);
+    /** Holds the restore id of the cluster that the copy comes from. */
+    private static final String HISTORY_FILE = "history";
+    private static final String ENDED_HISTORY = "ended";
+
+    private final Path folder;
+    private final Probe probe;
+    private final LogLossDetector lossDetector;
+    private String restoreId;
+    /** The leader that the last comparison accepted; null if it accepted none. */
+    private NodeReport accepted;
+    /** Whether the last confirmed leader had another restore id. */
+    private boolean isReplaced;
+
+    /** How a leader relates to the copy. */
+    enum Verdict
+    {
+        CONTINUES,
+        /** There is no leader, or it cannot be compared yet. */
+        PENDING,
+        /** The leader is stale or the cluster has another history, and only a majority can tell which. */
+        DOUBTED,
+        DIVERGED
+    }
+
+    /** Compares the end of the copy with a node's log. */
+    interface Probe
+    {
+        HistoryProbe.Verdict compare(int nodeId) throws IOException;
+    }
+
+    HistoryGuard(final Path folder, final LogLossDetector lossDetector, final Probe probe) throws IOException
+    {
+        this.folder = folder;
+        this.lossDetector = lossDetector;
+        this.probe = probe;
+        restoreId = StandbyFolder.read(folder.resolve(HISTORY_FILE));
+    }
+
+    /** Whether this leader has been compared in its current term. Any other needs a copy that stands still. */
+    boolean isAccepted(final NodeReport leader)
+    {
+        return null != accepted && accepted.nodeId() == leader.nodeId() && accepted.raft().equals(leader.raft());
+    }
+
+    /** Call it while no log arrives, because a cluster that is wiped meanwhile may overtake the copy. */
+    void compareAgain()
+    {
+        accepted = null;
+    }
+
+    Verdict judge(final SitePoll poll, final long logPosition) throws IOException
+    {
+        final NodeReport leader = poll.leader();
+        if (null == leader)
+        {
+            return Verdict.PENDING;
+        }
+        final boolean isConfirmed = poll.confirms(leader);
+        if (isConfirmed && null == restoreId)
+        {
+            setHistory(leader.restoreId());
+        }
+        final boolean isSameRestore = leader.restoreId().equals(restoreId);
+        isReplaced = isConfirmed ? !isSameRestore : isReplaced;
+        if (isReplaced || ENDED_HISTORY.equals(restoreId))
+        {
+            return Verdict.DIVERGED;
+        }
+        if (!isSameRestore)
+        {
+            return Verdict.DOUBTED;
+        }
+        if (lossDetector.isBehind(leader))
+        {
+            final String loss = lossDetector.check(leader, poll);
+            return null == loss ? Verdict.DOUBTED : end(loss);
+        }
+        final Verdict verdict = isAccepted(leader) ? Verdict.CONTINUES : compare(leader, isConfirmed, logPosition);
+        if (Verdict.CONTINUES == verdict)
+        {
+            accepted = leader;
+            lossDetector.onFollowed(leader);
+        }
+        return verdict;
+    }
+
+    private Verdict compare(final NodeReport leader, final boolean isConfirmed, final long logPosition)
+        throws IOException
+    {
+        if (leader.commitPosition() < logPosition)
+        {
+            return Verdict.PENDING;
+        }
+        final HistoryProbe.Verdict answer;
+        try
+        {
+            answer = probe.compare(leader.nodeId());
+        }
+        catch (final IOException ex)
+        {
+            LOG.warn("cannot compare the copy with node {}: {}", leader.nodeId(), ex.toString());
+            return Verdict.PENDING;
+        }
+        if (!isConfirmed && HistoryProbe.Verdict.SAME != answer)
+        {
+            return Verdict.DOUBTED;
+        }
+        StandbyFolder.markContinued(folder, HistoryProbe.Verdict.SAME == answer);
+        return HistoryProbe.Verdict.OTHER != answer ? Verdict.CONTINUES :
+            end("the cluster has another history than the copy, which ends at log position " + logPosition);
+    }
+
+    /** A cluster that has lost committed entries soon writes others at their positions, so the finding is kept. */
+    private Verdict end(final String evidence) throws IOException
+    {
+        LOG.error("{}", evidence);
+        setHistory(ENDED_HISTORY);
+        return Verdict.DIVERGED;
+    }
+
+    private void setHistory(final String id) throws IOException
+    {
+        DurableFiles.write(folder.resolve(HISTORY_FILE), id);
+        restoreId = id;
+    }
+}

@@ -1,0 +1,58 @@
+package io.lockstep.node.standby;
+
+import io.lockstep.raft.Leadership;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The latest report of each node that answers.
+ *
+ * @param polledNs the time since which each node has had a chance to answer.
+ */
+record SitePoll(int nodeCount, long polledNs, List<NodeReport> reports)
+{
+    SitePoll filter(final Predicate<NodeReport> condition)
+    {
+        return new SitePoll(nodeCount, polledNs, reports.stream().filter(condition).toList());
+    }
+
+    boolean hasMajority()
+    {
+        return 2 * reports.size() > nodeCount;
+    }
+
+    /** The ready nodes that may be the leader. */
+    List<NodeReport> claimants()
+    {
+        return leadership().claimants().stream().filter(NodeReport::isReady).toList();
+    }
+
+    /** The likeliest leader, or null. It may be stale unless this poll {@link #confirms} it. */
+    NodeReport leader()
+    {
+        return claimants().stream().filter((node) -> confirms(node) || !isOutdated(node)).findFirst().orElse(null);
+    }
+
+    boolean confirms(final NodeReport leader)
+    {
+        return leadership().confirmed().filter((node) -> node.equals(leader)).isPresent();
+    }
+
+    /** This leader and its followers, as far as they are ready. */
+    List<NodeReport> nodesOf(final NodeReport leader)
+    {
+        return filter((node) -> node.isReady() && (node.equals(leader) || node.raft().follows(leader.raft()))).reports;
+    }
+
+    private boolean isOutdated(final NodeReport leader)
+    {
+        return reports.stream().anyMatch(
+            (node) -> node.isReady() && node.termId() > leader.termId() && node.restoreId().equals(leader.restoreId()));
+    }
+
+    private Leadership<NodeReport> leadership()
+    {
+        return Leadership.of(reports, NodeReport::raft, nodeCount);
+    }
+}

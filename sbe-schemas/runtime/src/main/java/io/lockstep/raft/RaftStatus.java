@@ -1,0 +1,44 @@
+package io.lockstep.raft;
+
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * What a node's {@code /status} says about its part in Raft.
+ *
+ * @param isJoined false during an election.
+ * @param isReady whether the service has also applied the start of the term, which it does shortly after an election.
+ * @param leaderId null if the node's release does not tell it.
+ * @param restoreId empty if the cluster was never restored; null if the node's release does not tell it.
+ */
+public record RaftStatus(
+    boolean isLeader, boolean isJoined, boolean isReady, long termId, String leaderId, String restoreId)
+{
+    /** @param page empty if the node does not answer. */
+    public static RaftStatus of(final Map<String, ?> page)
+    {
+        final String applied = Objects.toString(page.get("leadershipTermId"), "-1");
+        // A node of an earlier release tells only the applied term.
+        final long termId = Long.parseLong(Objects.toString(page.get("raftTermId"), applied));
+        final boolean isJoined = "true".equals(String.valueOf(page.get("ready"))) && termId >= 0;
+        return new RaftStatus(
+            "LEADER".equals(page.get("role")),
+            isJoined,
+            isJoined && Long.parseLong(applied) == termId,
+            termId,
+            Objects.toString(page.get("leaderId"), null),
+            Objects.toString(page.get("restoreId"), null));
+    }
+
+    /** Terms do not identify a leader, because a restored or a wiped cluster uses them again. */
+    public boolean follows(final RaftStatus leader)
+    {
+        return isJoined && !isLeader && termId == leader.termId &&
+            agree(leaderId, leader.leaderId) && agree(restoreId, leader.restoreId);
+    }
+
+    private static boolean agree(final String first, final String second)
+    {
+        return null == first || null == second || first.equals(second);
+    }
+}
