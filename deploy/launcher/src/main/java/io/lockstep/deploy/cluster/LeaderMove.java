@@ -4,6 +4,7 @@ import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.json.Json;
+import io.lockstep.raft.Leadership;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.SettingsException;
 
@@ -157,11 +158,9 @@ public final class LeaderMove
     /** A service reports a term once a quorum has committed its start, so such a leader takes commands. */
     private int leaderAfter(final long termId)
     {
-        return IntStream.range(0, nodeCount()).filter((node) ->
-        {
-            final Map<String, Object> status = status(node);
-            return "LEADER".equals(status.get("role")) && Json.number(status.get("leadershipTermId")) > termId;
-        }).findFirst().orElse(NONE);
+        final List<Map<String, Object>> pages = IntStream.range(0, nodeCount()).mapToObj(this::status).toList();
+        return Leadership.ofIds(pages).confirmed()
+            .filter((node) -> Json.number(pages.get(node).get("leadershipTermId")) > termId).orElse(NONE);
     }
 
     private Map<String, Object> status(final int node)

@@ -8,7 +8,6 @@ import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.deploy.restore.GatewayModelMover;
 import io.lockstep.deploy.restore.SetAsideFolder;
-import io.lockstep.json.Json;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.NodeDataCopier;
@@ -123,7 +122,7 @@ public final class HostRestorer
 
     private void stopSourceNode(final LogPoint before)
     {
-        final long applied = Json.number(others.leader().get("logPosition"));
+        final long applied = others.leaderPosition("logPosition");
         if (null != before && applied >= before.position())
         {
             throw new CommandFailure("--before: the cluster is running, and has applied its log up to " + applied +
@@ -220,7 +219,7 @@ public final class HostRestorer
             step(Role.BRIDGE, id, () ->
             {
                 setAside(Role.BRIDGE, id, (name) -> name.startsWith("generation-"));
-                others.awaitOpen();
+                others.awaitOpen(id);
             });
         }
         progress.say("restore " + id + " is done on this host" + (!isRecorder ? "" : ". Next: " +

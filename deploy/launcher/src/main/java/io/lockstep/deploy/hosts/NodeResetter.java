@@ -3,6 +3,8 @@ package io.lockstep.deploy.hosts;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.SetAsideFolder;
+import io.lockstep.raft.Leadership;
+import io.lockstep.raft.RaftStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,10 +66,10 @@ public final class NodeResetter
             throw new CommandFailure("this node may have the only good copy, because these are not ready: " +
                 status.notReady() + ". Repair them first. " + outcome);
         }
-        if (status.entries().stream().noneMatch((peer) -> "LEADER".equals(peer.page().get("role"))))
+        if (!Leadership.of(status.entries(), (peer) -> RaftStatus.of(peer.page()), peers.size() + 1).isConfirmed())
         {
-            throw new CommandFailure("another node must be the leader; first run: lockstep node move-leader. " +
-                outcome);
+            throw new CommandFailure("another node must be the leader, with a majority that does not need this one; " +
+                "wait for an election to end, or first run: lockstep node move-leader. " + outcome);
         }
     }
 }

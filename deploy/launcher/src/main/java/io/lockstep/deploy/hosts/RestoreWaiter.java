@@ -6,9 +6,12 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.WaitReporter;
 import io.lockstep.json.Json;
+import io.lockstep.raft.Leadership;
+import io.lockstep.raft.RaftStatus;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -37,16 +40,31 @@ final class RestoreWaiter
         this.progress = progress;
     }
 
-    /** The status page of the leader; empty if there is none. */
-    Map<String, Object> leader()
+    /** A number of the leader's status, or -1. If no majority tells who leads, it is the highest of any claimant. */
+    long leaderPosition(final String field)
     {
-        return poll(Role.NODE).filter(SystemStatus.Entry::ready).map(SystemStatus.Entry::page)
-            .filter((page) -> "LEADER".equals(page.get("role"))).findFirst().orElse(Map.of());
+        return claimants().mapToLong((page) -> Json.number(page.get(field))).max().orElse(-1);
     }
 
+    /** Only restored nodes can elect a leader with this id, so its claim holds unless a majority follows another. */
     boolean isRunning(final String id)
     {
-        return id.equals(leader().get("restoreId"));
+        return claimants().anyMatch((page) -> id.equals(page.get("restoreId")));
+    }
+
+    private Stream<Map<String, Object>> claimants()
+    {
+        return leadership().claimants().stream().filter((page) -> RaftStatus.of(page).isJoined());
+    }
+
+    private Optional<Map<String, Object>> confirmedLeader(final String id)
+    {
+        return leadership().confirmed().filter((page) -> id.equals(page.get("restoreId")));
+    }
+
+    private Leadership<Map<String, Object>> leadership()
+    {
+        return Leadership.of(poll(Role.NODE).map(SystemStatus.Entry::page).toList());
     }
 
     /** Once the restored nodes run, a process that answers has been started again, and a late host must not wait. */
@@ -70,7 +88,7 @@ final class RestoreWaiter
     /** If the old nodes still run, the journal takes all their events, so that the record lacks none. */
     void awaitJournal(final ClusterProcess bridge)
     {
-        final long last = Json.number(leader().get("eventSeq"));
+        final long last = leaderPosition("eventSeq");
         final LongSupplier journaled =
             () -> Json.number(Json.asObject(poll(bridge).page().get("journal")).get("eventSeq"));
         for (long reached = journaled.getAsLong(); reached < last; reached = journaled.getAsLong())
@@ -87,7 +105,7 @@ final class RestoreWaiter
 
     void awaitNodes(final String id)
     {
-        await(() -> isRunning(id) ? "" : "the nodes to elect a leader with restore " + id);
+        await(() -> confirmedLeader(id).isPresent() ? "" : "the nodes to elect a leader with restore " + id);
     }
 
     /** The first bridge starts only after the corrections. */
@@ -96,9 +114,10 @@ final class RestoreWaiter
         await(() -> hostsOf(poll(Role.BRIDGE).limit(1).filter(ClusterPoller::isDown)));
     }
 
-    void awaitOpen()
+    void awaitOpen(final String id)
     {
-        await(() -> "NONE".equals(leader().get("closure")) ? "" : "the command open, after which this bridge starts");
+        await(() -> confirmedLeader(id).filter((page) -> "NONE".equals(page.get("closure"))).isPresent() ?
+            "" : "the command open, after which this bridge starts");
     }
 
     void awaitReady(final ClusterProcess process)

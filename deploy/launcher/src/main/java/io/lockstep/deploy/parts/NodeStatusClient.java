@@ -2,8 +2,8 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.raft.Leadership;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** Reads the {@code /status} pages of an instance's nodes. Not thread-safe. */
@@ -26,11 +26,10 @@ public final class NodeStatusClient
         return StatusPageClient.get(ports.nodeHost(node), ports.nodeHttp(node), "/status").fields();
     }
 
-    /** The leader's node id, or {@link #NO_LEADER}. */
+    /** The likeliest leader's node id, or {@link #NO_LEADER}. */
     public int leader()
     {
-        final OptionalInt leader = IntStream.range(0, instance.settings().ports().nodes().size())
-            .filter((node) -> "LEADER".equals(of(node).get("role"))).findFirst();
-        return leader.orElse(NO_LEADER);
+        final int count = instance.settings().ports().nodes().size();
+        return Leadership.ofIds(IntStream.range(0, count).mapToObj(this::of).toList()).likeliest().orElse(NO_LEADER);
     }
 }

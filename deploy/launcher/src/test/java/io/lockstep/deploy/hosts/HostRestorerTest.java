@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -40,6 +41,7 @@ class HostRestorerTest
     private int applyExitCode;
     private int pollsUntilOtherGatewayStops;
     private Map<String, Object> leader = Map.of();
+    private boolean isFirstNodeStale;
 
     @BeforeEach
     void join()
@@ -110,12 +112,23 @@ class HostRestorerTest
     @Test
     void shouldStopNothingForARequestThatCannotBeRight()
     {
-        leader = Map.of("role", "LEADER", "logPosition", 64L);
+        leader = Map.of("logPosition", 64L);
 
         assertThrows(CommandFailure.class, () -> restorer().prepare(dataDir, LogPoint.parse("64")));
         assertThrows(UsageFailure.class, () -> restorer().restore(ID, null, List.of(), false));
         assertThrows(CommandFailure.class, () -> restorer().promote(null));
         assertEquals("", actions());
+    }
+
+    @Test
+    void shouldGoByTheMajorityBesideAStaleLeader()
+    {
+        isFirstNodeStale = true;
+        leader = Map.of("logPosition", 64L);
+
+        assertThrows(CommandFailure.class, () -> restorer().prepare(dataDir, LogPoint.parse("64")));
+        assertEquals("", actions());
+        assertEquals(0, restore(false));
     }
 
     private int restore(final boolean isReview)
@@ -139,7 +152,18 @@ class HostRestorerTest
             host.actions.add(isUp ? "g2 runs" : "g2 is down");
         }
         return new SystemStatus.Entry(process.name(), process.host(), 0, 0, isUp ? "" : "no answer: refused",
-            Role.NODE == process.role() ? leader : Map.of(), true);
+            Role.NODE == process.role() && isUp ? nodePage(process.index()) : Map.of(), true);
+    }
+
+    private Map<String, Object> nodePage(final int node)
+    {
+        final Map<String, Object> page = new HashMap<>(leader);
+        page.putAll(Map.of("role", 1 == node ? "LEADER" : "FOLLOWER", "ready", true, "leadershipTermId", 1));
+        if (0 == node && isFirstNodeStale)
+        {
+            page.putAll(Map.of("role", "LEADER", "leadershipTermId", 9, "restoreId", "", "logPosition", 32));
+        }
+        return page;
     }
 
     private int run(final List<String> command)
@@ -153,7 +177,7 @@ class HostRestorerTest
         if (command.contains("--node"))
         {
             MANIFEST.write(dataDir);
-            leader = Map.of("role", "LEADER", "restoreId", ID);
+            leader = Map.of("restoreId", ID);
         }
         else if (command.contains("--into"))
         {

@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class InstalledHostTest
 {
+    private static final long TERM_ID = 5;
     private static final String LOG = "/var/lib/lockstep/node/log";
 
     @TempDir
@@ -124,6 +125,7 @@ class InstalledHostTest
 
         assertThrows(CommandFailure.class, () -> resetter(peers("no answer", "LEADER")).reset("x"));
         assertThrows(CommandFailure.class, () -> resetter(peers("", "FOLLOWER")).reset("x"));
+        assertThrows(CommandFailure.class, () -> resetter(peers("", "LEADER", TERM_ID - 1)).reset("x"));
         assertEquals(List.of(), host.actions);
         assertThrows(
             CommandFailure.class, () -> resetter(peers("", "LEADER"), peers("no answer", "LEADER")).reset("x"));
@@ -149,8 +151,18 @@ class InstalledHostTest
 
     private static SystemStatus peers(final String firstsReason, final String secondsRole)
     {
+        return peers(firstsReason, secondsRole, TERM_ID);
+    }
+
+    private static SystemStatus peers(final String firstsReason, final String secondsRole, final long secondsTermId)
+    {
         return new SystemStatus(List.of(
-            new SystemStatus.Entry("node1", "n1", 0, 0, firstsReason, Map.of("role", "FOLLOWER"), true),
-            new SystemStatus.Entry("node2", "n2", 0, 0, "", Map.of("role", secondsRole), true)));
+            new SystemStatus.Entry("node1", "n1", 0, 0, firstsReason, page("FOLLOWER", TERM_ID), true),
+            new SystemStatus.Entry("node2", "n2", 0, 0, "", page(secondsRole, secondsTermId), true)));
+    }
+
+    private static Map<String, Object> page(final String role, final long termId)
+    {
+        return Map.of("role", role, "ready", true, "leadershipTermId", termId);
     }
 }

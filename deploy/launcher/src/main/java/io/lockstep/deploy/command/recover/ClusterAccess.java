@@ -8,14 +8,17 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.net.ReplyPorts;
 import io.lockstep.net.UdpSettings;
+import io.lockstep.raft.Leadership;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.Reply;
+import org.agrona.collections.MutableReference;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -26,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
 /** Picocli mixin that reaches a cluster as an administrator: a local instance's, or the one that a bridge follows. */
@@ -33,6 +37,7 @@ final class ClusterAccess
 {
     /** A node's status port is its base port + 6, and its archive port is the base port + 1. */
     private static final int STATUS_PORT_OFFSET = 5;
+    private static final long ELECTION_TIMEOUT_MS = 3_000;
     private static final String CORRECTION = "restore:";
 
     @Spec(Spec.Target.MIXEE)
@@ -52,15 +57,24 @@ final class ClusterAccess
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit trail, at most 128 bytes.")
     private String reason;
 
-    /** The status page of the leader among the nodes that a bridge follows. */
+    /** The status page of the leader that a majority of a bridge's nodes follows. */
     static Map<String, Object> leaderStatus(final ProcessProperties bridge)
     {
         final List<Endpoint> archives = bridge.get("cluster.archives", Rule.endpoints());
-        return archives.stream()
-            .map((node) -> StatusPageClient.get(node.host(), node.port() + STATUS_PORT_OFFSET, "/status").fields())
-            .filter((status) -> "LEADER".equals(status.get("role"))).findFirst()
-            .orElseThrow(() -> new CommandFailure("no node reports to be the leader at /status on its base port + 6; " +
-                "start the nodes, or wait for their election"));
+        final MutableReference<Map<String, Object>> leader = new MutableReference<>();
+        final BooleanSupplier isFound = () ->
+        {
+            Leadership.of(archives.stream().map(ClusterAccess::status).toList()).confirmed().ifPresent(leader::set);
+            return null != leader.get();
+        };
+        Await.require(ELECTION_TIMEOUT_MS, isFound, () -> "no majority of the nodes reports a leader at /status on " +
+            "their base port + 6; start the nodes, or wait for their election");
+        return leader.get();
+    }
+
+    private static Map<String, Object> status(final Endpoint archive)
+    {
+        return StatusPageClient.get(archive.host(), archive.port() + STATUS_PORT_OFFSET, "/status").fields();
     }
 
     /** Empty if the exchange was never restored. */

@@ -32,6 +32,7 @@ class MoveLeaderCommandTest
     private final List<HttpServer> nodes = new ArrayList<>();
     private volatile IntUnaryOperator election = (target) -> target;
     private volatile int lagging = -1;
+    private volatile int deposed = -1;
     private int leader;
     private int termId;
 
@@ -93,6 +94,17 @@ class MoveLeaderCommandTest
         assertRun(1, "no node took the file", "--timeout=1");
     }
 
+    @Test
+    void shouldNotTakeADeposedNodeForTheLeader() throws IOException
+    {
+        assertRun(0, "to node 2", "--to=2");
+        deposed = 0;
+        lagging = 0;
+
+        assertRun(1, "node 0 (127.0.0.1) lags", "--to=0");
+        assertRun(0, "node 2 (127.0.0.1) is already the leader", "--to=2");
+    }
+
     private void assertRun(final int exitCode, final String text, final String... options) throws IOException
     {
         final StringWriter output = new StringWriter();
@@ -117,7 +129,8 @@ class MoveLeaderCommandTest
                 termId++;
             }
         }
-        return "{\"role\":\"" + (id == leader ? "LEADER" : "FOLLOWER") + "\",\"leadershipTermId\":" + termId +
+        return "{\"ready\":true,\"role\":\"" + (id == leader || id == deposed ? "LEADER" : "FOLLOWER") +
+            "\",\"leadershipTermId\":" + (id == deposed ? termId - 1 : termId) +
             ",\"eventSeq\":1,\"commitPosition\":" + (id == lagging ? 64 : 128) + "}";
     }
 

@@ -6,12 +6,12 @@ import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.parts.TextFile;
 import io.lockstep.json.Json;
+import io.lockstep.raft.Leadership;
 import io.lockstep.util.UncheckedIo;
 
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -145,12 +145,10 @@ public abstract class Topology implements AutoCloseable
         return StatusPageClient.get(statusPages().get(process), "/status").fields();
     }
 
-    /** The leader of the highest term, or {@link #NO_LEADER}. A deposed leader may not yet know of its successor. */
+    /** The likeliest leader, or {@link #NO_LEADER}. A deposed leader may not yet know of its successor. */
     public final int leader()
     {
-        final List<Map<String, Object>> pages = NODES.stream().map(this::status).toList();
-        return NODES.stream().filter((node) -> "LEADER".equals(pages.get(node).get("role")))
-            .max(Comparator.comparingLong((node) -> term(pages.get(node)))).orElse(NO_LEADER);
+        return Leadership.ofIds(NODES.stream().map(this::status).toList()).likeliest().orElse(NO_LEADER);
     }
 
     public static long term(final Map<String, Object> status)
