@@ -245,7 +245,7 @@ class StandbyTest
             try (TestStandby standby = standbyOf(cluster, stray))
             {
                 standby.await("it polls", (status) -> 1 == status.nodes() && StandbyState.SEEDING == status.state());
-                assertEquals(-1, standby.status().sourceId(), "the node that an empty standby copies");
+                assertCopiesNothing(standby, StandbyState.SEEDING);
             }
             try (TestStandby standby = standbyOf(cluster, all))
             {
@@ -255,7 +255,7 @@ class StandbyTest
             try (TestStandby standby = standbyOf(cluster, stray))
             {
                 standby.await("it polls", (status) -> 1 == status.nodes() && status.logPosition() > 0);
-                assertEquals(StandbyState.CUT_OFF, standby.status().state());
+                assertCopiesNothing(standby, StandbyState.CUT_OFF);
             }
             try (TestStandby standby = standbyOf(cluster, all))
             {
@@ -289,6 +289,16 @@ class StandbyTest
                 assertPromotionCloses(cluster, oneOfThree, summary);
             }
         }
+    }
+
+    private static void assertCopiesNothing(final TestStandby standby, final StandbyState state)
+    {
+        final long lagMs = standby.status().lagMs();
+        standby.await("the lag grows for several polls", (status) ->
+        {
+            assertEquals(List.of(state, -1), List.of(status.state(), status.sourceId()));
+            return status.lagMs() > lagMs + 1_000;
+        });
     }
 
     /** Makes the log longer than another cluster's ticks make theirs. */

@@ -25,19 +25,15 @@ final class HandoverTracker
             deadlineNs = leader.receivedNs() + GRACE_NS;
         }
         // A stale leader's closure says nothing about the cluster.
-        if (null != leader && poll.claimants().stream().anyMatch((node) -> !node.isSuperseded()))
+        if (null != leader && poll.hasQuorum(leader) && (null == closure || !leader.isSuperseded()))
         {
-            closure = null;
-        }
-        else if (null == closure)
-        {
-            closure = leader;
+            closure = leader.isSuperseded() ? leader : null;
         }
         // A majority that answers is about to elect a leader.
         isSilent = poll.polledNs() - deadlineNs > 0 && !poll.hasMajority();
     }
 
-    /** The first report since which every leader has been closed as superseded; null if there is none. */
+    /** The first report since which the cluster has been closed as superseded; null if there is none. */
     NodeReport closure()
     {
         return closure;

@@ -6,11 +6,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
  * Decides whether a leader continues the history of a copy. A leader that no majority confirms may be left over from
- * another cluster. It cannot start a copy, and is followed only if it holds the copy's last entry. Single-threaded.
+ * another cluster. It cannot start a copy. It is followed if it holds the copy's last entry, or if that cannot be told
+ * and it still commits. Single-threaded.
  */
 final class HistoryGuard
 {
@@ -18,14 +20,15 @@ final class HistoryGuard
     /** Holds the restore id of the cluster that the copy comes from. */
     private static final String HISTORY_FILE = "history";
     private static final String ENDED_HISTORY = "ended";
+    /** Exists if the last confirmed leader had another restore id. */
+    private static final String REPLACED_FILE = "replaced";
 
     private final Path folder;
     private final Probe probe;
     private final LogLossDetector lossDetector;
     private String restoreId;
-    /** The leader that the last comparison accepted; null if it accepted none. */
+    /** The leader that needs no comparison in its current term, or null. */
     private NodeReport accepted;
-    /** Whether the last confirmed leader had another restore id. */
     private boolean isReplaced;
 
     /** How a leader relates to the copy. */
@@ -51,12 +54,7 @@ final class HistoryGuard
         this.lossDetector = lossDetector;
         this.probe = probe;
         restoreId = StandbyFolder.read(folder.resolve(HISTORY_FILE));
-    }
-
-    /** Whether this leader has been compared in its current term. Any other needs a copy that stands still. */
-    boolean isAccepted(final NodeReport leader)
-    {
-        return null != accepted && accepted.nodeId() == leader.nodeId() && accepted.raft().equals(leader.raft());
+        isReplaced = Files.exists(folder.resolve(REPLACED_FILE));
     }
 
     /** Call it while no log arrives, because a cluster that is wiped meanwhile may overtake the copy. */
@@ -68,22 +66,19 @@ final class HistoryGuard
     Verdict judge(final SitePoll poll, final long logPosition) throws IOException
     {
         final NodeReport leader = poll.leader();
-        if (null == leader)
+        if (null != leader && poll.confirms(leader))
         {
-            return Verdict.PENDING;
+            onConfirmed(leader);
         }
-        final boolean isConfirmed = poll.confirms(leader);
-        if (isConfirmed && null == restoreId)
-        {
-            setHistory(leader.restoreId());
-        }
-        final boolean isSameRestore = leader.restoreId().equals(restoreId);
-        isReplaced = isConfirmed ? !isSameRestore : isReplaced;
         if (isReplaced || ENDED_HISTORY.equals(restoreId))
         {
             return Verdict.DIVERGED;
         }
-        if (!isSameRestore)
+        if (null == leader)
+        {
+            return Verdict.PENDING;
+        }
+        if (!leader.restoreId().equals(restoreId))
         {
             return Verdict.DOUBTED;
         }
@@ -92,7 +87,7 @@ final class HistoryGuard
             final String loss = lossDetector.check(leader, poll);
             return null == loss ? Verdict.DOUBTED : end(loss);
         }
-        final Verdict verdict = isAccepted(leader) ? Verdict.CONTINUES : compare(leader, isConfirmed, logPosition);
+        final Verdict verdict = isAccepted(leader) ? Verdict.CONTINUES : compare(leader, poll, logPosition);
         if (Verdict.CONTINUES == verdict)
         {
             accepted = leader;
@@ -101,8 +96,30 @@ final class HistoryGuard
         return verdict;
     }
 
-    private Verdict compare(final NodeReport leader, final boolean isConfirmed, final long logPosition)
-        throws IOException
+    private void onConfirmed(final NodeReport leader) throws IOException
+    {
+        if (null == restoreId)
+        {
+            setHistory(leader.restoreId());
+        }
+        final boolean isOther = !leader.restoreId().equals(restoreId);
+        if (isOther && !isReplaced)
+        {
+            DurableFiles.write(folder.resolve(REPLACED_FILE), "");
+        }
+        else if (!isOther && isReplaced)
+        {
+            Files.deleteIfExists(folder.resolve(REPLACED_FILE));
+        }
+        isReplaced = isOther;
+    }
+
+    private boolean isAccepted(final NodeReport leader)
+    {
+        return null != accepted && accepted.nodeId() == leader.nodeId() && accepted.raft().equals(leader.raft());
+    }
+
+    private Verdict compare(final NodeReport leader, final SitePoll poll, final long logPosition) throws IOException
     {
         if (leader.commitPosition() < logPosition)
         {
@@ -118,7 +135,8 @@ final class HistoryGuard
             LOG.warn("cannot compare the copy with node {}: {}", leader.nodeId(), ex.toString());
             return Verdict.PENDING;
         }
-        if (!isConfirmed && HistoryProbe.Verdict.SAME != answer)
+        if (HistoryProbe.Verdict.OTHER == answer && !poll.confirms(leader) ||
+            HistoryProbe.Verdict.UNKNOWN == answer && !poll.hasQuorum(leader))
         {
             return Verdict.DOUBTED;
         }

@@ -24,11 +24,10 @@ final class LagTracker
         this.completeAtNs = completeAtNs;
     }
 
-    /** @param isConfirmed whether a majority follows this leader. Otherwise only a new commit shows that it leads. */
-    synchronized void onLeaderReport(final NodeReport leader, final boolean isConfirmed)
+    /** @param hasQuorum false if the leader may have a successor, which has committed more. */
+    synchronized void onLeaderReport(final NodeReport leader, final boolean hasQuorum)
     {
-        final boolean hasCommitted = 0 != commitPosition && leader.commitPosition() > commitPosition;
-        if ((isConfirmed || hasCommitted) && !leader.equals(pending.peekLast()))
+        if (hasQuorum && !leader.equals(pending.peekLast()))
         {
             if (MAX_PENDING == pending.size())
             {

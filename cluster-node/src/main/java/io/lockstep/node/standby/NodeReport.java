@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * One answer of a node's {@code /status}. The node made it between the two times, which are those of
  * {@link System#nanoTime()}.
  *
+ * @param isCommitting whether the commit position has grown since the poll before, in the same term and role.
  * @param snapshotPosition the log position of the node's latest snapshot; -1 for none.
  */
 record NodeReport(
@@ -20,6 +21,7 @@ record NodeReport(
     long receivedNs,
     RaftStatus raft,
     long commitPosition,
+    boolean isCommitting,
     long eventPosition,
     long snapshotPosition,
     int featureLevel,
@@ -28,19 +30,27 @@ record NodeReport(
 {
     private static final Pattern FIELD = Pattern.compile("\"(\\w+)\":\"?([^\",}]*)");
 
-    /** Returns null if the text is not a node's status. */
-    static NodeReport parse(final int nodeId, final String json, final long requestedNs, final long receivedNs)
+    /**
+     * Returns null if the text is not a node's status.
+     *
+     * @param previous null if the node did not answer the poll before.
+     */
+    static NodeReport parse(
+        final int nodeId, final String json, final long requestedNs, final long receivedNs, final NodeReport previous)
     {
         final Map<String, String> fields = new HashMap<>();
         FIELD.matcher(json).results().forEach((field) -> fields.put(field.group(1), field.group(2)));
         try
         {
+            final RaftStatus raft = RaftStatus.of(fields);
+            final long commitPosition = Long.parseLong(fields.get("commitPosition"));
             return new NodeReport(
                 nodeId,
                 requestedNs,
                 receivedNs,
-                RaftStatus.of(fields),
-                Long.parseLong(fields.get("commitPosition")),
+                raft,
+                commitPosition,
+                null != previous && previous.raft.equals(raft) && previous.commitPosition < commitPosition,
                 Long.parseLong(fields.get("eventPosition")),
                 Long.parseLong(fields.get("snapshotLogPosition")),
                 Integer.parseInt(fields.getOrDefault("featureLevel", "0")),

@@ -96,22 +96,22 @@ final class ReplicaFollower implements AutoCloseable
             throw new IllegalStateException("the archive or its media driver has terminated");
         }
         final NodeReport leader = poll.leader();
-        if (Aeron.NULL_VALUE == log.sourceId() || null != leader && !history.isAccepted(leader))
+        if (Aeron.NULL_VALUE == log.sourceId())
         {
-            log.close();
             history.compareAgain();
         }
         final HistoryGuard.Verdict verdict = history.judge(poll, log.position());
         final boolean isFollowed = HistoryGuard.Verdict.CONTINUES == verdict;
         final List<NodeReport> ready = isFollowed ? poll.nodesOf(leader) : List.of();
-        if (null != leader && !isFollowed)
+        // A stale leader must not interrupt the copy. A new one may need it to stand still for the comparison.
+        if (HistoryGuard.Verdict.DIVERGED == verdict || null != leader && !isFollowed && poll.hasQuorum(leader))
         {
             log.close();
         }
         isOutrun |= !log.poll(ready);
         if (isFollowed)
         {
-            lag.onLeaderReport(leader, poll.confirms(leader));
+            lag.onLeaderReport(leader, poll.hasQuorum(leader));
         }
         lag.onCopied(log.position());
         ready.stream().filter((node) -> log.sourceId() == node.nodeId() && Aeron.NULL_VALUE != log.position())

@@ -40,7 +40,7 @@ final class SiteMonitor implements AutoCloseable
         {
             final long requestedNs = System.nanoTime();
             final String status = PeerHttpClient.get(node, "/status");
-            reports.set(nodeId, NodeReport.parse(nodeId, status, requestedNs, System.nanoTime()));
+            reports.set(nodeId, NodeReport.parse(nodeId, status, requestedNs, System.nanoTime(), reports.get(nodeId)));
             polledNs.set(nodeId, requestedNs);
             LockSupport.parkNanos(INTERVAL_NS);
         }

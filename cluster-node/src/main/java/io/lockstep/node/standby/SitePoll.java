@@ -2,6 +2,7 @@ package io.lockstep.node.standby;
 
 import io.lockstep.raft.Leadership;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -22,18 +23,27 @@ record SitePoll(int nodeCount, long polledNs, List<NodeReport> reports)
         return 2 * reports.size() > nodeCount;
     }
 
-    /** The ready nodes that may be the leader. */
+    /** The ready nodes that may be the leader, the likeliest first. */
     List<NodeReport> claimants()
     {
-        return leadership().claimants().stream().filter(NodeReport::isReady).toList();
+        return leadership().claimants().stream()
+            .filter((node) -> node.isReady() && (hasQuorum(node) || !isOutdated(node)))
+            .sorted(Comparator.comparing((node) -> !node.isCommitting())).toList();
     }
 
-    /** The likeliest leader, or null. It may be stale unless this poll {@link #confirms} it. */
+    /** The likeliest leader, or null. It may be stale unless it {@link #hasQuorum has a quorum}. */
     NodeReport leader()
     {
-        return claimants().stream().filter((node) -> confirms(node) || !isOutdated(node)).findFirst().orElse(null);
+        return claimants().stream().findFirst().orElse(null);
     }
 
+    /** A leader commits a tick every 100 ms, which shows its quorum even if its followers do not answer. */
+    boolean hasQuorum(final NodeReport leader)
+    {
+        return leader.isCommitting() || confirms(leader);
+    }
+
+    /** Whether a majority reports this leader. */
     boolean confirms(final NodeReport leader)
     {
         return leadership().confirmed().filter((node) -> node.equals(leader)).isPresent();

@@ -147,7 +147,7 @@ public final class Standby implements AutoCloseable
         sourceId = follower.sourceId();
         if (isFollowed)
         {
-            lag.onLeaderReport(leader, poll.confirms(leader));
+            lag.onLeaderReport(leader, poll.hasQuorum(leader));
         }
         if (!isSeeding)
         {
@@ -181,7 +181,7 @@ public final class Standby implements AutoCloseable
     {
         if (Verdict.DOUBTED == verdict && verdict != lastVerdict)
         {
-            LOG.warn("node {} claims to lead term {} at position {}, but may have another history than the copy; " +
+            LOG.warn("node {} claims to lead term {} at position {}, but may be stale or have another history; " +
                 "waiting for a majority of the nodes to confirm a leader", leader.nodeId(), leader.termId(),
                 leader.commitPosition());
         }
@@ -283,8 +283,7 @@ public final class Standby implements AutoCloseable
             lag.lagMs() / 1e3);
         if (null != handover.closure())
         {
-            return (Verdict.DOUBTED == lastVerdict ? "the leader that answers" : "the old cluster") + " is closed" +
-                age;
+            return "the old cluster is closed" + age;
         }
         return (null == site.latest().leader() ? "no leader of the old cluster answers" :
             "WARNING: the old cluster is running and could not be closed") + age;

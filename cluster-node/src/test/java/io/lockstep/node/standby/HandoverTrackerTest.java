@@ -29,11 +29,12 @@ class HandoverTrackerTest
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        an open cluster                 | false | L4/4@1
-        a closed cluster                | true  | L4/4@1; L4/4@2!
-        one that then misses a poll     | true  | L4/4@2!; -
-        a closed stale leader, at first | false | L9/9@1!; L9/9@1! L0/0@1 F0/0@1
-        one of two that claim to lead   | false | L9/9@1! L0/0@1
+        an open cluster             | false | L4/4@1+
+        a closed cluster            | true  | L4/4@1+; L4/4@2!+
+        one that then misses a poll | true  | L4/4@2!+; -
+        a deposed leader after that | true  | L5/5@2! F5/5@2; - L4/4@1
+        one that is opened again    | false | L4/4@2!+; L4/4@3+
+        a closed stale leader       | false | L9/9@1! L0/0@1 F0/0@1; L9/9@1!
         """)
     void shouldWaitForADivergedClusterOnlyUntilItIsClosed(final String name, final boolean expected, final String polls)
     {

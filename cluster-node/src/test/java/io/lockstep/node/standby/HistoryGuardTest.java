@@ -5,6 +5,7 @@ import org.agrona.collections.MutableReference;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ class HistoryGuardTest
         a fail-over                              | CONTINUES | L4/4@200 F4/4@150; F5/5@200 L5/5@300
         a leader whose peers do not answer       | CONTINUES | L4/4@200
         if it cannot be compared                 | DOUBTED   | L4/4@200%
+        if it commits then                       | CONTINUES | L4/4@200%; L4/4@250%+
         if a majority confirms it then           | CONTINUES | L4/4@200%; L4/4@200% F4/4@200; L4/4@250%
         a deposed leader                         | DOUBTED   | L5/5@300; - L4/4@200
         beside a follower whose service lags     | DOUBTED   | L5/5@300; - L4/4@200 F5/4@300
@@ -64,6 +66,17 @@ class HistoryGuardTest
         throws IOException
     {
         assertEquals(expected, judge(-1, polls), name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"- L1/1@50* F1/1@50*", "- L0/0@50 F0/0@50"})
+    void shouldRememberARestoreOrAWipeAfterARestart(final String poll) throws IOException
+    {
+        judge(-1, "L5/5@10% F5/5@10");
+        judge(100, poll);
+
+        assertEquals(HistoryGuard.Verdict.DIVERGED, judge(100, "-"));
+        assertEquals(HistoryGuard.Verdict.DIVERGED, judge(100, "L5/5@200"));
     }
 
     private HistoryGuard.Verdict judge(final long logPosition, final String polls) throws IOException

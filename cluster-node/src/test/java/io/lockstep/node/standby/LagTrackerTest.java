@@ -11,9 +11,9 @@ class LagTrackerTest
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         a confirmed leader         | true  | L4/4@100 F4/4@100; L4/4@100 F4/4@100
-        a lone leader that commits | true  | L4/4@100; L4/4@200
+        a lone leader that commits | true  | L4/4@100; L4/4@200+
         one that commits no more   | false | L4/4@100 F4/4@100; L4/4@100
-        one that has answered once | false | L4/4@100
+        one that was out of reach  | false | L4/4@100+; L4/4@200
         """)
     void shouldBeUpToDateOnlyWithALeaderThatHasAQuorum(final String name, final boolean expected, final String polls)
     {
@@ -22,7 +22,7 @@ class LagTrackerTest
         for (final String text : polls.split("; "))
         {
             final SitePoll poll = ReportParser.parse(text, ++nowNs);
-            lag.onLeaderReport(poll.leader(), poll.confirms(poll.leader()));
+            lag.onLeaderReport(poll.leader(), poll.hasQuorum(poll.leader()));
             lag.onCopied(poll.leader().commitPosition());
         }
 

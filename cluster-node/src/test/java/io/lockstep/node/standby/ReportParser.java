@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
  * applied term 4, with commit position 200. {@code F} is a follower, {@code E} a node in an election, and a dash a node
  * that does not answer. {@code >1} names the node's leader, which earlier releases do not. An asterisk gives a node
  * another restore id, an exclamation mark closes it as superseded, and a question mark makes its report one poll older.
+ * With a plus sign, the node has committed since its answer before.
  */
 final class ReportParser
 {
@@ -23,13 +24,19 @@ final class ReportParser
 
     private static NodeReport report(final int nodeId, final String node, final long timeNs)
     {
+        final String before = node.contains("+") ? node.replaceFirst("@\\d+", "@0") : node;
+        return NodeReport.parse(
+            nodeId, status(node), timeNs, timeNs, NodeReport.parse(nodeId, status(before), 0, 0, null));
+    }
+
+    private static String status(final String node)
+    {
         final String[] numbers = node.substring(1).split("[^-\\d]");
-        final String status = """
+        return """
             {"ready":%b,"role":"%s","raftTermId":%s,"leadershipTermId":%s,"commitPosition":%s,"eventPosition":0,\
             "snapshotLogPosition":-1,"restoreId":"%s","closure":"%s"%s}"""
             .formatted(!node.startsWith("E"), node.startsWith("L") ? "LEADER" : "FOLLOWER", numbers[0], numbers[1],
             numbers[2], node.contains("*") ? "other" : "", node.contains("!") ? "SUPERSEDED" : "NONE",
             node.contains(">") ? ",\"leaderId\":" + numbers[3] : "");
-        return NodeReport.parse(nodeId, status, timeNs, timeNs);
     }
 }

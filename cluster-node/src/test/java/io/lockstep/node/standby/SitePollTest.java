@@ -16,7 +16,7 @@ class SitePollTest
     {
         final NodeReport report = NodeReport.parse(0, """
             {"ready":true,"role":"LEADER","leadershipTermId":%d,"commitPosition":0,"eventPosition":0,\
-            "snapshotLogPosition":-1}""".formatted(termId), 0, 1);
+            "snapshotLogPosition":-1}""".formatted(termId), 0, 1, null);
 
         assertEquals(counts, report.isReady());
         assertEquals(counts, null != new SitePoll(1, 0, List.of(report)).leader());
@@ -39,6 +39,8 @@ class SitePollTest
         that leader, and only a follower      | 0 | false | L0/0@1>0 - F0/0@1>1
         that leader, in an earlier release    | 0 | false | L0/0@1 L0/0@1 F0/0@1
         a leader that a restore left out      | 1 | true  | L2/2@1 L2/2@1* F2/2@1*
+        a follower that has lost its term     | 0 | true  | L4/4@1 F-1/-1@1
+        two leaders, of which one commits     | 1 | false | L9/9@1 L0/0@1+
         a rolling upgrade                     | 0 | true  | L4/4@1 F4/4@1>0
         """)
     void shouldFindTheLeader(final String name, final Integer leaderId, final boolean isConfirmed, final String nodes)

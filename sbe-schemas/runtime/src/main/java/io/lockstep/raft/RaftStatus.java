@@ -8,6 +8,7 @@ import java.util.Objects;
  *
  * @param isJoined false during an election.
  * @param isReady whether the service has also applied the start of the term, which it does shortly after an election.
+ * @param termId -1 if it is unknown. A follower of an earlier release loses it when it starts from a snapshot.
  * @param leaderId null if the node's release does not tell it.
  * @param restoreId empty if the cluster was never restored; null if the node's release does not tell it.
  */
@@ -20,11 +21,11 @@ public record RaftStatus(
         final String applied = Objects.toString(page.get("leadershipTermId"), "-1");
         // A node of an earlier release tells only the applied term.
         final long termId = Long.parseLong(Objects.toString(page.get("raftTermId"), applied));
-        final boolean isJoined = "true".equals(String.valueOf(page.get("ready"))) && termId >= 0;
+        final boolean isJoined = "true".equals(String.valueOf(page.get("ready")));
         return new RaftStatus(
             "LEADER".equals(page.get("role")),
             isJoined,
-            isJoined && Long.parseLong(applied) == termId,
+            isJoined && termId >= 0 && Long.parseLong(applied) == termId,
             termId,
             Objects.toString(page.get("leaderId"), null),
             Objects.toString(page.get("restoreId"), null));
@@ -33,7 +34,7 @@ public record RaftStatus(
     /** Terms do not identify a leader, because a restored or a wiped cluster uses them again. */
     public boolean follows(final RaftStatus leader)
     {
-        return isJoined && !isLeader && termId == leader.termId &&
+        return isJoined && !isLeader && (termId < 0 || termId == leader.termId) &&
             agree(leaderId, leader.leaderId) && agree(restoreId, leader.restoreId);
     }
 

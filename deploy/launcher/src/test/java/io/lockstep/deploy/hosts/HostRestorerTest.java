@@ -128,6 +128,8 @@ class HostRestorerTest
 
         assertThrows(CommandFailure.class, () -> restorer().prepare(dataDir, LogPoint.parse("64")));
         assertEquals("", actions());
+        restorer().prepare(dataDir, LogPoint.parse("128:0:0"));
+        assertEquals("stop node, --into", actions());
         assertEquals(0, restore(false));
     }
 
@@ -161,7 +163,7 @@ class HostRestorerTest
         page.putAll(Map.of("role", 1 == node ? "LEADER" : "FOLLOWER", "ready", true, "leadershipTermId", 1));
         if (0 == node && isFirstNodeStale)
         {
-            page.putAll(Map.of("role", "LEADER", "leadershipTermId", 9, "restoreId", "", "logPosition", 32));
+            page.putAll(Map.of("role", "LEADER", "leadershipTermId", 9, "restoreId", "", "logPosition", 256));
         }
         return page;
     }
