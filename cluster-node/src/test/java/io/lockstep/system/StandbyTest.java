@@ -24,10 +24,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -218,11 +220,35 @@ class StandbyTest
 
             standby.await("the standby remembers", (status) -> StandbyState.DIVERGED == status.state());
             assertEquals(position, standby.status().logPosition());
+            assertTrue(standby.status().notReadyReason().startsWith("the cluster was restored or replaced"),
+                "the launcher stops waiting at these words");
 
             cluster.stop(0);
             final List<String> said = new ArrayList<>();
             StandbyPromoter.promote(standby.configuration(), said::add);
             assertTrue(said.toString().contains("WARNING: the cluster was restored or replaced"), said::toString);
+        }
+    }
+
+    @Test
+    void shouldBeCutOffBesideALeaderWithoutAQuorum()
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            cluster.leaderTimeout(Duration.ofMinutes(2));
+            IntStream.range(0, NODES).forEach(cluster::start);
+            final int leader = cluster.awaitReady();
+            try (TestStandby standby = new TestStandby(cluster))
+            {
+                new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
+                standby.awaitLog();
+
+                IntStream.range(0, NODES).filter((node) -> node != leader).forEach(cluster::kill);
+
+                standby.await("it is cut off, although connected to the leader", (status) ->
+                    StandbyState.CUT_OFF == status.state() && leader == status.sourceId() && status.lagMs() > 3_000);
+                assertTrue(cluster.node(leader).isReady(), "the leader has not timed out");
+            }
         }
     }
 

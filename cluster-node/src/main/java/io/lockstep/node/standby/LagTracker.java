@@ -13,10 +13,15 @@ final class LagTracker
 {
     private static final int MAX_PENDING = 10_000;
 
-    private final Deque<NodeReport> pending = new ArrayDeque<>();
+    private final Deque<Commit> pending = new ArrayDeque<>();
     private long completeAtNs;
     private long commitPosition;
     private long position;
+
+    /** The cluster had committed no more than this position at this time. */
+    private record Commit(long position, long timeNs)
+    {
+    }
 
     /** @param completeAtNs when the copy was last complete. */
     LagTracker(final long completeAtNs)
@@ -24,16 +29,19 @@ final class LagTracker
         this.completeAtNs = completeAtNs;
     }
 
-    /** @param hasQuorum false if the leader may have a successor, which has committed more. */
-    synchronized void onLeaderReport(final NodeReport leader, final boolean hasQuorum)
+    /** @param poll has a leader that continues the copy. */
+    synchronized void onPoll(final SitePoll poll)
     {
-        if (hasQuorum && !leader.equals(pending.peekLast()))
+        final NodeReport leader = poll.leader();
+        final long latestNs = pending.isEmpty() ? completeAtNs : pending.peekLast().timeNs();
+        final long quorumNs = poll.quorumNs(leader).orElse(latestNs);
+        if (quorumNs - latestNs > 0)
         {
             if (MAX_PENDING == pending.size())
             {
                 pending.removeLast();
             }
-            pending.addLast(leader);
+            pending.addLast(new Commit(leader.commitPosition(), quorumNs));
         }
         commitPosition = leader.commitPosition();
     }
@@ -41,9 +49,9 @@ final class LagTracker
     synchronized void onCopied(final long logPosition)
     {
         position = logPosition;
-        while (!pending.isEmpty() && pending.peekFirst().commitPosition() <= logPosition)
+        while (!pending.isEmpty() && pending.peekFirst().position() <= logPosition)
         {
-            completeAtNs = pending.removeFirst().requestedNs();
+            completeAtNs = pending.removeFirst().timeNs();
         }
     }
 

@@ -4,7 +4,8 @@ import io.aeron.Aeron;
 
 /**
  * Tells from the nodes' reports whether the cluster has lost committed entries. A stale leader lacks entries too. So a
- * short log proves a loss only if a majority confirms its leader, or if that node itself had reported a longer one.
+ * short log proves a loss only if a majority confirms its leader, if that node itself had reported a longer one, or if
+ * it commits in the latest known term or a later one.
  */
 final class LogLossDetector
 {
@@ -32,9 +33,10 @@ final class LogLossDetector
     /** Returns the evidence of a loss, or null if there is none. */
     String check(final NodeReport leader, final SitePoll poll)
     {
+        final boolean isCurrent = leader.isCommitting() && Aeron.NULL_VALUE != termId && leader.termId() >= termId;
         // An earlier answer may confirm a leader that has been deposed since.
-        final boolean isProven = isBehind(leader) &&
-            (leaderId == leader.nodeId() || poll.filter((node) -> node.requestedNs() - knownNs > 0).confirms(leader));
+        final boolean isProven = isBehind(leader) && (isCurrent || leaderId == leader.nodeId() ||
+            poll.filter((node) -> node.requestedNs() - knownNs > 0).confirms(leader));
         return isProven ? "the cluster's log ends at position " + leader.commitPosition() + " in term " +
             leader.termId() + ", but it had committed up to " + committedPosition +
             (Aeron.NULL_VALUE == termId ? "" : " in term " + termId) : null;

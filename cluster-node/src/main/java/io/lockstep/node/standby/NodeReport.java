@@ -6,13 +6,14 @@ import io.lockstep.raft.RaftStatus;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
  * One answer of a node's {@code /status}. The node made it between the two times, which are those of
  * {@link System#nanoTime()}.
  *
- * @param isCommitting whether the commit position has grown since the poll before, in the same term and role.
+ * @param committingSinceNs the time of the poll before, if the node has committed since in the same term and role.
  * @param snapshotPosition the log position of the node's latest snapshot; -1 for none.
  */
 record NodeReport(
@@ -21,7 +22,7 @@ record NodeReport(
     long receivedNs,
     RaftStatus raft,
     long commitPosition,
-    boolean isCommitting,
+    OptionalLong committingSinceNs,
     long eventPosition,
     long snapshotPosition,
     int featureLevel,
@@ -50,7 +51,8 @@ record NodeReport(
                 receivedNs,
                 raft,
                 commitPosition,
-                null != previous && previous.raft.equals(raft) && previous.commitPosition < commitPosition,
+                null != previous && previous.raft.equals(raft) && previous.commitPosition < commitPosition ?
+                    OptionalLong.of(previous.requestedNs) : OptionalLong.empty(),
                 Long.parseLong(fields.get("eventPosition")),
                 Long.parseLong(fields.get("snapshotLogPosition")),
                 Integer.parseInt(fields.getOrDefault("featureLevel", "0")),
@@ -71,6 +73,11 @@ record NodeReport(
     boolean isReady()
     {
         return raft.isReady();
+    }
+
+    boolean isCommitting()
+    {
+        return committingSinceNs.isPresent();
     }
 
     long termId()

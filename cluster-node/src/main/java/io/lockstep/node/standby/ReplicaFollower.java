@@ -111,7 +111,7 @@ final class ReplicaFollower implements AutoCloseable
         isOutrun |= !log.poll(ready);
         if (isFollowed)
         {
-            lag.onLeaderReport(leader, poll.hasQuorum(leader));
+            lag.onPoll(poll);
         }
         lag.onCopied(log.position());
         ready.stream().filter((node) -> log.sourceId() == node.nodeId() && Aeron.NULL_VALUE != log.position())

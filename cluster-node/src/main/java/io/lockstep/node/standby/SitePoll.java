@@ -4,7 +4,9 @@ import io.lockstep.raft.Leadership;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * The latest report of each node that answers.
@@ -41,6 +43,15 @@ record SitePoll(int nodeCount, long polledNs, List<NodeReport> reports)
     boolean hasQuorum(final NodeReport leader)
     {
         return leader.isCommitting() || confirms(leader);
+    }
+
+    /** The latest time, up to the leader's report, at which it is known to have had no successor. */
+    OptionalLong quorumNs(final NodeReport leader)
+    {
+        // A silent follower's last report stays until its poll times out.
+        final LongStream confirmedNs = reports.stream().mapToLong(NodeReport::requestedNs)
+            .filter((timeNs) -> filter((node) -> node.requestedNs() - timeNs >= 0).confirms(leader));
+        return LongStream.concat(confirmedNs, leader.committingSinceNs().stream()).reduce((a, b) -> a - b > 0 ? a : b);
     }
 
     /** Whether a majority reports this leader. */

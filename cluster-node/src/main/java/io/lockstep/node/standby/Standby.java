@@ -27,6 +27,8 @@ public final class Standby implements AutoCloseable
     private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
+    /** On a bad link, single polls fail to show the quorum of a healthy leader. */
+    private static final long QUORUM_GRACE_MS = 3_000;
     /** How long a promotion waits for an old cluster that answers, but neither closes nor sends its log. */
     private static final long HANDOVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
@@ -147,7 +149,7 @@ public final class Standby implements AutoCloseable
         sourceId = follower.sourceId();
         if (isFollowed)
         {
-            lag.onLeaderReport(leader, poll.hasQuorum(leader));
+            lag.onPoll(poll);
         }
         if (!isSeeding)
         {
@@ -155,8 +157,10 @@ public final class Standby implements AutoCloseable
             snapshotPosition = follower.snapshotPosition();
         }
         final boolean awaitsFence = null != acknowledger && acknowledge(isFollowed ? leader : null);
+        final boolean isReceiving = isFollowed && Aeron.NULL_VALUE != sourceId &&
+            (poll.hasQuorum(leader) || lag.lagMs() < QUORUM_GRACE_MS);
         enter(isDiverged ? StandbyState.DIVERGED : isSeeding || awaitsFence ? StandbyState.SEEDING :
-            isFollowed && Aeron.NULL_VALUE != sourceId ? StandbyState.FOLLOWING : StandbyState.CUT_OFF);
+            isReceiving ? StandbyState.FOLLOWING : StandbyState.CUT_OFF);
         if (follower.isOutrun())
         {
             LOG.warn("the nodes have deleted what follows the copy; making a new one beside it");

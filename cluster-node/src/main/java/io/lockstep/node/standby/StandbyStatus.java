@@ -44,7 +44,7 @@ public record StandbyStatus(
         return switch (state)
         {
             case SEEDING -> "making a new copy" + (sourceId < 0 ? "; waiting for the leader and a majority" : "");
-            case CUT_OFF -> "no connection to a cluster with a leader that continues the copy";
+            case CUT_OFF -> "no connection to a leader that has a quorum and continues the copy";
             case DIVERGED -> "the cluster was restored or replaced; restart the standby with an empty data.dir";
             case FOLLOWING -> lagMs > READY_LAG_MS ? lagBytes + " bytes behind" : null;
             case PROMOTED -> null;

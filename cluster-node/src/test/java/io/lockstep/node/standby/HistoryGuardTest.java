@@ -29,6 +29,7 @@ class HistoryGuardTest
         if it commits then                       | CONTINUES | L4/4@200%; L4/4@250%+
         if a majority confirms it then           | CONTINUES | L4/4@200%; L4/4@200% F4/4@200; L4/4@250%
         a deposed leader                         | DOUBTED   | L5/5@300; - L4/4@200
+        one that has just committed              | DOUBTED   | L5/5@300; - L4/4@200+
         beside a follower whose service lags     | DOUBTED   | L5/5@300; - L4/4@200 F5/4@300
         beside a follower that was asked earlier | DOUBTED   | L5/5@300; - L4/4@200 F4/4@200?
         beside a node of another restore         | DOUBTED   | L5/5@300; - L4/4@200 F4/4@50*
@@ -46,6 +47,7 @@ class HistoryGuardTest
         wiped, except for the leader             | DIVERGED  | L0/0@200>0; L0/0@200>0 L0/0@300>1~ F0/0@300>1
         wiped, in the same term                  | DIVERGED  | L0/0@200; L0/0@150; L0/0@300
         wiped, in a later term                   | DIVERGED  | L0/0@200; L1/1@150
+        wiped, with another lone leader          | DIVERGED  | L0/0@200; - L0/0@150+
         wiped while the standby was down         | DIVERGED  | L0/0@50 F0/0@50
         and since grown beyond the copy          | DIVERGED  | L0/0@300~ F0/0@300
         """)

@@ -25,11 +25,11 @@ final class ReportParser
     private static NodeReport report(final int nodeId, final String node, final long timeNs)
     {
         final String before = node.contains("+") ? node.replaceFirst("@\\d+", "@0") : node;
-        return NodeReport.parse(
-            nodeId, status(node), timeNs, timeNs, NodeReport.parse(nodeId, status(before), 0, 0, null));
+        final NodeReport previous = NodeReport.parse(nodeId, status(before), timeNs - 1, timeNs - 1, null);
+        return NodeReport.parse(nodeId, status(node), timeNs, timeNs, previous);
     }
 
-    private static String status(final String node)
+    static String status(final String node)
     {
         final String[] numbers = node.substring(1).split("[^-\\d]");
         return """

@@ -52,6 +52,15 @@ class SitePollTest
         assertEquals(isConfirmed, poll.confirms(leader), name);
     }
 
+    @ParameterizedTest
+    @CsvSource({"L5/5@1, true", "L5/5@2, false", "L4/4@1, false", "F5/5@1, false"})
+    void shouldCountOnlyCommitsOfOneTermAndRole(final String before, final boolean expected)
+    {
+        final NodeReport previous = NodeReport.parse(0, ReportParser.status(before), 0, 0, null);
+
+        assertEquals(expected, NodeReport.parse(0, ReportParser.status("L5/5@2"), 1, 1, previous).isCommitting());
+    }
+
     @Test
     void shouldOfferNoStrayNodeAsASource()
     {
