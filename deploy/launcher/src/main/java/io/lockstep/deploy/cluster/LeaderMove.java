@@ -7,6 +7,7 @@ import io.lockstep.json.Json;
 import io.lockstep.raft.Leadership;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.SettingsException;
+import org.agrona.collections.MutableInteger;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -74,12 +75,11 @@ public final class LeaderMove
         final long termId = Json.number(before.get("leadershipTermId"));
         final Path file = dataDir.resolve("move-leader-to-" + target);
         create(file);
-        Await.until(timeoutMs, () -> NONE != leaderAfter(termId));
+        final int next = awaitLeaderAfter(termId, timeoutMs);
         if (file.toFile().delete())
         {
             throw rejection("no node took the file " + file + "; run the command on the host of a running node");
         }
-        final int next = leaderAfter(termId);
         if (NONE == next)
         {
             return new Result(false, "there is no new leader after " + timeoutMs / 1000 + " s; " +
@@ -153,6 +153,17 @@ public final class LeaderMove
         {
             throw rejection("cannot create " + file + ": " + SettingsException.reason(file, ex));
         }
+    }
+
+    private int awaitLeaderAfter(final long termId, final long timeoutMs)
+    {
+        final MutableInteger leader = new MutableInteger(NONE);
+        Await.until(timeoutMs, () ->
+        {
+            leader.set(leaderAfter(termId));
+            return NONE != leader.get();
+        });
+        return leader.get();
     }
 
     /** A service reports a term once a quorum has committed its start, so such a leader takes commands. */

@@ -13,12 +13,12 @@ record HttpReadinessProbe(String host, int port) implements Readiness
         {
             return "";
         }
-        return 0 == answer.code() ? "port " + port + " is closed" : answer.body().strip();
+        return 0 == answer.code() ? "port " + port + " does not answer" : answer.body().strip();
     }
 
     @Override
     public boolean isFinal(final String reason)
     {
-        return reason.contains(" HALTED: ");
+        return reason.contains(" HALTED: ") || reason.startsWith("the cluster was restored or replaced");
     }
 }

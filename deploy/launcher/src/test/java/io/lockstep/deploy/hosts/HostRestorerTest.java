@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
@@ -133,6 +134,21 @@ class HostRestorerTest
         assertEquals(0, restore(false));
     }
 
+    @Test
+    void shouldNotTakeAStaleLeadersWordThatTheExchangeIsOpen()
+    {
+        isFirstNodeStale = true;
+        final Iterator<String> closures = List.of("RESTORE", "NONE").iterator();
+
+        new RestoreWaiter(new InstalledHost(host.root()).processes(), (nodes) ->
+        {
+            leader = Map.of("restoreId", ID, "closure", closures.next());
+            return new SystemStatus(nodes.stream().map(this::poll).toList());
+        }, new Progress(System.out)).awaitOpen(ID);
+
+        assertEquals("NONE", leader.get("closure"));
+    }
+
     private int restore(final boolean isReview)
     {
         return restorer().restore(ID, dir, List.of(), isReview);
@@ -164,6 +180,7 @@ class HostRestorerTest
         if (0 == node && isFirstNodeStale)
         {
             page.putAll(Map.of("role", "LEADER", "leadershipTermId", 9, "restoreId", "", "logPosition", 256));
+            page.put("closure", "NONE");
         }
         return page;
     }
