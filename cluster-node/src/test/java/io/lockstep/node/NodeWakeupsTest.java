@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -84,11 +85,11 @@ class NodeWakeupsTest
 
         // A follower that has caught up receives the log on another kind of socket. The quorum then depends on it.
         final int late = (client.leaderMemberId() + 1) % NODES;
-        abort(late);
+        keepSessionDuring(() -> abort(late));
         call(ECHO);
-        start(late);
+        keepSessionDuring(() -> start(late));
         awaitReady();
-        abort((late + 1) % NODES);
+        keepSessionDuring(() -> abort((late + 1) % NODES));
         awaitSleep();
         IntStream.range(0, ROUND_TRIPS).forEach((i) -> call(ECHO));
         assertEquals(2 * ROUND_TRIPS + 3 * TIMERS + 1, replyCount);
@@ -106,6 +107,18 @@ class NodeWakeupsTest
         nodes[nodeId].abort();
         nodes[nodeId] = null;
         groups[nodeId] = null;
+    }
+
+    /** An aborted node's service can take longer to close than a silent session lives. */
+    private void keepSessionDuring(final Runnable step)
+    {
+        final CompletableFuture<Void> done = CompletableFuture.runAsync(step);
+        Await.until("a node starts or stops", () ->
+        {
+            client.sendKeepAlive();
+            return done.isDone();
+        });
+        done.join();
     }
 
     private void awaitReady()
