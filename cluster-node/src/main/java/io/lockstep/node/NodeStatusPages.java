@@ -6,6 +6,7 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.clock.SlewedClock;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
 import io.lockstep.node.storage.EventArchiveStatus;
@@ -18,6 +19,7 @@ import io.lockstep.service.status.ServiceStatus;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
@@ -157,9 +159,17 @@ final class NodeStatusPages implements AutoCloseable
         return null == leader ? Aeron.NULL_VALUE : leader.memberId();
     }
 
+    private long tickAgeMs()
+    {
+        final long tickNs = status.counters().clusterTimeNs();
+        return 0 == tickNs ?
+            Aeron.NULL_VALUE : TimeUnit.NANOSECONDS.toMillis(Math.max(0, SlewedClock.INSTANCE.timeNs() - tickNs));
+    }
+
     private String statusJson(final long raftTermId)
     {
         // These precede the role, so a leader that is deposed meanwhile does not show a later position as its own.
+        final long tickAgeMs = tickAgeMs();
         final long logPosition = status.logPosition();
         final long commitPosition = isClosed ? logPosition : counters.commitPosition();
         final Cluster.Role role = isClosed ? Cluster.Role.FOLLOWER : counters.role();
@@ -172,6 +182,7 @@ final class NodeStatusPages implements AutoCloseable
             ",\"leadershipTermId\":" + status.leadershipTermId() +
             ",\"logPosition\":" + logPosition +
             ",\"commitPosition\":" + commitPosition +
+            ",\"tickAgeMs\":" + tickAgeMs +
             ",\"eventSeq\":" + status.eventSeq() +
             ",\"eventPosition\":" + status.eventPosition() +
             ",\"chainHash\":\"" + Long.toUnsignedString(status.chainHash()) + '"' +

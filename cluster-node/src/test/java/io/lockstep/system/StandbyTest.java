@@ -4,6 +4,7 @@ import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.metrics.testing.Scraped;
 import io.lockstep.node.BackupPreparer;
+import io.lockstep.node.PeerHttpClient;
 import io.lockstep.node.standby.StandbyPromoter;
 import io.lockstep.node.standby.StandbyState;
 import io.lockstep.sbe.common.RejectCode;
@@ -222,6 +223,7 @@ class StandbyTest
             assertEquals(position, standby.status().logPosition());
             assertTrue(standby.status().notReadyReason().startsWith("the cluster was restored or replaced"),
                 "the launcher stops waiting at these words");
+            assertTrue(standby.status().notReadyReason().contains("promote"), "the copy has what the cluster lost");
 
             cluster.stop(0);
             final List<String> said = new ArrayList<>();
@@ -242,14 +244,23 @@ class StandbyTest
             {
                 new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
                 standby.awaitLog();
+                awaitTickAge(standby, leader, "\\d{1,3}");
 
                 IntStream.range(0, NODES).filter((node) -> node != leader).forEach(cluster::kill);
 
                 standby.await("it is cut off, although connected to the leader", (status) ->
                     StandbyState.CUT_OFF == status.state() && leader == status.sourceId() && status.lagMs() > 3_000);
                 assertTrue(cluster.node(leader).isReady(), "the leader has not timed out");
+                awaitTickAge(standby, leader, "\\d{4,}");
             }
         }
+    }
+
+    private static void awaitTickAge(final TestStandby standby, final int nodeId, final String pattern)
+    {
+        Await.until("tickAgeMs matches " + pattern, () ->
+            PeerHttpClient.get(standby.configuration().nodes().get(nodeId), "/status")
+            .matches("(?s).*\"tickAgeMs\":" + pattern + ",.*"));
     }
 
     /** A cluster of one node plays node 0: a leader of another history, in a later term, that never times out. */

@@ -33,7 +33,7 @@ final class HandoverTracker
         isSilent = poll.polledNs() - deadlineNs > 0 && !poll.hasMajority();
     }
 
-    /** The first report since which the cluster has been closed as superseded; null if there is none. */
+    /** The report that first showed the cluster closed as superseded; null before that, or if it has reopened. */
     NodeReport closure()
     {
         return closure;

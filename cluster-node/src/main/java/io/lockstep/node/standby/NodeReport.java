@@ -7,13 +7,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
  * One answer of a node's {@code /status}. The node made it between the two times, which are those of
  * {@link System#nanoTime()}.
  *
- * @param committingSinceNs the time of the poll before, if the node has committed since in the same term and role.
+ * @param committingSinceNs a time after which the node has committed new entries; empty unless it has committed since
+ *                          the poll before, in the same term and role.
  * @param snapshotPosition the log position of the node's latest snapshot; -1 for none.
  */
 record NodeReport(
@@ -52,7 +54,7 @@ record NodeReport(
                 raft,
                 commitPosition,
                 null != previous && previous.raft.equals(raft) && previous.commitPosition < commitPosition ?
-                    OptionalLong.of(previous.requestedNs) : OptionalLong.empty(),
+                    dateCommit(fields, requestedNs, previous.requestedNs) : OptionalLong.empty(),
                 Long.parseLong(fields.get("eventPosition")),
                 Long.parseLong(fields.get("snapshotLogPosition")),
                 Integer.parseInt(fields.getOrDefault("featureLevel", "0")),
@@ -63,6 +65,18 @@ record NodeReport(
         {
             return null;
         }
+    }
+
+    /**
+     * After a pause or a slow fsync, a deposed leader can still commit what its followers acknowledged long ago. So a
+     * commit counts as no newer than the last applied tick. Earlier releases do not report that tick.
+     */
+    private static OptionalLong dateCommit(
+        final Map<String, String> fields, final long requestedNs, final long previousNs)
+    {
+        final long tickAgeNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(fields.getOrDefault("tickAgeMs", "0")));
+        return tickAgeNs < 0 ?
+            OptionalLong.empty() : OptionalLong.of(requestedNs - Math.max(tickAgeNs, requestedNs - previousNs));
     }
 
     boolean canBeFenced()

@@ -27,7 +27,7 @@ public final class Standby implements AutoCloseable
     private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
-    /** On a bad link, single polls fail to show the quorum of a healthy leader. */
+    /** On a bad link, a healthy leader may answer while the polls of its followers fail. */
     private static final long QUORUM_GRACE_MS = 3_000;
     /** How long a promotion waits for an old cluster that answers, but neither closes nor sends its log. */
     private static final long HANDOVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);

@@ -30,6 +30,7 @@ class HistoryGuardTest
         if a majority confirms it then           | CONTINUES | L4/4@200%; L4/4@200% F4/4@200; L4/4@250%
         a deposed leader                         | DOUBTED   | L5/5@300; - L4/4@200
         one that has just committed              | DOUBTED   | L5/5@300; - L4/4@200+
+        if the copy has no known term            | DOUBTED   | L4/4@50+
         beside a follower whose service lags     | DOUBTED   | L5/5@300; - L4/4@200 F5/4@300
         beside a follower that was asked earlier | DOUBTED   | L5/5@300; - L4/4@200 F4/4@200?
         beside a node of another restore         | DOUBTED   | L5/5@300; - L4/4@200 F4/4@50*
@@ -48,6 +49,7 @@ class HistoryGuardTest
         wiped, in the same term                  | DIVERGED  | L0/0@200; L0/0@150; L0/0@300
         wiped, in a later term                   | DIVERGED  | L0/0@200; L1/1@150
         wiped, with another lone leader          | DIVERGED  | L0/0@200; - L0/0@150+
+        wiped, with a later lone leader          | DIVERGED  | L0/0@200; - L1/1@150+
         wiped while the standby was down         | DIVERGED  | L0/0@50 F0/0@50
         and since grown beyond the copy          | DIVERGED  | L0/0@300~ F0/0@300
         """)

@@ -15,6 +15,7 @@ class LagTrackerTest
         an old report of its follower | 1 | L4/4@100 F4/4@100; L4/4@100 F4/4@100?
         a lone leader that commits    | 2 | L4/4@100; L4/4@200+; L4/4@300+
         one that commits no more      | 1 | L4/4@100 F4/4@100; L4/4@100
+        one that commits old entries  | 1 | L4/4@100 F4/4@100; L4/4@100^; L4/4@200+^
         one that was out of reach     | 0 | L4/4@100; L4/4@200
         """)
     void shouldBeUpToDateOnlyWithALeaderThatHasAQuorum(final String name, final long completeNs, final String polls)

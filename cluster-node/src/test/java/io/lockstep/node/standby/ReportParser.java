@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
  * applied term 4, with commit position 200. {@code F} is a follower, {@code E} a node in an election, and a dash a node
  * that does not answer. {@code >1} names the node's leader, which earlier releases do not. An asterisk gives a node
  * another restore id, an exclamation mark closes it as superseded, and a question mark makes its report one poll older.
- * With a plus sign, the node has committed since its answer before.
+ * With a plus sign, the node has committed since its answer before. With a caret, its last tick precedes all polls.
  */
 final class ReportParser
 {
@@ -34,9 +34,9 @@ final class ReportParser
         final String[] numbers = node.substring(1).split("[^-\\d]");
         return """
             {"ready":%b,"role":"%s","raftTermId":%s,"leadershipTermId":%s,"commitPosition":%s,"eventPosition":0,\
-            "snapshotLogPosition":-1,"restoreId":"%s","closure":"%s"%s}"""
+            "snapshotLogPosition":-1,"restoreId":"%s","closure":"%s"%s%s}"""
             .formatted(!node.startsWith("E"), node.startsWith("L") ? "LEADER" : "FOLLOWER", numbers[0], numbers[1],
             numbers[2], node.contains("*") ? "other" : "", node.contains("!") ? "SUPERSEDED" : "NONE",
-            node.contains(">") ? ",\"leaderId\":" + numbers[3] : "");
+            node.contains(">") ? ",\"leaderId\":" + numbers[3] : "", node.contains("^") ? ",\"tickAgeMs\":1" : "");
     }
 }
