@@ -45,8 +45,8 @@ public record StandbyStatus(
         {
             case SEEDING -> "making a new copy" + (sourceId < 0 ? "; waiting for the leader and a majority" : "");
             case CUT_OFF -> "no connection to a leader that has a quorum and continues the copy";
-            case DIVERGED -> "the cluster was restored or replaced; this copy may hold what it lost, so " +
-                "promote the standby, or move its data.dir aside and restart it to follow again";
+            case DIVERGED -> "the cluster was restored or replaced; if that was intended, restart the standby with " +
+                "its data.dir moved aside, and otherwise promote it, because its copy has what the cluster lost";
             case FOLLOWING -> lagMs > READY_LAG_MS ? lagBytes + " bytes behind" : null;
             case PROMOTED -> null;
         };

@@ -64,6 +64,26 @@ public final class LocalRestore
         }
     }
 
+    /**
+     * Empty nodes would trade on a new history, whose trades a later promotion would book as corrections.
+     *
+     * @param names the processes to start.
+     * @throws CommandFailure if they include a node, and only the standby has the exchange's data.
+     */
+    public static void requireNoPromotionDue(final Instance instance, final Set<String> names)
+    {
+        final Path standby = instance.data(Instance.STANDBY);
+        final List<String> nodes =
+            instance.processNames().stream().filter((name) -> name.startsWith(Instance.NODE)).toList();
+        if (instance.hasStandby() && Files.exists(standby.resolve(NodeDataCopier.REPLICA)) &&
+            nodes.stream().anyMatch(names::contains) &&
+            nodes.stream().noneMatch((node) -> Files.exists(instance.data(node).resolve("archive"))))
+        {
+            throw new CommandFailure("no node has data, but the standby has a copy; recover it with: " +
+                instance.command("promote") + "\nTo start without that copy, first move " + standby + " aside.");
+        }
+    }
+
     /** The backup of the unfinished restore, and on a second line any option; empty if there is none. */
     private static String unfinishedBackup(final Instance instance)
     {

@@ -184,6 +184,7 @@ public final class UpCommand extends InstanceCommand
                 setStandby(instance, exchange);
             }
             final Set<String> names = names(instance);
+            LocalRestore.requireNoPromotionDue(instance, names);
             HandCopyDetector.requireNothingLost(SourceTree.find(), instance);
             report(instance, exchange, AbortShutdownHook.during(exchange::abort, () -> exchange.up(names)));
             return 0;
