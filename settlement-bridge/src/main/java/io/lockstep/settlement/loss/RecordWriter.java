@@ -246,7 +246,8 @@ final class RecordWriter implements AutoCloseable
     private String summary(final List<String> sources, final int correctionCount)
     {
         final List<String> lines = new ArrayList<>();
-        lines.add("The restored cluster shares the lost history up to event " + sharedSeq + ", of " +
+        lines.add(0 == sharedSeq ? "The restored cluster shares no event with the lost history." :
+            "The restored cluster shares the lost history up to event " + sharedSeq + ", of " +
             TimestampFormatter.text(restored.timeNs(sharedSeq)) + ".");
         section(lines, "Sources", sources);
         section(lines, "Lost", !origins.isEmpty() ? origins :

@@ -106,6 +106,14 @@ class LossRecordTest
     }
 
     @Test
+    void shouldNameNoTimeIfNoEventIsShared() throws IOException
+    {
+        final String summary = read(restore.record(0, null, restore.store(1, 1)).get(0), "README.txt");
+
+        assertTrue(summary.startsWith("The restored cluster shares no event"), summary);
+    }
+
+    @Test
     void shouldRecordOnceThatNothingWasLost() throws IOException
     {
         final EventStore behind = restore.store(1, restore.sharedSeq);

@@ -347,7 +347,9 @@ public final class LocalExchange
             ensureGenesis();
         }
         supervisor.awaitReady(gateway, Await.TIMEOUT_MS);
-        gateway.forEach((spec) -> progress.say("orders can be sent to http://127.0.0.1:" +
+        final NodeStatusClient cluster = new NodeStatusClient(instance);
+        gateway.forEach((spec) -> progress.say(
+            (cluster.isClosed() ? "the exchange is closed; see" : "orders can be sent to") + " http://127.0.0.1:" +
             instance.settings().ports().gateway(Instance.gatewayNumber(spec.name()))));
     }
 

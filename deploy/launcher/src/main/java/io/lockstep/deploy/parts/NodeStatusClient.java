@@ -32,4 +32,11 @@ public final class NodeStatusClient
         final int count = instance.settings().ports().nodes().size();
         return Leadership.ofIds(IntStream.range(0, count).mapToObj(this::of).toList()).likeliest().orElse(NO_LEADER);
     }
+
+    /** Whether a leader reports the exchange as closed. */
+    boolean isClosed()
+    {
+        final int leader = leader();
+        return NO_LEADER != leader && !"NONE".equals(of(leader).getOrDefault("closure", "NONE"));
+    }
 }

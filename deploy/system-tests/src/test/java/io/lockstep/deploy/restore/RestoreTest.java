@@ -111,6 +111,7 @@ class RestoreTest
         assertEquals("4207", usdt(), "a wrong folder changes nothing");
 
         final String output = local(0, "restore", backup.toString());
+        assertContains(output, "the exchange is closed; see http://");
         assertRecordNamesEveryChange(output);
         assertContains(output, "the node data in " + instance.data("node2"));
         assertOldDataIsKept();
