@@ -14,12 +14,13 @@ final class LagTracker
     private static final int MAX_PENDING = 10_000;
 
     private final Deque<Commit> pending = new ArrayDeque<>();
+    private long heldAtNs;
     private long completeAtNs;
     private long commitPosition;
     private long position;
 
-    /** The cluster had committed no more than this position at this time. */
-    private record Commit(long position, long timeNs)
+    /** No more than this position was committed by the leader at {@code timeNs}, and by any at {@code quorumNs}. */
+    private record Commit(long position, long timeNs, long quorumNs)
     {
     }
 
@@ -27,21 +28,23 @@ final class LagTracker
     LagTracker(final long completeAtNs)
     {
         this.completeAtNs = completeAtNs;
+        heldAtNs = completeAtNs;
     }
 
     /** @param poll has a leader that continues the copy. */
     synchronized void onPoll(final SitePoll poll)
     {
         final NodeReport leader = poll.leader();
-        final long latestNs = pending.isEmpty() ? completeAtNs : pending.peekLast().timeNs();
-        final long quorumNs = poll.quorumNs(leader).orElse(latestNs);
-        if (quorumNs - latestNs > 0)
+        final long latestNs = pending.isEmpty() ? heldAtNs : pending.peekLast().timeNs();
+        final long quorumNs = poll.quorumNs(leader).orElse(completeAtNs);
+        final long timeNs = SitePoll.later(quorumNs, leader.committingSinceNs().orElse(quorumNs));
+        if (timeNs - latestNs > 0)
         {
             if (MAX_PENDING == pending.size())
             {
                 pending.removeLast();
             }
-            pending.addLast(new Commit(leader.commitPosition(), quorumNs));
+            pending.addLast(new Commit(leader.commitPosition(), timeNs, quorumNs));
         }
         commitPosition = leader.commitPosition();
     }
@@ -51,14 +54,16 @@ final class LagTracker
         position = logPosition;
         while (!pending.isEmpty() && pending.peekFirst().position() <= logPosition)
         {
-            completeAtNs = pending.removeFirst().timeNs();
+            final Commit commit = pending.removeFirst();
+            heldAtNs = commit.timeNs();
+            completeAtNs = SitePoll.later(completeAtNs, commit.quorumNs());
         }
     }
 
-    /** Whether the copy holds all that was committed before this time. */
+    /** Whether the copy holds all that its leader had committed before this time. */
     synchronized boolean holds(final long timeNs)
     {
-        return completeAtNs - timeNs > 0;
+        return heldAtNs - timeNs > 0;
     }
 
     /** The end of the copied log. */
@@ -73,8 +78,13 @@ final class LagTracker
         return Math.max(0, commitPosition - position);
     }
 
-    synchronized long lagMs()
+    synchronized long completeAtNs()
     {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - completeAtNs);
+        return completeAtNs;
+    }
+
+    long lagMs()
+    {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - completeAtNs());
     }
 }

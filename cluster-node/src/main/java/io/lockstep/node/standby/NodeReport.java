@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param committingSinceNs a time after which the node has committed new entries; empty unless it has committed since
  *                          the poll before, in the same term and role.
+ * @param hasTickAge false for a node of an earlier release, whose new entries may have been acknowledged long ago.
  * @param snapshotPosition the log position of the node's latest snapshot; -1 for none.
  */
 record NodeReport(
@@ -25,6 +26,7 @@ record NodeReport(
     RaftStatus raft,
     long commitPosition,
     OptionalLong committingSinceNs,
+    boolean hasTickAge,
     long eventPosition,
     long snapshotPosition,
     int featureLevel,
@@ -55,6 +57,7 @@ record NodeReport(
                 commitPosition,
                 null != previous && previous.raft.equals(raft) && previous.commitPosition < commitPosition ?
                     dateCommit(fields, requestedNs, previous.requestedNs) : OptionalLong.empty(),
+                fields.containsKey("tickAgeMs"),
                 Long.parseLong(fields.get("eventPosition")),
                 Long.parseLong(fields.get("snapshotLogPosition")),
                 Integer.parseInt(fields.getOrDefault("featureLevel", "0")),
@@ -69,7 +72,7 @@ record NodeReport(
 
     /**
      * After a pause or a slow fsync, a deposed leader can still commit what its followers acknowledged long ago. So a
-     * commit counts as no newer than the last applied tick. Earlier releases do not report that tick.
+     * commit counts as no newer than the last applied tick.
      */
     private static OptionalLong dateCommit(
         final Map<String, String> fields, final long requestedNs, final long previousNs)

@@ -51,7 +51,13 @@ record SitePoll(int nodeCount, long polledNs, List<NodeReport> reports)
         // A silent follower's last report stays until its poll times out.
         final LongStream confirmedNs = reports.stream().mapToLong(NodeReport::requestedNs)
             .filter((timeNs) -> filter((node) -> node.requestedNs() - timeNs >= 0).confirms(leader));
-        return LongStream.concat(confirmedNs, leader.committingSinceNs().stream()).reduce((a, b) -> a - b > 0 ? a : b);
+        final LongStream committedNs = leader.hasTickAge() ? leader.committingSinceNs().stream() : LongStream.empty();
+        return LongStream.concat(confirmedNs, committedNs).reduce(SitePoll::later);
+    }
+
+    static long later(final long firstNs, final long secondNs)
+    {
+        return firstNs - secondNs > 0 ? firstNs : secondNs;
     }
 
     /** Whether a majority reports this leader. */

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
  * that does not answer. {@code >1} names the node's leader, which earlier releases do not. An asterisk gives a node
  * another restore id, an exclamation mark closes it as superseded, and a question mark makes its report one poll older.
  * With a plus sign, the node has committed since its answer before. With a caret, its last tick precedes all polls.
+ * With a tilde, it reports no tick, like earlier releases.
  */
 final class ReportParser
 {
@@ -37,6 +38,7 @@ final class ReportParser
             "snapshotLogPosition":-1,"restoreId":"%s","closure":"%s"%s%s}"""
             .formatted(!node.startsWith("E"), node.startsWith("L") ? "LEADER" : "FOLLOWER", numbers[0], numbers[1],
             numbers[2], node.contains("*") ? "other" : "", node.contains("!") ? "SUPERSEDED" : "NONE",
-            node.contains(">") ? ",\"leaderId\":" + numbers[3] : "", node.contains("^") ? ",\"tickAgeMs\":1" : "");
+            node.contains(">") ? ",\"leaderId\":" + numbers[3] : "",
+            node.contains("~") ? "" : ",\"tickAgeMs\":" + (node.contains("^") ? 1 : 0));
     }
 }
