@@ -37,6 +37,10 @@ public final class Instance
 
     /** Process name of the standby, and the name of the file that marks an instance as having one. */
     public static final String STANDBY = "standby";
+    /** A promotion renames the standby's data directory to this, followed by the time. */
+    public static final String PROMOTED_PREFIX = "promoted-";
+    /** A node locks this file in its data directory, and leaves it there. */
+    public static final String NODE_LOCK_FILE = "node.lock";
 
     /** The feeds' principal and kind of settings, and the name of the file that marks an instance as having them. */
     public static final String FEED = "feed";
@@ -431,6 +435,12 @@ public final class Instance
     public Path restoreMark()
     {
         return dir.resolve("restore").resolve("unfinished");
+    }
+
+    /** The backup of the unfinished restore, and on a second line any option; empty if there is none. */
+    public String unfinishedRestore()
+    {
+        return UncheckedIo.get(() -> Files.exists(restoreMark()) ? Files.readString(restoreMark()) : "");
     }
 
     public Path log(final String process)

@@ -275,8 +275,16 @@ public final class LocalExchange
      * first, so that orders are accepted while the stores are still starting. On failure, stops the started processes.
      *
      * @return names of the started processes; empty if all were running.
+     * @throws CommandFailure if {@link StartGuard} rejects the start.
      */
     public List<String> up(final Set<String> names)
+    {
+        StartGuard.check(sources, instance, names);
+        return upUnguarded(names);
+    }
+
+    /** Like {@link #up}, for a restore, whose own mark would trip the guard. */
+    public List<String> upUnguarded(final Set<String> names)
     {
         final List<String> missing = instance.processNames().stream()
             .filter((name) -> names.contains(name) && supervisor.livePid(name).isEmpty()).toList();
@@ -563,6 +571,7 @@ public final class LocalExchange
     /** Starts a stopped node and waits until it is ready. */
     public void startNode(final int node)
     {
+        StartGuard.check(sources, instance, List.of(Instance.node(node)));
         requireFreePorts(List.of(Instance.node(node)));
         try
         {

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.restore;
 
 import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.restore.DurableFiles;
@@ -24,10 +25,8 @@ import java.util.stream.Stream;
  */
 public final class NodeInstaller
 {
-    /** A running node locks this file. */
-    static final String LOCK_FILE = "node.lock";
-
-    private static final Set<String> STAYING = Set.of(LOCK_FILE, RestoreManifest.INCOMING_FOLDER, "lost+found");
+    private static final Set<String> STAYING =
+        Set.of(Instance.NODE_LOCK_FILE, RestoreManifest.INCOMING_FOLDER, "lost+found");
 
     private final Path dataDir;
     private final Path incoming;
@@ -46,8 +45,8 @@ public final class NodeInstaller
         UncheckedIo.run(() ->
         {
             Files.createDirectories(dataDir);
-            try (FileChannel lock =
-                FileChannel.open(dataDir.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE))
+            try (FileChannel lock = FileChannel.open(
+                dataDir.resolve(Instance.NODE_LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE))
             {
                 if (null == lock.tryLock())
                 {

@@ -279,6 +279,7 @@ class RestoreTest
             NodeDataCopier.copy(backup, instance.data(node), System.out::println);
         }
         assertContains(local(1, "up"), "restore FOLDER");
+        assertContains(local(1, "node", "start", "0"), "restore FOLDER");
         assertEquals(List.of(), exchange.runningNames());
     }
 

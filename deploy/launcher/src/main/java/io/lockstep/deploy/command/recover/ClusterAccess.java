@@ -7,6 +7,7 @@ import io.lockstep.deploy.command.OperatorName;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.StartGuard;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
@@ -92,7 +93,7 @@ final class ClusterAccess
         if (null == config)
         {
             final Instance instance = instanceOption.instance();
-            LocalRestore.requireFinished(instance);
+            StartGuard.requireNoUnfinishedRestore(instance);
             return new ProcessProperties(new ExchangeParts(SourceTree.find(), instance).writeBridgeConfig());
         }
         if (spec.commandLine().getParseResult().hasMatchedOption("--dir"))

@@ -14,7 +14,6 @@ import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
-import io.lockstep.deploy.process.ShellQuoter;
 import io.lockstep.deploy.restore.GatewayModelMover;
 import io.lockstep.deploy.restore.NodeInstaller;
 import io.lockstep.deploy.restore.ProcessProperties;
@@ -24,7 +23,6 @@ import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
-import io.lockstep.util.UncheckedIo;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,44 +49,6 @@ public final class LocalRestore
         this.instance = instance;
         this.progress = progress;
         this.exchange = new LocalExchange(sources, instance, progress, new SbeGenesis());
-    }
-
-    /** @throws CommandFailure if a restore has begun to replace the instance's data, and has not finished. */
-    public static void requireFinished(final Instance instance)
-    {
-        if (Files.exists(instance.restoreMark()))
-        {
-            final String[] mark = (unfinishedBackup(instance) + "\n").split("\n", -1);
-            throw new CommandFailure("a restore did not finish; resume it with: " +
-                instance.command("restore " + ShellQuoter.of(mark[0]) + mark[1]));
-        }
-    }
-
-    /**
-     * Empty nodes would trade on a new history, whose trades a later promotion would book as corrections.
-     *
-     * @param names the processes to start.
-     * @throws CommandFailure if they include a node, and only the standby has the exchange's data.
-     */
-    public static void requireNoPromotionDue(final Instance instance, final Set<String> names)
-    {
-        final Path standby = instance.data(Instance.STANDBY);
-        final List<String> nodes =
-            instance.processNames().stream().filter((name) -> name.startsWith(Instance.NODE)).toList();
-        if (instance.hasStandby() && Files.exists(standby.resolve(NodeDataCopier.REPLICA)) &&
-            nodes.stream().anyMatch(names::contains) &&
-            nodes.stream().noneMatch((node) -> Files.exists(instance.data(node).resolve("archive"))))
-        {
-            throw new CommandFailure("no node has data, but the standby has a copy; recover it with: " +
-                instance.command("promote") + "\nTo start without that copy, first move " + standby + " aside.");
-        }
-    }
-
-    /** The backup of the unfinished restore, and on a second line any option; empty if there is none. */
-    private static String unfinishedBackup(final Instance instance)
-    {
-        return UncheckedIo.get(() ->
-            Files.exists(instance.restoreMark()) ? Files.readString(instance.restoreMark()) : "");
     }
 
     private static String mark(final Path backup, final LogPoint before)
@@ -153,12 +113,16 @@ public final class LocalRestore
             nodes.addAll(stores);
             clients.add(Instance.BRIDGE);
         }
-        exchange.up(nodes);
+        exchange.upUnguarded(nodes);
         final Stream<Path> kept = processes((name) -> name.startsWith(Instance.NODE) || Instance.STANDBY.equals(name))
             .stream().map((name) -> new SetAsideFolder(instance.data(name), manifest.id()).path());
         BridgeRestore.run(
             new ProcessProperties(new ExchangeParts(sources, instance).writeBridgeConfig()), prepared, hasStores,
             Stream.concat(oldData.stream(), kept.filter(NodeDataCopier::hasRecordings)).toList(), progress);
+        if (!hasStores)
+        {
+            progress.say("the stores have never run, so they and the bridge stay off until: " + instance.command("up"));
+        }
         DirectoryTree.delete(instance.restoreMark());
         discardPrepared();
         exchange.up(clients);
@@ -185,7 +149,7 @@ public final class LocalRestore
             }
             return prepared;
         }
-        if (mark(backup, before).equals(unfinishedBackup(instance)) && PreparedBackup.isPrepared(instance.prepared()))
+        if (mark(backup, before).equals(instance.unfinishedRestore()) && PreparedBackup.isPrepared(instance.prepared()))
         {
             progress.say("resuming the restore of " + backup);
             return PreparedBackup.open(instance.prepared());

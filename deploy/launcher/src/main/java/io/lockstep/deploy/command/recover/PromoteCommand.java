@@ -8,6 +8,7 @@ import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.StartGuard;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
@@ -88,13 +89,13 @@ public final class PromoteCommand extends InstanceCommand
             throw new CommandFailure("the exchange in " + instance.dir() + " has no standby; " +
                 instance.adviceToStart("up --standby"));
         }
-        LocalRestore.requireFinished(instance);
+        StartGuard.requireNoUnfinishedRestore(instance);
         final SourceTree sources = SourceTree.find();
         final Path replica = InstanceLock.whileHeld(instance, () ->
         {
             runPromoter(null, new ExchangeParts(sources, instance).writeStandbyConfig());
             new LocalExchange(sources, instance, progress, new SbeGenesis()).stopStandby();
-            final Path promoted = instance.data("promoted-" + System.currentTimeMillis());
+            final Path promoted = instance.data(Instance.PROMOTED_PREFIX + System.currentTimeMillis());
             DurableFiles.move(instance.data(Instance.STANDBY), promoted);
             return promoted.resolve("replica");
         });

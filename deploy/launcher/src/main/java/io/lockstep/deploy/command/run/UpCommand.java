@@ -3,7 +3,6 @@ package io.lockstep.deploy.command.run;
 import io.lockstep.deploy.cluster.SbeGenesis;
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.PortOptions;
-import io.lockstep.deploy.command.recover.LocalRestore;
 import io.lockstep.deploy.instance.EventArchiveLink;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
@@ -17,10 +16,10 @@ import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.StartGuard;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
-import io.lockstep.deploy.restore.HandCopyDetector;
 import io.lockstep.market.LiveMarket;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -147,7 +146,11 @@ public final class UpCommand extends InstanceCommand
         }
         return InstanceLock.whileHeld(instance, () ->
         {
-            LocalRestore.requireFinished(instance);
+            if (instance.exists())
+            {
+                // Before the options are applied, because --standby=false would hide the standby's copy.
+                StartGuard.check(SourceTree.find(), instance, only.isEmpty() ? instance.processNames() : only);
+            }
             final boolean changesTesting = changesTesting(instance, exchange);
             final Path newArchive = newEventArchive(instance, exchange);
             exchange.setUp(wanted(instance, exchange));
@@ -184,8 +187,6 @@ public final class UpCommand extends InstanceCommand
                 setStandby(instance, exchange);
             }
             final Set<String> names = names(instance);
-            LocalRestore.requireNoPromotionDue(instance, names);
-            HandCopyDetector.requireNothingLost(SourceTree.find(), instance);
             report(instance, exchange, AbortShutdownHook.during(exchange::abort, () -> exchange.up(names)));
             return 0;
         });

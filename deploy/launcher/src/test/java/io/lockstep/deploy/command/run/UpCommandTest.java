@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** How the options of {@code up} set an instance's settings. An unknown process name keeps it from starting. */
 class UpCommandTest
@@ -126,31 +124,6 @@ class UpCommandTest
         finally
         {
             gateway.destroy();
-        }
-    }
-
-    /** A taken port ends every start that is not rejected. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        standby/replica               | --only=node0,gateway | true
-        standby/replica node0         | --only=node0,gateway | true
-        standby/replica node2/archive | --only=node0,gateway | false
-        standby/seed                  | --only=node0,gateway | false
-        standby/replica               | --only=gateway       | false
-        """)
-    void shouldNotStartANewHistoryBesideTheStandbysCopy(
-        final String folders, final String option, final boolean isRejected) throws IOException
-    {
-        final int port = up("--free-ports", "--standby").gateway();
-        for (final String folder : folders.split(" "))
-        {
-            Files.createDirectories(new Instance(dir).data(folder));
-        }
-        final StringWriter said = new StringWriter();
-        try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress()))
-        {
-            new CommandLine(new UpCommand()).setErr(new PrintWriter(said)).execute("--dir", dir.toString(), option);
-            assertTrue(said.toString().contains(isRejected ? " promote" : " " + other.getLocalPort()), said::toString);
         }
     }
 

@@ -1,9 +1,7 @@
-package io.lockstep.deploy.restore;
+package io.lockstep.deploy.parts;
 
 import io.aeron.archive.CatalogView;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.SourceTree;
-import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
@@ -18,7 +16,7 @@ import java.util.stream.LongStream;
  * Finds a backup that was copied over the nodes' data by hand, before a node starts on it. Such nodes would open at
  * once, and money that has left since the backup could leave again.
  */
-public final class HandCopyDetector
+final class HandCopyDetector
 {
     private static final String JOURNAL_CHECK = "io.lockstep.settlement.loss.JournalCheck";
     private static final int JOURNAL_IS_AHEAD = 3;
@@ -28,13 +26,13 @@ public final class HandCopyDetector
     }
 
     /** @throws CommandFailure if no node has run on its data yet, and the bridge's journal has later events. */
-    public static void requireNothingLost(final SourceTree sources, final Instance instance)
+    static void requireNothingLost(final SourceTree sources, final Instance instance)
     {
         final Path journal = instance.data("journal");
         final List<Path> dataDirs = IntStream.range(0, instance.settings().ports().nodes().size())
             .mapToObj((node) -> instance.data(Instance.node(node))).toList();
         if (!Files.exists(journal) ||
-            dataDirs.stream().anyMatch((dir) -> Files.exists(dir.resolve(NodeInstaller.LOCK_FILE))))
+            dataDirs.stream().anyMatch((dir) -> Files.exists(dir.resolve(Instance.NODE_LOCK_FILE))))
         {
             return;
         }
