@@ -25,7 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -133,6 +135,39 @@ class StandbyTest
             standby.await("promoted", (status) -> StandbyState.PROMOTED == status.state());
             new TestTrading(old.connect(TestPrincipals.GATEWAY)).stateHash();
             assertEquals(0, standby.status().nodes(), "nodes that count as the old site's");
+        }
+    }
+
+    /** A copy that is catching up is written long after it was last complete. Earlier releases noted no time. */
+    @ParameterizedTest
+    @CsvSource({"true, last known to be complete", "false, last written"})
+    void shouldKeepItsLagAcrossARestart(final boolean isNoted, final String age) throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
+        {
+            new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
+            standby.awaitLog();
+            cluster.kill(0);
+            standby.await("the lag grows", (status) -> 0 == status.nodes() && status.lagMs() > 2_000);
+            final long lagMs = standby.status().lagMs();
+            standby.stop();
+            final Path dataDir = standby.configuration().dataDir();
+            for (final String segment : standby.segments())
+            {
+                Files.setLastModifiedTime(dataDir.resolve("replica/archive/" + segment), FileTime.from(Instant.now()));
+            }
+
+            standby.start();
+            assertTrue(standby.status().lagMs() >= lagMs, "the lag has shrunk without a leader");
+
+            standby.stop();
+            if (!isNoted)
+            {
+                Files.delete(dataDir.resolve("complete-at"));
+            }
+            final List<String> said = new ArrayList<>();
+            StandbyPromoter.promote(standby.configuration(), said::add);
+            assertTrue(said.toString().contains(age), said::toString);
         }
     }
 

@@ -63,8 +63,7 @@ public final class Standby implements AutoCloseable
         lock = new DataDirLock(configuration.dataDir());
         site = new SiteMonitor(configuration.nodes());
         fence = new SiteFence(configuration, folder, site);
-        lag = new LagTracker(System.nanoTime() -
-            TimeUnit.MILLISECONDS.toNanos(Math.max(0, System.currentTimeMillis() - folder.replicaTimeMs())));
+        lag = new LagTracker(System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(replicaAgeMs()));
         try
         {
             folder.recover();
@@ -153,7 +152,12 @@ public final class Standby implements AutoCloseable
         }
         if (!isSeeding)
         {
+            final long completeAtNs = lag.completeAtNs();
             lag.onCopied(follower.logPosition());
+            if (completeAtNs != lag.completeAtNs())
+            {
+                folder.markComplete(System.currentTimeMillis() - lag.lagMs());
+            }
             snapshotPosition = follower.snapshotPosition();
         }
         final boolean awaitsFence = null != acknowledger && acknowledge(isFollowed ? leader : null);
@@ -283,14 +287,24 @@ public final class Standby implements AutoCloseable
             deadlineNs = null != closed && position != lag.position() ?
                 System.nanoTime() + HANDOVER_TIMEOUT_NS : deadlineNs;
         }
-        final String age = String.format(Locale.ROOT, ", and the copy was last known to be complete %.1f s ago",
-            lag.lagMs() / 1e3);
+        final String age = folder.completeAtMs().isPresent() ?
+            describeAge("known to be complete", lag.lagMs()) : describeAge("written", replicaAgeMs());
         if (null != handover.closure())
         {
             return "the old cluster is closed" + age;
         }
         return (null == site.latest().leader() ? "no leader of the old cluster answers" :
             "WARNING: the old cluster is running and could not be closed") + age;
+    }
+
+    private static String describeAge(final String event, final long ageMs)
+    {
+        return String.format(Locale.ROOT, ", and the copy was last %s %.1f s ago", event, ageMs / 1e3);
+    }
+
+    private long replicaAgeMs()
+    {
+        return Math.max(0, System.currentTimeMillis() - folder.replicaTimeMs());
     }
 
     private void enter(final StandbyState next)

@@ -10,7 +10,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
 record StandbyFolder(Path dir)
 {
     private static final String CONTINUED = "continued";
+    private static final String COMPLETE_AT = "complete-at";
 
     /** The complete copy: a node's data directory. It is missing until the first copy is complete. */
     Path replica()
@@ -107,12 +110,37 @@ record StandbyFolder(Path dir)
         return dir.resolve("replaced");
     }
 
-    /** When the replica was last written, in milliseconds since the epoch; now if there is none. */
+    /** Overwrites in place and without fsync, so a power loss leaves an earlier time. */
+    void markComplete(final long timeMs) throws IOException
+    {
+        Files.writeString(
+            dir.resolve(COMPLETE_AT), Long.toString(timeMs), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /** When the replica was last known to be complete. Earlier releases did not note it. */
+    OptionalLong completeAtMs()
+    {
+        try
+        {
+            return OptionalLong.of(Long.parseLong(Files.readString(dir.resolve(COMPLETE_AT))));
+        }
+        catch (final IOException | NumberFormatException ex)
+        {
+            return OptionalLong.empty();
+        }
+    }
+
+    /**
+     * When the replica was last complete or last written, whichever is earlier, in milliseconds since the epoch; now
+     * if there is none.
+     */
     long replicaTimeMs()
     {
         final File[] segments = replica().resolve(StorageContext.ARCHIVE_FOLDER).toFile()
             .listFiles((folder, name) -> name.endsWith(".rec"));
-        return Stream.ofNullable(segments).flatMap(Arrays::stream).mapToLong(File::lastModified).max()
+        final long completeMs = completeAtMs().orElse(Long.MAX_VALUE);
+        return Stream.ofNullable(segments).flatMap(Arrays::stream)
+            .mapToLong((segment) -> Math.min(completeMs, segment.lastModified())).max()
             .orElse(System.currentTimeMillis());
     }
 
