@@ -249,7 +249,7 @@ final class RecordWriter implements AutoCloseable
         lines.add(0 == sharedSeq ? "The restored cluster shares no event with the lost history." :
             "The restored cluster shares the lost history up to event " + sharedSeq + ", of " +
             TimestampFormatter.text(restored.timeNs(sharedSeq)) + ".");
-        section(lines, "Sources", sources);
+        section(lines, "Sources", sources.isEmpty() ? List.of("none") : sources);
         section(lines, "Lost", !origins.isEmpty() ? origins :
             List.of(unknowns.isEmpty() ? "no source has a later event" : "unknown, for the reasons below"));
         if (!recordedEarlier.isEmpty())

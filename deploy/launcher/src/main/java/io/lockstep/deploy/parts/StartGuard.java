@@ -60,7 +60,9 @@ public final class StartGuard
             .max(Path::compareTo).ifPresent((folder) ->
             {
                 final String copy = ShellQuoter.of(folder.resolve(NodeDataCopier.REPLICA).toString());
-                throw rejection("an earlier promotion has left a copy", instance.command("restore " + copy), folder);
+                throw rejection("an earlier promotion has left a copy, which lacks all that followed that promotion",
+                    instance.command("restore " + copy) + "\nIf you have a newer backup, restore that instead.",
+                    folder);
             });
     }
 

@@ -69,7 +69,10 @@ final class BridgeRestore
         }
         UncheckedIo.run(() -> keepToken(prepared.folder(), lossDir(bridge)));
         old.fill((name) -> name.startsWith(GENERATION));
-        progress.say("the earlier journal is in " + old.path());
+        if (hasJournal(old.path()))
+        {
+            progress.say("the earlier journal is in " + old.path());
+        }
     }
 
     static Path lossDir(final ProcessProperties bridge)
