@@ -110,11 +110,18 @@ record StandbyFolder(Path dir)
         return dir.resolve("replaced");
     }
 
-    /** Overwrites in place and without fsync, so a power loss leaves an earlier time. */
-    void markComplete(final long timeMs) throws IOException
+    /** Overwrites in place and without fsync. A lost write only overstates the age, so it must not stop the copy. */
+    void markComplete(final long timeMs)
     {
-        Files.writeString(
-            dir.resolve(COMPLETE_AT), Long.toString(timeMs), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try
+        {
+            Files.writeString(
+                dir.resolve(COMPLETE_AT), Long.toString(timeMs), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        }
+        catch (final IOException ex)
+        {
+            LoggerFactory.getLogger(StandbyFolder.class).debug("cannot write {}", COMPLETE_AT, ex);
+        }
     }
 
     /** When the replica was last known to be complete. Earlier releases did not note it. */
