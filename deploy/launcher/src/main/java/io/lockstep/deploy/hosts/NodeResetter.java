@@ -28,7 +28,7 @@ public final class NodeResetter
 
     /**
      * @param label distinguishes the folder of the old data from earlier ones.
-     * @return that folder, unless the node had no data directory.
+     * @return that folder, unless the node had no data.
      * @throws CommandFailure unless the other nodes serve without this one, which may have the only good copy.
      */
     public Optional<Path> reset(final String label)
@@ -54,7 +54,7 @@ public final class NodeResetter
         old.ifPresent((folder) -> folder.fill((name) -> !"lost+found".equals(name)));
         system.run(SYSTEMCTL, "reset-failed", Role.NODE.unit());
         system.activate("start", Role.NODE.unit(), "");
-        return old.map(SetAsideFolder::path);
+        return old.filter((folder) -> !folder.isEmpty()).map(SetAsideFolder::path);
     }
 
     /** A leader has every committed command, so this node then has none that the others lack. */

@@ -98,7 +98,7 @@ public final class NodeInstaller
                 .filter((folder) -> Files.exists(incoming.resolve(folder)))
                 .forEach((folder) -> DurableFiles.move(incoming.resolve(folder), dataDir.resolve(folder)));
             DurableFiles.move(incoming.resolve(RestoreManifest.FILE), dataDir.resolve(RestoreManifest.FILE));
-            progress.say("installed; the earlier data is in " + old.path());
+            progress.say(old.isEmpty() ? "installed" : "installed; the earlier data is in " + old.path());
         });
         DirectoryTree.delete(incoming);
     }

@@ -35,6 +35,12 @@ public final class SetAsideFolder
         return Files.exists(path);
     }
 
+    /** Whether {@link #fill}, which must have finished, found nothing to move. */
+    public boolean isEmpty()
+    {
+        return UncheckedIo.list(path).isEmpty();
+    }
+
     /** Whether {@link #fill} has moved anything, or has finished. */
     public boolean isBegun()
     {

@@ -9,7 +9,10 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -92,9 +95,19 @@ class NodeInstallerTest
         assertEquals(Set.of("archive", "cluster", "node.lock"), Set.of(node.toFile().list()));
     }
 
-    private void install(final PreparedBackup prepared)
+    @Test
+    void shouldNameEarlierDataOnlyIfThereIsAny() throws IOException
     {
-        new NodeInstaller(node, new Progress(System.out)).install(prepared);
+        node = dir.resolve("empty");
+        assertFalse(install(prepared("a")).contains("before-a"));
+        assertTrue(install(prepared("b")).contains("before-b"));
+    }
+
+    private String install(final PreparedBackup prepared)
+    {
+        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+        new NodeInstaller(node, new Progress(new PrintStream(said, true, StandardCharsets.UTF_8))).install(prepared);
+        return said.toString(StandardCharsets.UTF_8);
     }
 
     private PreparedBackup prepared(final String id) throws IOException

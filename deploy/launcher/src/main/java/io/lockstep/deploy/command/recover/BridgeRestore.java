@@ -69,7 +69,7 @@ final class BridgeRestore
         }
         UncheckedIo.run(() -> keepToken(prepared.folder(), lossDir(bridge)));
         old.fill((name) -> name.startsWith(GENERATION));
-        if (hasJournal(old.path()))
+        if (!old.isEmpty())
         {
             progress.say("the earlier journal is in " + old.path());
         }
