@@ -19,7 +19,7 @@ final class LagTracker
     private long commitPosition;
     private long position;
 
-    /** No more than this position was committed by the leader at {@code timeNs}, and by any at {@code quorumNs}. */
+    /** An upper bound on the leader's commit position at {@code timeNs}, and the cluster's at {@code quorumNs}. */
     private record Commit(long position, long timeNs, long quorumNs)
     {
     }
