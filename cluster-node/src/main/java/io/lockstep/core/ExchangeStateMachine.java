@@ -33,6 +33,7 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -159,18 +160,23 @@ public final class ExchangeStateMachine
         return outcome;
     }
 
-    /** Enables the commands and rules of a feature level. A level below the current one is rejected. */
+    /**
+     * Enables the commands and rules of a feature level. A lower level is enabled already, so a set-up program of an
+     * earlier release, which asks for that release's latest level, also succeeds on a new exchange.
+     *
+     * @param featureLevel negative for a level that this release does not know.
+     */
     public CommandOutcome setFeatureLevel(final int featureLevel)
     {
         if (!beginChange())
         {
             return outcome;
         }
-        if (featureLevel < state.featureLevel)
+        if (featureLevel < (Feature.INCLUDED_LEVELS.isOn(state.featureLevel) ? 0 : state.featureLevel))
         {
             return outcome.reject(RejectCode.INVALID_REFERENCE_DATA);
         }
-        if (featureLevel == state.featureLevel)
+        if (featureLevel <= state.featureLevel)
         {
             return outcome.duplicate();
         }

@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.feature.Feature;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.AccountSeqReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
@@ -123,23 +124,43 @@ class FeatureLevelTest
     }
 
     @Test
-    void shouldHaveACommandOfEachLevel()
+    void shouldHaveACommandOrARuleOfEachLevel()
     {
         for (int level = 0; level <= FeatureLevel.LATEST; level++)
         {
             final int wanted = level;
-            assertTrue(Arrays.stream(CommandKind.values()).anyMatch((kind) -> wanted == kind.featureLevel));
+            assertTrue(Arrays.stream(CommandKind.values()).anyMatch((kind) -> wanted == kind.featureLevel) ||
+                Arrays.stream(Feature.values()).anyMatch((feature) -> wanted == feature.level()));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {Integer.MIN_VALUE, -1, 0, FeatureLevel.LATEST + 1, Integer.MAX_VALUE})
-    void shouldRefuseToGoBackOrBeyondWhatItKnows(final int featureLevel)
+    @ValueSource(ints = {Integer.MIN_VALUE, -1, FeatureLevel.LATEST + 1, Integer.MAX_VALUE})
+    void shouldRejectALevelThatItDoesNotKnow(final int featureLevel)
     {
         service.send(service.genesis());
         assertEquals(FeatureLevel.LATEST, service.core.featureLevel());
         assertEquals(RejectCode.INVALID_REFERENCE_DATA, send(service.setFeatureLevel(featureLevel)));
         assertEquals(FeatureLevel.LATEST, service.core.featureLevel());
         assertEquals(RejectCode.NONE, send(service.setFeatureLevel(FeatureLevel.LATEST)));
+    }
+
+    /** A set-up program asks for the latest level of its own release. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4, 7, 8})
+    void shouldAcceptTheLevelOfAnEarlierReleaseOnANewExchange(final int featureLevel)
+    {
+        service.send(service.genesis());
+        assertEquals(RejectCode.NONE, send(service.setFeatureLevel(featureLevel)));
+        assertEquals(FeatureLevel.LATEST, service.core.featureLevel());
+    }
+
+    @Test
+    void shouldRejectALowerLevelAtLevel8()
+    {
+        service.send(service.genesisAtFirstLevel());
+        service.send(service.setFeatureLevel(8));
+        assertEquals(RejectCode.INVALID_REFERENCE_DATA, send(service.setFeatureLevel(7)));
+        assertEquals(8, service.core.featureLevel());
     }
 }

@@ -60,7 +60,10 @@ public enum Feature
     /** One message can carry many commands. */
     BATCHES(8),
     /** The log names the secret with which a session has logged on, so that a change of it ends the session. */
-    SECRET_IDS(8);
+    SECRET_IDS(8),
+
+    /** A request for a lower feature level is a duplicate. Before, it is rejected. */
+    INCLUDED_LEVELS(9);
 
     private final int level;
 

@@ -7,7 +7,7 @@ package io.lockstep.sbe;
 public final class FeatureLevel
 {
     /** The highest level that this release supports. */
-    public static final int LATEST = 8;
+    public static final int LATEST = 9;
 
     private FeatureLevel()
     {

@@ -390,8 +390,8 @@ public abstract class ControlCommands extends ApiKeyCommands
     /**
      * Enables the commands that later releases added. Send it after an upgrade, once every node runs the new release.
      *
-     * @param featureLevel at least the cluster's current level; {@link io.lockstep.sbe.FeatureLevel#LATEST} for all
-     *     commands.
+     * @param featureLevel {@link io.lockstep.sbe.FeatureLevel#LATEST} for all commands. A level below the cluster's
+     *     changes nothing: it is a duplicate from level 9 on, and is rejected before.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long setFeatureLevel(final int featureLevel)

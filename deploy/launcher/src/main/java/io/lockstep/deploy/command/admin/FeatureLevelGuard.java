@@ -14,10 +14,10 @@ final class FeatureLevelGuard
 {
     /** The first release whose servers know a level, by level. */
     private static final List<String> SERVERS =
-        List.of("0.1.0", "0.3.0", "0.3.0", "0.3.0", "0.4.0", "0.6.0", "0.6.0", "0.6.0", "0.7.0");
+        List.of("0.1.0", "0.3.0", "0.3.0", "0.3.0", "0.4.0", "0.6.0", "0.6.0", "0.6.0", "0.7.0", "0.8.0");
     /** The first release whose client knows every event of a level, by level. */
     private static final List<String> CONSUMERS =
-        List.of("0.1.0", "0.3.0", "0.3.0", "0.3.0", "0.4.0", "0.4.0", "0.6.0", "0.6.0", "0.6.0");
+        List.of("0.1.0", "0.3.0", "0.3.0", "0.3.0", "0.4.0", "0.4.0", "0.6.0", "0.6.0", "0.6.0", "0.6.0");
     /** Nodes state their latest level from 0.7.0 on. */
     private static final int LATEST_OF_EARLIER_NODES = 7;
 
@@ -50,6 +50,9 @@ final class FeatureLevelGuard
         {
             err.println("The nodes were not checked. With the --dir of the exchange, they are.");
         }
+        nodes.stream().mapToLong((node) -> Json.number(node.page().getOrDefault("featureLevel", 0)))
+            .filter((current) -> current > level).max()
+            .ifPresent((current) -> err.println("The exchange stays at its higher level " + current + "."));
         nodes.stream().filter((node) -> node.page().isEmpty())
             .forEach((node) -> err.println(node.name() + " does not answer. Upgrade it before it starts again."));
         err.flush();

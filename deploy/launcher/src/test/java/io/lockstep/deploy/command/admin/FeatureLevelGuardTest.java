@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,6 +53,13 @@ class FeatureLevelGuardTest
     {
         assertTrue(check(7, HALF_UPGRADED).contains("node2 does not answer"));
         assertTrue(check(7, List.of()).contains("The nodes were not checked"));
+    }
+
+    @Test
+    void shouldSayThatAHigherLevelStays()
+    {
+        assertTrue(check(6, HALF_UPGRADED).contains("The exchange stays at its higher level 7."));
+        assertFalse(check(7, HALF_UPGRADED).contains("stays"));
     }
 
     @Test
