@@ -23,6 +23,7 @@ public final class SbeGenesis implements GenesisSender
     public String ensure(final Instance instance)
     {
         final NodeStatusClient nodes = new NodeStatusClient(instance);
+        int newestLevel = FeatureLevel.LATEST;
         for (int i = 0; i < instance.settings().ports().nodes().size(); i++)
         {
             final Map<String, Object> node = nodes.of(i);
@@ -37,11 +38,17 @@ public final class SbeGenesis implements GenesisSender
             {
                 return "";
             }
+            // The nodes may be of an earlier release than this program.
+            if (node.get("latestFeatureLevel") instanceof Number known)
+            {
+                newestLevel = Math.min(newestLevel, known.intValue());
+            }
         }
         final long chainId = instance.settings().chainId();
+        final int featureLevel = newestLevel;
         try (BlockingClient client = ClusterClients.connect(instance, "admin"))
         {
-            final Reply reply = client.send((exchange) -> exchange.genesis(chainId));
+            final Reply reply = client.send((exchange) -> exchange.genesis(chainId, featureLevel));
             if (!reply.applied())
             {
                 throw new CommandFailure("the cluster rejects chain id " + chainId + ": " + reply.code() +

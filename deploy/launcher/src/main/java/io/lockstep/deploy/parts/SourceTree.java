@@ -18,19 +18,47 @@ public final class SourceTree
      */
     private static final String FILES = "lockstep.files";
 
+    private static final String NODE_MODULE = "cluster-node";
+
+    private final Path root;
     private final ClassPathResolver jars;
+    private final ClassPathResolver nodeJars;
     private final Path instances;
     private final Path benchmarks;
     private final Path monitoring;
 
     public SourceTree(final Path root)
     {
-        jars = PackageJarResolver.isAt(root) ? new PackageJarResolver(root) : new CheckoutJarResolver(root);
+        this(root, root);
+    }
+
+    private SourceTree(final Path root, final Path nodeRoot)
+    {
+        this.root = root;
+        jars = resolver(root);
+        nodeJars = resolver(nodeRoot);
         monitoring = (PackageJarResolver.isAt(root) ? root : root.resolve("deploy")).resolve("monitoring");
         final String named = System.getProperty(FILES);
         final boolean isOwnFolder = null == named;
         instances = isOwnFolder ? root.resolve("deploy").resolve("target") : Path.of(named);
         benchmarks = isOwnFolder ? root.resolve("benchmarks").resolve("target") : instances;
+    }
+
+    private static ClassPathResolver resolver(final Path root)
+    {
+        return PackageJarResolver.isAt(root) ? new PackageJarResolver(root) : new CheckoutJarResolver(root);
+    }
+
+    /** Whether the directory is the root of a checkout or of an unpacked package. */
+    public static boolean isAt(final Path dir)
+    {
+        return PackageJarResolver.isAt(dir) || Files.exists(dir.resolve("deploy").resolve("lockstep"));
+    }
+
+    /** This tree, but with the nodes of another one, which is only read. */
+    public SourceTree withNodesFrom(final Path otherRoot)
+    {
+        return new SourceTree(root, otherRoot.toAbsolutePath());
     }
 
     /**
@@ -42,7 +70,7 @@ public final class SourceTree
         Path candidate = Path.of(null == home ? "" : home).toAbsolutePath().normalize();
         while (null != candidate)
         {
-            if (PackageJarResolver.isAt(candidate) || Files.exists(candidate.resolve("deploy").resolve("lockstep")))
+            if (isAt(candidate))
             {
                 return new SourceTree(candidate);
             }
@@ -88,6 +116,6 @@ public final class SourceTree
      */
     public List<Path> processClasspath(final String module)
     {
-        return jars.ofProcess(module);
+        return (NODE_MODULE.equals(module) ? nodeJars : jars).ofProcess(module);
     }
 }

@@ -37,7 +37,7 @@ public final class ChaosRunner implements IntSupplier
     public int getAsInt()
     {
         final Preset preset = Preset.of(spec, options, progress);
-        final SourceTree sources = SourceTree.find();
+        final SourceTree sources = preset.sources();
         final Instance instance = new Instance(
             Objects.requireNonNullElse(options.dir(), sources.defaultInstanceDir().resolveSibling(preset.dirName())));
         final PidFile mark = new PidFile(instance.dir().resolve("unfinished"));

@@ -11,9 +11,11 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.Model.CommandSpec;
 
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -44,6 +46,13 @@ final class ClusterPreset extends Preset
         final boolean hasCutPower = plan.has(ChaosFault.POWER_CUT) && Facility.POWER.missingPrograms().isEmpty();
         return 0 != code || isControl || options.isShort() || !hasCutPower ? code :
             super.runIsolated(Stream.concat(arguments.stream(), Stream.of(ChaosCommand.CONTROL)).toList());
+    }
+
+    @Override
+    SourceTree sources()
+    {
+        final Path nodesFrom = ((ChaosOptions.Cluster)options.preset()).nodesFrom();
+        return null == nodesFrom ? super.sources() : super.sources().withNodesFrom(nodesFrom);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import picocli.CommandLine.Model.CommandSpec;
@@ -73,6 +74,11 @@ abstract class Preset
     String dirName()
     {
         return "chaos-" + spec.commandLine().getParseResult().subcommand().commandSpec().name();
+    }
+
+    SourceTree sources()
+    {
+        return SourceTree.find();
     }
 
     InstanceSettings settings()

@@ -5,6 +5,7 @@ import io.lockstep.deploy.command.PortOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.deploy.parts.SourceTree;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -91,13 +92,18 @@ public final class ChaosCommand extends BaseCommand
         @Option(names = "--only", paramLabel = "FAULT=N", description = ONLY) final Map<String, Integer> only,
         @Option(names = "--minutes", paramLabel = "N", defaultValue = "600", description = MINUTES) final long minutes,
         @Option(names = "--seed", paramLabel = "N", description = SEED) final Long seed,
+        @Option(names = "--nodes-from", paramLabel = "DIR",
+            description = "Run the nodes of another built checkout or unpacked package, such as an earlier release.")
+        final Path nodesFrom,
         @Option(names = "--dir", paramLabel = "DIR", description = DIR + "chaos-cluster") final Path dir,
         @Option(names = ISOLATED, hidden = true) final boolean isIsolated,
         @Option(names = CONTROL, hidden = true) final boolean isControl,
         @Mixin final PortOptions ports)
     {
-        return run(new ChaosOptions(
-            new ChaosOptions.Cluster(isControl), isShort, only, minutes, orRandom(seed), dir, isIsolated, ports));
+        require(null == nodesFrom || SourceTree.isAt(nodesFrom),
+            "--nodes-from: must be the root of a checkout or of an unpacked package, not " + nodesFrom);
+        return run(new ChaosOptions(new ChaosOptions.Cluster(isControl, nodesFrom), isShort, only, minutes,
+            orRandom(seed), dir, isIsolated, ports));
     }
 
     @Command(name = "clients", mixinStandardHelpOptions = true, sortOptions = false,

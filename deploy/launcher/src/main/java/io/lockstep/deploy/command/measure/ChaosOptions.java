@@ -41,8 +41,11 @@ public record ChaosOptions(
     {
     }
 
-    /** @param isControl true for the power cuts of nodes that do not fsync, which must lose data. */
-    public record Cluster(boolean isControl) implements Preset
+    /**
+     * @param isControl true for the power cuts of nodes that do not fsync, which must lose data.
+     * @param nodesFrom the checkout or package whose nodes run; null for this one.
+     */
+    public record Cluster(boolean isControl, Path nodesFrom) implements Preset
     {
     }
 
