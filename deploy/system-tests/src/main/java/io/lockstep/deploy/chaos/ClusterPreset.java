@@ -1,6 +1,7 @@
 package io.lockstep.deploy.chaos;
 
 import io.lockstep.deploy.chaos.fault.ChaosFault;
+import io.lockstep.deploy.chaos.fault.DiskFaultExecutor;
 import io.lockstep.deploy.chaos.fault.FaultPlan;
 import io.lockstep.deploy.chaos.topology.Facility;
 import io.lockstep.deploy.chaos.topology.LocalTopology;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,10 +34,11 @@ final class ClusterPreset extends Preset
     ClusterPreset(final CommandSpec spec, final ChaosOptions options, final Progress progress)
     {
         super(spec, options, progress);
-        isControl = ((ChaosOptions.Cluster)options.preset()).isControl();
-        plan = plan(FaultPlan.Column.CLUSTER, ChaosFault.GATEWAY_KILLED, ChaosFault.SECOND_GATEWAY_KILLED,
-            ChaosFault.FEED_KILLED,
-            ChaosFault.BOTH_FEEDS_KILLED, ChaosFault.CONNECTIONS_CUT);
+        final ChaosOptions.Cluster cluster = (ChaosOptions.Cluster)options.preset();
+        isControl = cluster.isControl();
+        plan = cluster.isDisks() ? FaultPlan.ofDisks(options.isShort()) :
+            plan(FaultPlan.Column.CLUSTER, ChaosFault.GATEWAY_KILLED, ChaosFault.SECOND_GATEWAY_KILLED,
+            ChaosFault.FEED_KILLED, ChaosFault.BOTH_FEEDS_KILLED, ChaosFault.CONNECTIONS_CUT);
     }
 
     /** A long run with power cuts is followed by their control. */
@@ -64,9 +67,18 @@ final class ClusterPreset extends Preset
     @Override
     Scenario scenario(final Instance instance, final LocalExchange exchange, final String reasonNotIsolated)
     {
-        final Runnable startNodes =
-            () -> exchange.up(Topology.NODES.stream().map(Instance::node).collect(Collectors.toSet()));
-        final Topology topology = new LocalTopology(instance, exchange, reasonNotIsolated, "", startNodes);
+        // Disk faults spend their time on starts of nodes, and do not measure the first orders after one.
+        final boolean hasQuickStarts = plan.numbers().keySet().stream().allMatch(DiskFaultExecutor::executes);
+        final Runnable startNodes = () ->
+        {
+            exchange.up(Topology.NODES.stream().map(Instance::node).collect(Collectors.toSet()));
+            if (hasQuickStarts)
+            {
+                exchange.keepClasses(Set.of(Instance.NODE));
+            }
+        };
+        final Topology topology = new LocalTopology(
+            instance, exchange, reasonNotIsolated, hasQuickStarts ? "warm.up.ms=0\n" : "", startNodes);
         if (!isControl)
         {
             return serial(topology, new OrderWorkload(topology, progress, false), plan, rounds(plan, topology),

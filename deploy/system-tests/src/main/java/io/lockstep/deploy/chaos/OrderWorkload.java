@@ -63,6 +63,12 @@ final class OrderWorkload implements Workload
     }
 
     @Override
+    public void setPaused(final boolean isPaused)
+    {
+        traffic.setPaused(isPaused);
+    }
+
+    @Override
     public boolean check(final boolean isLast)
     {
         traffic.finish();

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.chaos;
 
 import io.lockstep.deploy.chaos.fault.ChaosFault;
+import io.lockstep.deploy.chaos.fault.DiskFaultExecutor;
 import io.lockstep.deploy.chaos.fault.FaultInjector;
 import io.lockstep.deploy.chaos.fault.FaultJournal;
 import io.lockstep.deploy.chaos.fault.FaultPlan;
@@ -117,7 +118,9 @@ abstract class Preset
         {
             final FaultPlan plan =
                 null == options.only() ? FaultPlan.of(column, options.isShort()) : FaultPlan.only(options.only());
-            Stream.of(absent).filter(plan::has).findFirst().ifPresent((fault) ->
+            final Stream<ChaosFault> ofCluster =
+                FaultPlan.Column.CLUSTER == column ? Stream.empty() : DiskFaultExecutor.WITH_WITHDRAWAL.stream();
+            Stream.concat(Stream.of(absent), ofCluster).filter(plan::has).findFirst().ifPresent((fault) ->
             {
                 throw new IllegalArgumentException(fault.words() + " is not possible in this command");
             });

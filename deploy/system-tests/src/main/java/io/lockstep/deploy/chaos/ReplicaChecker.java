@@ -67,6 +67,11 @@ final class ReplicaChecker
         for (final int node : Topology.NODES)
         {
             histories.forEach(CommandHistory::forgetRecords);
+            if (readers.containsKey(node))
+            {
+                // A fault of this round may have cost the node events that an earlier round has read.
+                ends.add(new NodeEventReader(topology.endpoints(), List.of(node)).read(eventSeq, (event) -> {}));
+            }
             ends.add(readers.computeIfAbsent(node, (id) -> new NodeEventReader(topology.endpoints(), List.of(id)))
                 .read(eventSeq, (event) -> onEvent(event, histories)));
             for (final CommandHistory history : histories)

@@ -3,6 +3,7 @@ package io.lockstep.deploy.chaos;
 import io.lockstep.deploy.chaos.fault.FaultInjector;
 import io.lockstep.deploy.chaos.fault.FaultJournal;
 import io.lockstep.deploy.chaos.fault.RecoveryMonitor;
+import io.lockstep.deploy.chaos.fault.ViolationException;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.Facility;
 import io.lockstep.deploy.chaos.topology.Topology;
@@ -52,6 +53,10 @@ record Scenario(
             {
                 progress.say("FAIL the exchange did not recover from " + journal.latest() + ": " + ex.getMessage());
                 outageCount++;
+            }
+            catch (final ViolationException ex)
+            {
+                progress.say("FAIL during " + journal.latest() + ": " + ex.getMessage());
             }
             final List<String> lines = new ArrayList<>(journal.summary());
             lines.addAll(workload.summary());

@@ -71,6 +71,7 @@ final class TrafficGenerator implements AutoCloseable
     private final long intervalNs;
     private final boolean isOrdersOnly;
     private long tradeCount;
+    private volatile boolean isPaused;
     private volatile boolean isFinishing;
     private volatile boolean isClosed;
     private volatile Throwable failure;
@@ -132,6 +133,11 @@ final class TrafficGenerator implements AutoCloseable
         return meter;
     }
 
+    void setPaused(final boolean isOn)
+    {
+        isPaused = isOn;
+    }
+
     /** Stops sending, and waits until every command has a response or has timed out. */
     void finish()
     {
@@ -158,7 +164,7 @@ final class TrafficGenerator implements AutoCloseable
                 {
                     workCount += session.client.poll();
                 }
-                if (!isFinishing && System.nanoTime() - sendAtNs >= 0)
+                if (!isFinishing && !isPaused && System.nanoTime() - sendAtNs >= 0)
                 {
                     sendAtNs = Math.max(sendAtNs + intervalNs, System.nanoTime() - intervalNs);
                     sessions.forEach(Session::onDue);

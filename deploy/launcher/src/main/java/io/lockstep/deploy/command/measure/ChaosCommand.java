@@ -89,6 +89,9 @@ public final class ChaosCommand extends BaseCommand
             "acknowledged command was lost or applied twice, and all nodes have the same state.")
     int cluster(
         @Option(names = "--short", description = SHORT) final boolean isShort,
+        @Option(names = "--disks", description = "Inject only damage to the nodes' files: beside a lagging or " +
+            "absent peer, on all nodes, and under a running one. 200 faults, or 12 with --short.")
+        final boolean isDisks,
         @Option(names = "--only", paramLabel = "FAULT=N", description = ONLY) final Map<String, Integer> only,
         @Option(names = "--minutes", paramLabel = "N", defaultValue = "600", description = MINUTES) final long minutes,
         @Option(names = "--seed", paramLabel = "N", description = SEED) final Long seed,
@@ -102,7 +105,8 @@ public final class ChaosCommand extends BaseCommand
     {
         require(null == nodesFrom || SourceTree.isAt(nodesFrom),
             "--nodes-from: must be the root of a checkout or of an unpacked package, not " + nodesFrom);
-        return run(new ChaosOptions(new ChaosOptions.Cluster(isControl, nodesFrom), isShort, only, minutes,
+        require(!isDisks || null == only, "--disks: cannot be combined with --only");
+        return run(new ChaosOptions(new ChaosOptions.Cluster(isControl, isDisks, nodesFrom), isShort, only, minutes,
             orRandom(seed), dir, isIsolated, ports));
     }
 

@@ -43,9 +43,10 @@ public record ChaosOptions(
 
     /**
      * @param isControl true for the power cuts of nodes that do not fsync, which must lose data.
+     * @param isDisks true for the faults that damage files, in place of the preset's own.
      * @param nodesFrom the checkout or package whose nodes run; null for this one.
      */
-    public record Cluster(boolean isControl, Path nodesFrom) implements Preset
+    public record Cluster(boolean isControl, boolean isDisks, Path nodesFrom) implements Preset
     {
     }
 

@@ -71,8 +71,24 @@ public enum ChaosFault
     SNAPSHOT_KILLED,
     /** The wall clock of the leader or of all nodes jumps by up to an hour, and then back. */
     CLOCK_SET(Facility.CLOCKS),
-    /** A file of a stopped node is corrupted. */
+    /** A stopped node gets a random damage, while both others are current. */
     FILE_DAMAGED,
+    /** A stopped node gets a random damage, while a peer that was cut off lacks acknowledged commands. */
+    DAMAGE_PEER_LAGS(Facility.NETWORK),
+    /** The same with a peer that was down. The intact node starts last. */
+    DAMAGE_PEER_ABSENT,
+    /** All nodes are stopped, and damaged at different places. */
+    DAMAGE_ON_ALL_NODES,
+    /** The running leader is damaged, and a follower or a reader then catches up from it. */
+    DAMAGE_WHILE_RUNNING,
+    /** A withdrawal in the leader's log turns into padding, and a follower that catches up from it then leads. */
+    LOG_TYPE_FLIPPED,
+    /** A follower's log seems to end before a withdrawal, and it starts beside a peer that lacks it too. */
+    LOG_LENGTH_FLIPPED,
+    /** An event before the snapshot is damaged on one node, and then a different one on each. */
+    OLD_EVENT_FLIPPED,
+    /** Two nodes start empty beside one that lacks a withdrawal. */
+    TWO_DISKS_EMPTIED(Facility.NETWORK),
     /** All nodes lose power at once, and with it all writes that were not fsynced. */
     POWER_CUT(Facility.POWER),
     /** The leader's machine loses power, and returns once the others serve. */

@@ -21,6 +21,7 @@ public final class FaultJournal
     private final List<String> unprovokedExits = new ArrayList<>();
     private final Map<ChaosFault, Integer> counts = new EnumMap<>(ChaosFault.class);
     private final Map<String, OutageRecorder> outages = new TreeMap<>();
+    private final DamageTotals damageTotals = new DamageTotals();
     private ChaosFault latest;
     private long needlessElectionCount;
 
@@ -32,6 +33,11 @@ public final class FaultJournal
     Progress progress()
     {
         return progress;
+    }
+
+    DamageTotals damageTotals()
+    {
+        return damageTotals;
     }
 
     void onBegin(final ChaosFault fault)
@@ -96,6 +102,10 @@ public final class FaultJournal
         if (counts.containsKey(ChaosFault.CPU_STARVED))
         {
             lines.add("needless elections beside two busy loops: " + needlessElectionCount);
+        }
+        if (damageTotals.faultCount > 0)
+        {
+            lines.add(damageTotals.toString());
         }
         return lines;
     }

@@ -40,7 +40,15 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         disk-full               5 1   1 1    3 0
         disk-emptied            5 0   0 0    3 1
         clock-set              20 0   0 0    0 0
-        file-damaged           30 1   0 0    0 0
+        file-damaged            2 0   0 0    0 0
+        damage-peer-lags        7 0   0 0    0 0
+        damage-peer-absent      7 0   0 0    0 0
+        damage-on-all-nodes     5 0   0 0    0 0
+        damage-while-running    5 0   0 0    0 0
+        log-type-flipped        1 0   0 0    0 0
+        log-length-flipped      1 0   0 0    0 0
+        old-event-flipped       1 0   0 0    0 0
+        two-disks-emptied       1 0   0 0    0 0
         power-cut              20 1   1 1    3 0
         leader-host-lost       10 0   1 0    8 1
         follower-host-lost      5 0   0 0    3 0
@@ -72,6 +80,14 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
             numbers.put(fault(name), Integer.valueOf(cells[1 + 2 * preset.ordinal() + (isShort ? 1 : 0)])));
         numbers.values().removeIf((number) -> 0 == number);
         return new FaultPlan(numbers);
+    }
+
+    /** Only the faults that combine a random damage with another fault: 200, or 12 in a short run. */
+    public static FaultPlan ofDisks(final boolean isShort)
+    {
+        return only(Map.of(
+            "damage-peer-lags", isShort ? 3 : 70, "damage-peer-absent", isShort ? 3 : 50,
+            "damage-on-all-nodes", isShort ? 3 : 40, "damage-while-running", isShort ? 3 : 40));
     }
 
     private static Map<String, String[]> rows()

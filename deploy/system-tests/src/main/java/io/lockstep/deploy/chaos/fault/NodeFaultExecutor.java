@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.BooleanSupplier;
 
 /**
  * Causes a fault of the nodes or their machines, and removes its cause again. A single node that is down stays down
@@ -68,14 +67,13 @@ final class NodeFaultExecutor
             case FOLLOWER_ASLEEP -> freeze(follower);
             case LEADER_PAUSED, FOLLOWERS_PAUSED ->
                 new StallExecutor(topology, workload, recovery, progress, random).execute(fault);
-            case LEADER_CUT_OFF -> filter(() -> cutOff(leader));
-            case FOLLOWER_CUT_OFF -> filter(() -> cutOff(follower));
+            case LEADER_CUT_OFF -> filter(() -> new NodeController(topology).cutOff(leader));
+            case FOLLOWER_CUT_OFF -> filter(() -> new NodeController(topology).cutOff(follower));
             case LEADER_UNHEARD -> filter(() -> dropFrom(leader));
             case LEADER_DEAF -> filter(() -> topology.network().dropPackets(leader, followers, 100));
             case DATAGRAMS_LOST -> filter(this::loseDatagrams);
             case DISK_FULL -> endanger(either, topology.disk(either)::fill, topology.disk(either)::clear);
             case DISK_EMPTIED -> empty(either);
-            case FILE_DAMAGED -> damage(either);
             case CLOCK_SET -> setClocks(random.nextInt(3) > 0 ? List.of(leader) : NODES);
             case POWER_CUT -> cutPower(NODES);
             case LEADER_HOST_LOST -> cutPower(List.of(leader));
@@ -87,7 +85,7 @@ final class NodeFaultExecutor
         {
             case LEADER_KILLED, LEADER_STOPPED, LEADER_ASLEEP, LEADER_HOST_LOST, FOLLOWER_LAGS -> List.of(leader);
             case FOLLOWER_KILLED, FOLLOWER_ASLEEP, FOLLOWER_HOST_LOST -> List.of(follower);
-            case SNAPSHOT_KILLED, DISK_FULL, DISK_EMPTIED, FILE_DAMAGED -> List.of(either);
+            case SNAPSHOT_KILLED, DISK_FULL, DISK_EMPTIED -> List.of(either);
             case TWO_NODES_KILLED -> others(either);
             case ALL_NODES_KILLED, POWER_CUT -> NODES;
             default -> List.of();
@@ -95,7 +93,7 @@ final class NodeFaultExecutor
     }
 
     /** An election may have begun since the last recovery, on a busy machine. */
-    private int awaitLeader()
+    int awaitLeader()
     {
         int leader;
         while (Topology.NO_LEADER == (leader = topology.leader()))
@@ -176,12 +174,6 @@ final class NodeFaultExecutor
         during(rules, () -> topology.network().heal(NODES));
     }
 
-    private void cutOff(final int node)
-    {
-        topology.network().dropPackets(node, others(node), 100);
-        dropFrom(node);
-    }
-
     private void dropFrom(final int node)
     {
         others(node).forEach((other) -> topology.network().dropPackets(other, List.of(node), 100));
@@ -231,18 +223,5 @@ final class NodeFaultExecutor
         topology.halt(name(node));
         topology.erase(node);
         stayAway(List.of(node));
-    }
-
-    /** With a corrupt file a node must stay out of the cluster, or agree with its peers. It is then rebuilt. */
-    private void damage(final int node)
-    {
-        topology.halt(name(node));
-        final String damage = topology.damageFile(node, random);
-        stayAway(List.of(node));
-        topology.start(name(node));
-        final BooleanSupplier hasAgreed = () -> Json.number(topology.status(node).get("agreedEventSeq")) > 0;
-        Await.until(STARTS_WITHIN_MS, () -> hasAgreed.getAsBoolean() || !topology.isRunning(name(node)));
-        progress.say(damage + (hasAgreed.getAsBoolean() ? "; it agrees with the others" : "; it does not join"));
-        empty(node);
     }
 }

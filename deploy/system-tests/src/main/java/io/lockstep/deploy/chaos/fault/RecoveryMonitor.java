@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,6 +58,12 @@ public final class RecoveryMonitor
     /** Waits until every process is ready, the nodes agree on a leader, and every way in has responded again. */
     public void awaitRecovery()
     {
+        awaitRecovery((process) -> {});
+    }
+
+    /** @param onRestart is called before each start of a process that does not run, and may throw. */
+    void awaitRecovery(final Consumer<String> onRestart)
+    {
         await(() ->
         {
             final List<String> missing = new ArrayList<>();
@@ -65,6 +72,7 @@ public final class RecoveryMonitor
                 // A node terminates after a long pause, and a first start can time out on a busy machine.
                 if (!topology.isRunning(process))
                 {
+                    onRestart.accept(process);
                     topology.start(process);
                 }
                 if (HttpURLConnection.HTTP_OK != StatusPageClient.get(page, "/readyz").code())
@@ -109,8 +117,7 @@ public final class RecoveryMonitor
             final String text = String.join(", ", left);
             if (progress.elapsedMs() >= stuckAtMs)
             {
-                describeNodes();
-                throw new OutageException("still without " + text + " after " + STUCK_MS / 1_000 + " s");
+                throw outage("still without " + text + " after " + STUCK_MS / 1_000 + " s");
             }
             if (progress.elapsedMs() >= slowAtMs)
             {
@@ -122,11 +129,19 @@ public final class RecoveryMonitor
         }
     }
 
+    /** Prints the state of the nodes, and returns the exception that ends the run. */
+    OutageException outage(final String message)
+    {
+        describeNodes();
+        return new OutageException(message);
+    }
+
     private void describeNodes()
     {
         for (final int node : Topology.NODES)
         {
-            progress.say(Instance.node(node) + " status: " + topology.status(node));
+            progress.say(Instance.node(node) + " status: " + topology.status(node) + "; /readyz: " +
+                StatusPageClient.get(topology.statusPages().get(Instance.node(node)), "/readyz").body().strip());
             if (topology.isRunning(Instance.node(node)))
             {
                 // The thread dump goes to the node's log.

@@ -33,6 +33,7 @@ public final class SerialFaultInjector implements FaultInjector
     private final Random random;
     private final RecoveryMonitor recovery;
     private final NodeFaultExecutor nodes;
+    private final DiskFaultExecutor disks;
     private final Deque<ChaosFault> faults;
     private final int count;
 
@@ -48,6 +49,7 @@ public final class SerialFaultInjector implements FaultInjector
         count = faults.size();
         recovery = new RecoveryMonitor(topology, workload, journal.progress());
         nodes = new NodeFaultExecutor(topology, workload, recovery, journal.progress(), random);
+        disks = new DiskFaultExecutor(topology, workload, recovery, journal, random);
     }
 
     @Override
@@ -103,7 +105,8 @@ public final class SerialFaultInjector implements FaultInjector
                 ((InstalledTopology)topology).upgrade(recovery::awaitRecovery);
                 yield topology.statusPages().keySet();
             }
-            default -> nodes.execute(fault).stream().map(Instance::node).toList();
+            default -> (DiskFaultExecutor.executes(fault) ? disks.execute(fault, nodes.awaitLeader()) :
+                nodes.execute(fault)).stream().map(Instance::node).toList();
         };
     }
 

@@ -27,6 +27,12 @@ public interface Workload extends AutoCloseable
     {
     }
 
+    /** While paused, the clients keep their sessions but send no command. */
+    default void setPaused(final boolean isPaused)
+    {
+        throw new UnsupportedOperationException("these clients cannot pause");
+    }
+
     /**
      * Stops the clients, prints the round's findings, and returns true if there are none.
      *

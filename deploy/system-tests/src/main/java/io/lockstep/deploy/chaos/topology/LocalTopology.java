@@ -257,8 +257,14 @@ public final class LocalTopology extends Topology implements ExchangeControl
     @Override
     void startMachine(final int node)
     {
-        disk(node).mount();
+        startMachineHalted(node);
         start(Instance.node(node));
+    }
+
+    @Override
+    void startMachineHalted(final int node)
+    {
+        disk(node).mount();
     }
 
     @Override

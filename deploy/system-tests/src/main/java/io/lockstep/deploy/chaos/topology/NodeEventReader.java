@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 public final class NodeEventReader
 {
     private static final int FRAGMENTS = 256;
+    private static final long STALL_TIMEOUT_MS = 90_000;
 
     private final Endpoints endpoints;
     private final String archives;
@@ -40,8 +41,12 @@ public final class NodeEventReader
             .chainId(endpoints.chainId())
             .handler((buffer, offset, length, eventSeq, position, hash) -> handler.accept(event.wrap(buffer, offset)))))
         {
-            Await.require(Await.TIMEOUT_MS, () -> pollTo(tail, toSeq),
-                () -> archives + " served events up to " + tail.eventSeq() + ", expected " + toSeq);
+            while (tail.eventSeq() < toSeq)
+            {
+                final long fromSeq = tail.eventSeq();
+                Await.require(STALL_TIMEOUT_MS, () -> pollTo(tail, toSeq) > fromSeq,
+                    () -> archives + " served events up to " + tail.eventSeq() + ", expected " + toSeq);
+            }
             checkpoint = tail.checkpoint();
             return checkpoint;
         }
@@ -51,13 +56,13 @@ public final class NodeEventReader
         }
     }
 
-    private static boolean pollTo(final EventTail tail, final long toSeq)
+    private static long pollTo(final EventTail tail, final long toSeq)
     {
         // Drain without pausing, or a long history would take minutes.
         while (tail.eventSeq() < toSeq && tail.poll((int)Math.min(FRAGMENTS, toSeq - tail.eventSeq())) > 0)
         {
             Thread.onSpinWait();
         }
-        return tail.eventSeq() >= toSeq;
+        return tail.eventSeq();
     }
 }

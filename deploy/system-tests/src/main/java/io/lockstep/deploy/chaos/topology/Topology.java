@@ -16,8 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /**
  * The processes and machines of an exchange, and the controls through which faults act on them. A process is named as
@@ -88,6 +88,12 @@ public abstract class Topology implements AutoCloseable
 
     abstract void startMachine(int node);
 
+    void startMachineHalted(final int node)
+    {
+        startMachine(node);
+        halt(Instance.node(node));
+    }
+
     public final boolean isRunning(final String process)
     {
         return pid(process).isPresent();
@@ -106,10 +112,21 @@ public abstract class Topology implements AutoCloseable
 
     public final void restorePower()
     {
+        restorePower(this::startMachine);
+    }
+
+    /** Like {@link #restorePower()}, but the nodes stay halted, so that their files can be changed. */
+    public final void restorePowerHalted()
+    {
+        restorePower(this::startMachineHalted);
+    }
+
+    private void restorePower(final IntConsumer starter)
+    {
         for (final int node : nodesWithoutPower)
         {
             network().plug(Instance.node(node));
-            startMachine(node);
+            starter.accept(node);
         }
         nodesWithoutPower.clear();
     }
@@ -165,12 +182,6 @@ public abstract class Topology implements AutoCloseable
     public final void beginSnapshot()
     {
         NODES.forEach((node) -> TextFile.write(dataDir(node).resolve("take-snapshot"), ""));
-    }
-
-    /** Corrupts a file of a halted node, and describes the damage. */
-    public final String damageFile(final int node, final Random random)
-    {
-        return FileCorrupter.of(dataDir(node), random);
     }
 
     /** Deletes all data of a halted node. */

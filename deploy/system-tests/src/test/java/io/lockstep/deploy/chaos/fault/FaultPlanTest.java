@@ -28,6 +28,13 @@ class FaultPlanTest
         assertEquals(count, FaultPlan.of(preset, isShort).numbers().values().stream().reduce(0, Integer::sum));
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 200", "true, 12"})
+    void shouldHaveAsManyDiskFaultsAsTheManualSays(final boolean isShort, final int count)
+    {
+        assertEquals(count, FaultPlan.ofDisks(isShort).numbers().values().stream().reduce(0, Integer::sum));
+    }
+
     @Test
     void shouldSelectFaultsByNameInAnyCase()
     {
