@@ -47,9 +47,9 @@ class AccessTableTest
         CANCEL_ORDER            tgG    tgG     tgG       tgGaO
         CANCEL_ORDER_LIST       tgG    tgG     tgG       tgG
         MASS_CANCEL             tgG    tgG     tgG       tgG
-        CANCEL_ALL_AFTER        tgG    tgG     tgG       tgG
+        CANCEL_ALL_AFTER        tgG    tgG     tgG       tgGaO
         CANCEL_CONNECTION_ORDERS tgG   tgG     tgG       tgG
-        SET_MAKER_PROTECTION    tgG    tgG     tgG       tgG
+        SET_MAKER_PROTECTION    tgG    tgG     tgG       tgGaO
         AMEND_ORDER_QUANTITY    tgG    tgG     tgG       tgG
         AMEND_AND_RENAME_ORDER  tgG    tgG     tgG       tgG
         REPORT_QUERY            tgG    tgG     tgG       tgG

@@ -157,7 +157,7 @@ class EventPublisherTest
             assertArrayEquals(event, overOthers.channel.event(i), "template " + templateId);
         }
         assertEquals(
-            IntStream.concat(IntStream.rangeClosed(1, 21), IntStream.of(30, 31, 33, 34, 35, 36, 37, 44))
+            IntStream.concat(IntStream.rangeClosed(1, 21), IntStream.of(30, 31, 32, 33, 34, 35, 36, 37, 44))
                 .boxed().toList(),
             List.copyOf(templateIds), "templates covered");
     }

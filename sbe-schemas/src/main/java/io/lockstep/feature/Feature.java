@@ -63,7 +63,9 @@ public enum Feature
     SECRET_IDS(8),
 
     /** A request for a lower feature level is a duplicate. Before, it is rejected. */
-    INCLUDED_LEVELS(9);
+    INCLUDED_LEVELS(9),
+    /** Maker protections, dead man's switches, bars, claims of a restore and raises of the level have an event. */
+    RECORDED_SETTINGS(9);
 
     private final int level;
 

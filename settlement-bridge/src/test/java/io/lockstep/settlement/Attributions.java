@@ -25,7 +25,9 @@ public final class Attributions
             .wrapAndApplyHeader(stream.buffer, 0, stream.header)
             .accountId(EventStreamFixture.NONE).refTemplateId(templateId).reserved(0).principalId("gateway")
             .requestedBy(requestedBy).reason(reason);
-        stream.more().end(attribution.encodedLength(), attribution.eventHeader());
+        final int blockLength = CommandAttributedEncoder.maxQuantityEncodingOffset();
+        stream.header.version(0).blockLength(blockLength);
+        stream.more().end(blockLength, attribution.eventHeader());
         return stream;
     }
 }

@@ -7,6 +7,7 @@ import io.lockstep.sbe.event.ApprovalChangedDecoder;
 import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.ClosureChangedDecoder;
+import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentStatusChangedDecoder;
 import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
@@ -17,6 +18,7 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -29,6 +31,7 @@ public final class AuditChanges
     /** The bits of an API key's permissions, from the lowest. */
     private static final List<String> PERMISSIONS = List.of("READ", "TRADE", "CASHIER", "ADMIN", "SUPPORT", "SBE");
     private static final long NO_THRESHOLD = ApprovalRuleChangedDecoder.adjustmentsAboveNullValue();
+    private static final int NS_DIGITS_OF_MS = 6;
 
     private AuditChanges()
     {
@@ -73,13 +76,44 @@ public final class AuditChanges
             case APPROVAL_RULE_CHANGED -> rule(view.approvalRule(), names.asset(view.approvalRule().assetId()));
             case APPROVAL_CHANGED -> approval(view.approval(), names);
             case BALANCE_CHANGED -> balance(view.balance(), names);
+            case COMMAND_ATTRIBUTED -> AuditEvent.isAudited(view) ? setting(view.attribution(), names) : null;
             case GENESIS_RECORDED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, TRADE,
                 COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, ORDER_MOVED, ORDER_LIST_CREATED, ORDER_HOLD_RAISED,
-                ORDER_PENDING, ORDER_RENAMED, ORDER_FOLLOWING, COMMAND_ATTRIBUTED, ORDER_OPTIONS_SET, ORDER_PEGGED,
+                ORDER_PENDING, ORDER_RENAMED, ORDER_FOLLOWING, ORDER_OPTIONS_SET, ORDER_PEGGED,
                 SELF_TRADE_PREVENTED, CANCEL_REQUESTED, LISTEN_KEY_CHANGED, SKIPPABLE -> null;
         };
 
         return null == change ? null : change.fields;
+    }
+
+    /** Null if the event only attributes its command. */
+    private static Change setting(final CommandAttributedDecoder event, final ReferenceData names)
+    {
+        if (CommandAttributedDecoder.maxQuantityNullValue() != event.maxQuantity())
+        {
+            final Instrument market = names.instrument(event.instrumentId());
+            return new Change("MakerProtectionChanged")
+                .with("accountId", event.accountId())
+                .with("symbol", market.symbol())
+                .with("maxQuantity", decimal(event.maxQuantity(), market.quantityScale()))
+                .with("intervalMs", decimal(event.intervalNs(), NS_DIGITS_OF_MS));
+        }
+        if (CommandAttributedDecoder.deadlineNsNullValue() != event.deadlineNs())
+        {
+            final boolean isEverywhere = CommandAttributedDecoder.instrumentIdNullValue() == event.instrumentId();
+            return new Change("DeadMansSwitchChanged")
+                .with("accountId", event.accountId())
+                .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol())
+                .with("deadline", 0 == event.deadlineNs() ? null : TimeUnit.NANOSECONDS.toMillis(event.deadlineNs()));
+        }
+        if (CommandAttributedDecoder.barFingerprintNullValue() != event.barFingerprint())
+        {
+            return new Change("CommandBarChanged")
+                .with("fingerprint", 0 == event.barFingerprint() ? null : Long.toHexString(event.barFingerprint()));
+        }
+
+        return CommandAttributedDecoder.featureLevelNullValue() == event.featureLevel() ? null :
+            new Change("FeatureLevelRaised").with("featureLevel", event.featureLevel());
     }
 
     private static Change rules(final InstrumentUpdatedDecoder event, final ReferenceData names)

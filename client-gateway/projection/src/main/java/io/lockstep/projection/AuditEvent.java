@@ -1,6 +1,7 @@
 package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.client.CancelAllAfterDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.event.EventHeaderDecoder;
 import org.agrona.DirectBuffer;
@@ -34,9 +35,11 @@ public record AuditEvent(long eventSeq, long commandSeq, long timeNs, long accou
                 SKIPPABLE -> false;
             case COMMAND_REJECTED, CANCEL_REQUESTED -> view.header().indexInCommand() > 0;
             case ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED, BALANCE_CHANGED, ACCOUNT_CHANGED,
-                INSTRUMENT_STATUS_CHANGED, INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_RATES_CHANGED, COMMAND_ATTRIBUTED,
-                CLOSURE_CHANGED, APPROVAL_RULE_CHANGED, APPROVAL_CHANGED, ORDER_LIMITS_CHANGED, API_KEY_CHANGED,
-                API_KEY_REVOKED -> true;
+                INSTRUMENT_STATUS_CHANGED, INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_RATES_CHANGED, CLOSURE_CHANGED,
+                APPROVAL_RULE_CHANGED, APPROVAL_CHANGED, ORDER_LIMITS_CHANGED, API_KEY_CHANGED, API_KEY_REVOKED -> true;
+            // A trader renews its dead man's switch every few seconds, which would bury the trail.
+            case COMMAND_ATTRIBUTED -> CancelAllAfterDecoder.TEMPLATE_ID != view.attribution().refTemplateId() ||
+                0 != view.attribution().requestedBy(0);
         };
     }
 

@@ -1,12 +1,15 @@
 package io.lockstep.projection;
 
 import io.lockstep.sbe.client.AttributedCommandDecoder;
+import io.lockstep.sbe.client.CancelAllAfterDecoder;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.CreateAccountDecoder;
+import io.lockstep.sbe.client.SetMakerProtectionDecoder;
 import io.lockstep.util.UncheckedIo;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -17,6 +20,8 @@ public final class CommandNames
     /** The replies, queries and envelopes among the messages that follow order entry in the schema. */
     private static final Pattern UNAUDITED =
         Pattern.compile(".*(Report|Ack|AckRequest|Query|Command)|RejectRequest|OrderOptions|ChangeListenKey");
+    private static final Set<Integer> AUDITED_OF_TRADERS = Set.of(
+        CancelOrderDecoder.TEMPLATE_ID, CancelAllAfterDecoder.TEMPLATE_ID, SetMakerProtectionDecoder.TEMPLATE_ID);
     private static final Map<Integer, String> BY_TEMPLATE_ID = read();
 
     private CommandNames()
@@ -38,7 +43,7 @@ public final class CommandNames
     public static List<String> audited()
     {
         return BY_TEMPLATE_ID.entrySet().stream()
-            .filter((message) -> CancelOrderDecoder.TEMPLATE_ID == message.getKey() ||
+            .filter((message) -> AUDITED_OF_TRADERS.contains(message.getKey()) ||
             message.getKey() >= CreateAccountDecoder.TEMPLATE_ID && !UNAUDITED.matcher(message.getValue()).matches())
             .map(Map.Entry::getValue).sorted().toList();
     }

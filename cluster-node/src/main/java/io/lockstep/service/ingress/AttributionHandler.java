@@ -3,6 +3,7 @@ package io.lockstep.service.ingress;
 import io.lockstep.core.command.Requester;
 import io.lockstep.core.types.Name;
 import io.lockstep.core.types.RejectCode;
+import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.client.AttributedCommandDecoder;
 import io.lockstep.sbe.event.CommandAttributedEncoder;
 import io.lockstep.service.codec.AsciiFields;
@@ -27,6 +28,8 @@ final class AttributionHandler
     /** The first eight bytes of a correction's reason. */
     private static final long CORRECTION_PREFIX =
         new UnsafeBuffer("restore:".getBytes(StandardCharsets.US_ASCII)).getLong(0, LITTLE_ENDIAN);
+    /** The schema version that appended the fields of settings. */
+    private static final int SETTINGS_VERSION = 2;
 
     private final CommandAttributedEncoder commandAttributed = new CommandAttributedEncoder();
     private final Name requestedBy = new Name();
@@ -103,10 +106,24 @@ final class AttributionHandler
         requester.isCorrection = requester.isOperator && CORRECTION_PREFIX == requester.reason[0];
     }
 
-    /** Emits the CommandAttributed event. It must precede the command's own events. */
-    void record(final long accountId)
+    /**
+     * Emits the CommandAttributed event. It must precede the command's own events.
+     *
+     * @param mayHaveSetting whether {@link #setting} may follow. An open event cannot grow, so it gets the room now.
+     */
+    void record(final long accountId, final boolean mayHaveSetting)
     {
-        events.open(CommandAttributedEncoder.TEMPLATE_ID, CommandAttributedEncoder.BLOCK_LENGTH);
+        final int hashOffset = CommandAttributedEncoder.chainHashEncodingOffset();
+        if (mayHaveSetting)
+        {
+            events.openExtended(
+                CommandAttributedEncoder.TEMPLATE_ID, SETTINGS_VERSION, CommandAttributedEncoder.BLOCK_LENGTH,
+                hashOffset);
+        }
+        else
+        {
+            events.open(CommandAttributedEncoder.TEMPLATE_ID, hashOffset + EventChain.HASH_LENGTH);
+        }
         final MutableDirectBuffer target = events.buffer();
         final int event = EventPublisher.BODY_OFFSET;
         commandAttributed.wrap(target, event)
@@ -114,6 +131,21 @@ final class AttributionHandler
             .refTemplateId(command.templateId)
             .reserved(0)
             .principalId(command.session.principal().id());
+        if (mayHaveSetting)
+        {
+            commandAttributed
+                .maxQuantity(CommandAttributedEncoder.maxQuantityNullValue())
+                .intervalNs(CommandAttributedEncoder.intervalNsNullValue())
+                .deadlineNs(CommandAttributedEncoder.deadlineNsNullValue())
+                .barFingerprint(CommandAttributedEncoder.barFingerprintNullValue())
+                .instrumentId(CommandAttributedEncoder.instrumentIdNullValue())
+                .featureLevel(CommandAttributedEncoder.featureLevelNullValue());
+        }
+        if (requestedBy.isEmpty())
+        {
+            commandAttributed.requestedBy("").reason("");
+            return;
+        }
         target.putBytes(
             event + CommandAttributedEncoder.requestedByEncodingOffset(),
             source, body + AttributedCommandDecoder.requestedByEncodingOffset(),
@@ -121,5 +153,18 @@ final class AttributionHandler
         target.putBytes(
             event + CommandAttributedEncoder.reasonEncodingOffset(),
             source, body + AttributedCommandDecoder.reasonEncodingOffset(), CommandAttributedEncoder.reasonLength());
+    }
+
+    /**
+     * Returns the event that takes the setting of an applied command, which must have emitted no event of its own. That
+     * is the envelope's event, or else a new one without a requester.
+     */
+    CommandAttributedEncoder setting(final long accountId)
+    {
+        if (requestedBy.isEmpty())
+        {
+            record(accountId, true);
+        }
+        return commandAttributed;
     }
 }

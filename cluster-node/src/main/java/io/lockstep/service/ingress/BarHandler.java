@@ -105,7 +105,7 @@ final class BarHandler
     }
 
     /** Only the node that prepares a restore sets a bar. An administrator could block a revocation with one. */
-    void set(final long fingerprint)
+    void set(final long fingerprint, final SettingIngress settings)
     {
         RejectCode code = RejectCode.NONE;
         if (ClosureReason.RESTORE == core.closure() && command.session.principal().has(Role.GATEWAY))
@@ -123,6 +123,10 @@ final class BarHandler
         else if (!bars.add(fingerprint, core.nowNs()))
         {
             code = RejectCode.BUSY;
+        }
+        if (RejectCode.NONE == code)
+        {
+            settings.onBarSet(fingerprint);
         }
         answer(code, Quantities.NULL_VALUE);
     }

@@ -35,6 +35,7 @@ final class CommandHandlers
     final QuoteIngress quotes;
     final AccountIngress accounts;
     final ApiKeyIngress apiKeys;
+    final SettingIngress settings;
     final BarHandler bars;
     private final ReportQueryRouter reportQueries;
     /** By the ordinal of their kind. A decoder has state, so two services in one process must not share it. */
@@ -67,6 +68,7 @@ final class CommandHandlers
         this.reportQueries = reportQueries;
         this.accounts = new AccountIngress(command, core, events, replies, deduplicator);
         this.apiKeys = new ApiKeyIngress(core);
+        this.settings = new SettingIngress(core, attribution);
     }
 
     /**

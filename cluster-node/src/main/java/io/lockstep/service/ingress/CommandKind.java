@@ -93,7 +93,6 @@ import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ListenKeyAction;
 import io.lockstep.sbe.common.RejectCode;
-import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.service.session.Principal;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -202,7 +201,7 @@ public enum CommandKind
     CANCEL_ALL_AFTER(command(CancelAllAfterDecoder::new, TRADER, GATEWAY).level(1)
         .account(CancelAllAfterDecoder.accountIdEncodingOffset())
         .deduplicated(CHANGE, CancelAllAfterDecoder.requestTimeNsEncodingOffset(), ABSENT)
-        .handler((in) -> in.answer(in.orders.cancelAllAfter()))),
+        .decoded((in, message) -> in.answer(in.settings.onCancelAllAfter(message, in.orders.cancelAllAfter())))),
     CANCEL_CONNECTION_ORDERS(command(CancelConnectionOrdersDecoder::new, TRADER, GATEWAY).level(8)
         .account(CancelConnectionOrdersDecoder.accountIdEncodingOffset())
         .deduplicated(CHANGE, CancelConnectionOrdersDecoder.requestTimeNsEncodingOffset(), ABSENT)
@@ -211,8 +210,7 @@ public enum CommandKind
     SET_MAKER_PROTECTION(command(SetMakerProtectionDecoder::new, TRADER, GATEWAY).level(8)
         .account(SetMakerProtectionDecoder.accountIdEncodingOffset())
         .deduplicated(CHANGE, SetMakerProtectionDecoder.requestTimeNsEncodingOffset(), ABSENT)
-        .answered((core, message) -> core.setMakerProtection(
-            message.accountId(), message.instrumentId(), message.maxQuantity(), message.intervalNs()))
+        .decoded((in, message) -> in.answer(in.settings.setMakerProtection(message)))
         .sample((script) ->
             script.begin(new SetMakerProtectionEncoder()).accountId(CommandScript.MAKER).instrumentId(INSTRUMENT))),
     ORDER_QUERY(command(OrderQueryDecoder::new, TRADER, GATEWAY)
@@ -270,7 +268,7 @@ public enum CommandKind
         .sample((script) -> script.begin(new GenesisAtLevelEncoder()).chainId(1).featureLevel(FeatureLevel.LATEST))),
     SET_FEATURE_LEVEL(administration(SetFeatureLevelDecoder::new)
         .deduplicated(NONE)
-        .answered((core, message) -> core.setFeatureLevel(knownLevel(message.featureLevel())))),
+        .decoded((in, message) -> in.answer(in.settings.setFeatureLevel(message)))),
     CREATE_ASSET(administration(CreateAssetDecoder::new)
         .answered((core, message) -> core.createAsset(AdminFields.asset(message)))),
     CREATE_INSTRUMENT(administration(CreateInstrumentDecoder::new)
@@ -324,8 +322,7 @@ public enum CommandKind
         .answered((core, message) -> core.beginEpoch(message.tokenDigest()))
         .sample(RejectCode.INVALID_COMBINATION, (script) -> script.begin(new BeginEpochEncoder()))),
     CLAIM_RESTORE(administration(ClaimRestoreDecoder::new).level(8)
-        .answered((core, message) ->
-            core.claimRestore(new RestoreToken(message.tokenHigh(), message.tokenLow()).digest()))
+        .decoded((in, message) -> in.answer(in.settings.claimRestore(message)))
         .sample(RejectCode.INVALID_REFERENCE_DATA, (script) -> script.begin(new ClaimRestoreEncoder()))),
     UNLOCK_KEYS(administration(UnlockKeysDecoder::new).level(8)
         .answered((core, message) -> core.unlockKeys())
@@ -380,7 +377,7 @@ public enum CommandKind
         .answered((core, message) -> core.revokeApiKey(message.digestHigh(), message.digestLow()))
         .blankSample()),
     SET_COMMAND_BAR(administration(SetCommandBarDecoder::new).level(8)
-        .decoded((in, message) -> in.bars.set(message.fingerprint()))
+        .decoded((in, message) -> in.bars.set(message.fingerprint(), in.settings))
         .blankSample()),
     STATE_HASH_REQUEST(administration(StateHashRequestDecoder::new)
         .deduplicated(NONE)

@@ -255,10 +255,13 @@ public final class IngressAdapter
         return core.requester().isCorrection && !core.isCorrection() ? RejectCode.UNAUTHORISED : code;
     }
 
-    /** After a restore, an operator may cancel the orders that were closed in the lost history. */
+    /** After a restore, an operator may repeat the cancels and the traders' settings of the lost history. */
     private boolean isCorrection()
     {
-        if (CommandKind.CANCEL_ORDER != decoder.kind() || ClosureReason.RESTORE != core.closure())
+        final CommandKind kind = decoder.kind();
+        final boolean isSetting = (CommandKind.SET_MAKER_PROTECTION == kind || CommandKind.CANCEL_ALL_AFTER == kind) &&
+            Feature.RECORDED_SETTINGS.isOn(core.featureLevel());
+        if (CommandKind.CANCEL_ORDER != kind && !isSetting || ClosureReason.RESTORE != core.closure())
         {
             return false;
         }
@@ -290,7 +293,7 @@ public final class IngressAdapter
         }
         if (isAttributed)
         {
-            attribution.record(decoder.accountId());
+            attribution.record(decoder.accountId(), handlers.settings.mayRecord(decoder));
         }
         messages.isIdFreedByClose(deduplicator.idempotencyKey().isIdFreedByClose);
         handlers.dispatch();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.AuditChanges;
+import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.CommandNames;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
@@ -41,7 +42,7 @@ final class AuditRecordMapper implements RecordMapper
     {
         switch (view.type())
         {
-            case COMMAND_ATTRIBUTED -> begin(view, view.attribution());
+            case COMMAND_ATTRIBUTED -> attributed(view);
             case COMMAND_REJECTED -> rejected(view.rejected());
             case GENESIS_RECORDED, STATE_HASH_TAKEN, SKIPPABLE ->
             {
@@ -51,13 +52,27 @@ final class AuditRecordMapper implements RecordMapper
         }
     }
 
+    private void attributed(final EventView view)
+    {
+        if (AuditEvent.isAudited(view))
+        {
+            begin(view, view.attribution());
+            final Map<String, Object> setting = AuditChanges.describe(view, markets.referenceData());
+            if (null != setting)
+            {
+                setting.forEach(changes.addObject()::putPOJO);
+            }
+        }
+    }
+
     private void begin(final EventView view, final CommandAttributedDecoder attribution)
     {
+        final boolean hasRequester = null != attribution && !attribution.requestedBy().isEmpty();
         record = JsonNodeFactory.instance.objectNode()
             .put("eventSeq", view.header().eventSeq())
             .put("time", TimestampFormatter.text(view.header().clusterTimeNs()))
-            .put("requestedBy", null == attribution ? null : attribution.requestedBy())
-            .put("reason", null == attribution ? null : attribution.reason())
+            .put("requestedBy", hasRequester ? attribution.requestedBy() : null)
+            .put("reason", hasRequester ? attribution.reason() : null)
             .put("principal", null == attribution ? null : attribution.principalId())
             .put("command", null == attribution ? null : CommandNames.of(attribution.refTemplateId()));
         if (null != attribution && CommandAttributedDecoder.accountIdNullValue() != attribution.accountId())

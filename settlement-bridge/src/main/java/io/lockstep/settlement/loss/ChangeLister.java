@@ -58,6 +58,7 @@ final class ChangeLister
             {
                 requestedBy = event.attribution().requestedBy();
                 reason = event.attribution().reason();
+                change(event);
             };
             case BALANCE_CHANGED -> () -> movement(event, event.balance());
             case TRADE -> () ->

@@ -63,6 +63,11 @@ enum CorrectionAction
     SET_TRANSFER_RULE((to, it) ->
         to.setTransferRule(it.integer("assetId"), it.number("depositsAbove"), it.number("transfersAbove"))),
     SET_FENCE((to, it) -> to.setPayoutFence(true)),
+    SET_FEATURE_LEVEL((to, it) -> to.setFeatureLevel(it.integer("featureLevel"))),
+    SET_MAKER_PROTECTION((to, it) -> to.setMakerProtection(
+        it.accountId(), it.integer("instrumentId"), it.number("maxQuantity"), it.number("intervalNs"))),
+    /** {@link CorrectionApplier} makes its command, because the countdown depends on the cluster's time. */
+    SET_DEAD_MANS_SWITCH(null),
     REPEAT_REJECT(CorrectionAction::repeatReject),
     DECLINE_APPROVAL((to, it) -> to.decideApproval(it.number("approvalId"), false)),
     REVOKE_KEY((to, it) -> to.revokeApiKey(

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
 /**
@@ -27,6 +28,7 @@ final class CorrectionApplier
 
     private static final int SYNC_INTERVAL = 5_000;
     private static final int MAX_REPAIR_ROUNDS = 10;
+    private static final long MAX_COUNTDOWN_NS = TimeUnit.DAYS.toNanos(1);
     private static final String STATUS_KEPT = "the status that was set since the restore stays";
 
     private final RestoredHistory restored;
@@ -35,6 +37,7 @@ final class CorrectionApplier
     private final Map<Long, SettlementEvent> keyEvents = new HashMap<>();
     private RestrictionTracker restrictions;
     private long lastSentSeq;
+    private long clusterTimeNs;
 
     CorrectionApplier(final RestoredHistory restored, final CommandSender sender, final String requestedBy)
     {
@@ -183,8 +186,7 @@ final class CorrectionApplier
         else
         {
             final boolean keepsStatus = restrictions.isLiftedBy(correction);
-            final Reply result = call(reason, (to) -> keepsStatus ? setFeeGroup(to, correction) :
-                correction.action().send(to, correction, keyEvents.get(correction.eventSeq())));
+            final Reply result = call(reason, keepsStatus ? (to) -> setFeeGroup(to, correction) : command(correction));
             outcome = outcome(correction, result);
             detail = RejectCode.NONE != result.rejectCode() ? result.rejectCode().name() :
                 keepsStatus ? STATUS_KEPT : "";
@@ -195,6 +197,40 @@ final class CorrectionApplier
         }
         log.add(id, outcome, requestedBy, detail);
         return outcome;
+    }
+
+    private ToLongFunction<ExchangeCommands> command(final Correction it) throws IOException
+    {
+        if (CorrectionAction.SET_DEAD_MANS_SWITCH != it.action())
+        {
+            return (to) -> it.action().send(to, it, keyEvents.get(it.eventSeq()));
+        }
+        // An overdue switch fires at once. The upper bound matters if the cluster's time is behind the lost one's.
+        final long deadlineNs = it.number("deadlineNs");
+        final long countdownNs =
+            0 == deadlineNs ? 0 : Math.max(1, Math.min(deadlineNs - clusterTimeNs(), MAX_COUNTDOWN_NS));
+        return (to) -> to.cancelAllAfter(it.accountId(), it.integer("instrumentId"), countdownNs);
+    }
+
+    /** A closed exchange emits no events, so a repeat of its closure makes one with the time. It is read once. */
+    private long clusterTimeNs() throws IOException
+    {
+        if (0 == clusterTimeNs)
+        {
+            call("corrections", (to) -> to.closeExchange(ClosureReason.RESTORE, 0));
+        }
+        for (int round = 0; 0 == clusterTimeNs; round++)
+        {
+            if (MAX_REPAIR_ROUNDS == round)
+            {
+                throw new LossException("the nodes' events do not reach event " + lastSentSeq + "; run apply again");
+            }
+            try (RestoredHistory present = restored.reread())
+            {
+                clusterTimeNs = present.lastSeq() < lastSentSeq ? 0 : present.timeNs(present.lastSeq());
+            }
+        }
+        return clusterTimeNs;
     }
 
     private static long setFeeGroup(final ExchangeCommands to, final Correction it)

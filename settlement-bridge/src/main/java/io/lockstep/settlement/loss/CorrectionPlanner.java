@@ -13,6 +13,7 @@ import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
 import io.lockstep.sbe.event.ApprovalRuleChangedDecoder;
 import io.lockstep.sbe.event.AssetCreatedDecoder;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
+import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
@@ -36,6 +37,13 @@ import java.util.function.Predicate;
  */
 final class CorrectionPlanner
 {
+    /**
+     * The traders' settings need the raised level. The other corrections must precede it: from level 8 on they need the
+     * restore's token, which a backup of a lower level lacks.
+     */
+    private static final List<CorrectionAction> LAST = List.of(CorrectionAction.SET_FEATURE_LEVEL,
+        CorrectionAction.SET_MAKER_PROTECTION, CorrectionAction.SET_DEAD_MANS_SWITCH);
+
     private final MarketNames names;
     private final long highestSharedOrderId;
     private final MoneyPlanner money;
@@ -115,6 +123,7 @@ final class CorrectionPlanner
             case API_KEY_CHANGED -> key(event, event.apiKeyChanged());
             case API_KEY_REVOKED -> revocation(event, event.apiKeyRevoked());
             case APPROVAL_CHANGED -> approval(event, event.approval().approval());
+            case COMMAND_ATTRIBUTED -> setting(event, event.attribution());
             // A lost step that lifted the fence is not repeated: the new site decides on its own standby.
             case CLOSURE_CHANGED -> SiteChange.FENCE_SET == event.closure().siteChange() ?
                 correction(event, CorrectionAction.SET_FENCE, 0, "") : null;
@@ -126,14 +135,32 @@ final class CorrectionPlanner
                 ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_PENDING, ORDER_RENAMED, ORDER_FOLLOWING, ORDER_OPTIONS_SET,
                 ORDER_PEGGED, SELF_TRADE_PREVENTED, CANCEL_REQUESTED -> null;
             // These change nothing, or what a restore sets anew, or what a client opens again.
-            case GENESIS_RECORDED, COMMAND_REJECTED, STATE_HASH_TAKEN, COMMAND_ATTRIBUTED, LISTEN_KEY_CHANGED,
-                SKIPPABLE -> null;
+            case GENESIS_RECORDED, COMMAND_REJECTED, STATE_HASH_TAKEN, LISTEN_KEY_CHANGED, SKIPPABLE -> null;
         };
         keep(state, isNew);
         if (EventType.APPROVAL_RULE_CHANGED == event.type())
         {
             keep(transferRule(event, event.approvalRule()), isNew);
         }
+    }
+
+    /** A lost change of the bars is not repeated, because lifting them would also lift the bar of this restore. */
+    private Correction setting(final EventView event, final CommandAttributedDecoder it)
+    {
+        final int instrumentId = CommandAttributedDecoder.instrumentIdNullValue() == it.instrumentId() ?
+            0 : it.instrumentId();
+        if (CommandAttributedDecoder.maxQuantityNullValue() != it.maxQuantity())
+        {
+            return correction(event, CorrectionAction.SET_MAKER_PROTECTION, it.accountId(), names.symbol(instrumentId),
+                "instrumentId", instrumentId, "maxQuantity", it.maxQuantity(), "intervalNs", it.intervalNs());
+        }
+        if (CommandAttributedDecoder.deadlineNsNullValue() != it.deadlineNs())
+        {
+            return correction(event, CorrectionAction.SET_DEAD_MANS_SWITCH, it.accountId(), names.symbol(instrumentId),
+                "instrumentId", instrumentId, "deadlineNs", it.deadlineNs());
+        }
+        return CommandAttributedDecoder.featureLevelNullValue() == it.featureLevel() ? null :
+            correction(event, CorrectionAction.SET_FEATURE_LEVEL, 0, "", "featureLevel", it.featureLevel());
     }
 
     /** An event without these thresholds may be of any feature level, so it removes only those that were lost too. */
@@ -316,8 +343,10 @@ final class CorrectionPlanner
         all.addAll(states(rights::contains));
         all.addAll(cancels.values());
         all.addAll(money.finish());
-        all.addAll(states((action) -> CorrectionAction.REVOKE_KEY != action && !rights.contains(action)));
+        all.addAll(states((action) ->
+            CorrectionAction.REVOKE_KEY != action && !rights.contains(action) && !LAST.contains(action)));
         all.addAll(statuses.finish());
+        LAST.forEach((last) -> all.addAll(states(last::equals)));
         return all;
     }
 

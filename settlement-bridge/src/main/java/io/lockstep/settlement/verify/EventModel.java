@@ -47,6 +47,7 @@ public final class EventModel
     private final MoneyMovementModel money = new MoneyMovementModel(ledger);
     private final OrderModel orders = new OrderModel(ledger, reference);
     private final FillLimitChecks fillLimits = new FillLimitChecks(orders.fills());
+    private final MakerProtectionChecks protections = new MakerProtectionChecks(orders.fills());
     private final TradeChecks tradeChecks = new TradeChecks(ledger, reference);
     private final ExpectedReference referenceRows = new ExpectedReference(tables);
     private final ExpectedOrders orderRows = new ExpectedOrders(tables, orders.orders());
@@ -73,6 +74,7 @@ public final class EventModel
         money.begin(view);
         restores.onEvent(view);
         keepBooks();
+        protections.onEvent(view);
         expectRows();
         auditRows.onEvent(view, buffer, offset);
         tables.endEvent();

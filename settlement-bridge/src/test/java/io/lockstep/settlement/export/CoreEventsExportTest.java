@@ -50,6 +50,23 @@ class CoreEventsExportTest
     }
 
     @Test
+    void shouldListMakerProtectionsButNoRenewalsOfSwitches()
+    {
+        final RandomExchange exchange = new RandomExchange(3, 5_000, 0, FeatureLevel.LATEST);
+        final RecordMapper mapper = new AuditRecordMapper();
+        final List<String> records = new ArrayList<>();
+        for (long eventSeq = 1; eventSeq <= exchange.eventCount(); eventSeq++)
+        {
+            final UnsafeBuffer event = exchange.event(eventSeq);
+            mapper.onEvent(new RecordedEvent().wrap(event, 0, event.capacity(), 0), records::add);
+        }
+
+        assertTrue(records.stream().anyMatch((record) -> record.contains("{\"event\":\"MakerProtectionChanged\"") &&
+            record.contains("\"requestedBy\":null,\"reason\":null,\"principal\":\"all\"")));
+        assertFalse(records.stream().anyMatch((record) -> record.contains("CancelAllAfter")));
+    }
+
+    @Test
     void shouldMapEveryEvent()
     {
         final RandomExchange exchange = new RandomExchange(3, 5_000, 0, FeatureLevel.LATEST);

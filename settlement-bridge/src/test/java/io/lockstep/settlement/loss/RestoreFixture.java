@@ -74,18 +74,16 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         final int commandCount,
         final Consumer<Consumer<ToLongFunction<ExchangeCommands>>> more)
     {
+        this(lossDir, original(seed, commandCount, more), new SteppedExchange(seed, commandCount), backupAfter);
         System.out.println("seed " + seed + ", backup after " + backupAfter + " of " + commandCount + " commands");
-        final SteppedExchange original = new SteppedExchange(seed, commandCount).advance(commandCount);
-        try (CommandSender operator = new CommandSender((listener) -> DirectClients.connect(original, listener)))
-        {
-            more.accept((command) ->
-            {
-                final RejectCode code = operator.send(command).rejectCode();
-                assertEquals(command instanceof Rejected, RejectCode.NONE != code, code.name());
-            });
-        }
+    }
+
+    /** @param restored is behind the original, and becomes the backup after {@code backupAfter} more commands. */
+    RestoreFixture(
+        final Path lossDir, final SteppedExchange original, final SteppedExchange restored, final int backupAfter)
+    {
         lost = events(original);
-        restored = new SteppedExchange(seed, commandCount).advance(backupAfter / 2);
+        this.restored = restored.advance(backupAfter / 2);
         snapshots.add(restored.snapshot());
         restored.advance(backupAfter - backupAfter / 2);
         sharedSeq = restored.events().size();
@@ -95,6 +93,21 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         assertEquals(RejectCode.NONE, send((to) -> to.closeExchange(ClosureReason.RESTORE, 1L << 20)).rejectCode());
         snapshots.add(restored.snapshot());
         records = new LossRecords(lossDir);
+    }
+
+    private static SteppedExchange original(
+        final long seed, final int commandCount, final Consumer<Consumer<ToLongFunction<ExchangeCommands>>> more)
+    {
+        final SteppedExchange original = new SteppedExchange(seed, commandCount).advance(commandCount);
+        try (CommandSender operator = new CommandSender((listener) -> DirectClients.connect(original, listener)))
+        {
+            more.accept((command) ->
+            {
+                final RejectCode code = operator.send(command).rejectCode();
+                assertEquals(command instanceof Rejected, RejectCode.NONE != code, code.name());
+            });
+        }
+        return original;
     }
 
     private static List<SettlementEvent> events(final SteppedExchange exchange)

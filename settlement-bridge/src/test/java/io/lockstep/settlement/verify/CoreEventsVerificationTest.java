@@ -8,6 +8,7 @@ import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.SiteChange;
+import io.lockstep.sbe.event.CommandAttributedEncoder;
 import io.lockstep.sbe.event.InstrumentUpdatedEncoder;
 import io.lockstep.sbe.event.OrderLimitsChangedEncoder;
 import io.lockstep.service.OracleStream;
@@ -172,6 +173,27 @@ class CoreEventsVerificationTest
                     .maxFills(view.orderLimits().maxFills() + error);
             }
             model.onEvent(buffer, 0);
+        }
+
+        final String failed = VerifiedStream.lines(VerifiedStream.failed(model.checks())).toString();
+        assertTrue(failed.contains(finding), failed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, had tripped its maker protection", "1000000000000000000, protection that had not tripped"})
+    void shouldFindQuotesThatIgnoreTheirMakerProtection(final long maxQuantity, final String finding)
+    {
+        final EventModel model = new EventModel();
+        for (final SettlementEvent event : events(new RandomExchange(3, COMMANDS, 0, FeatureLevel.LATEST)))
+        {
+            final EventView view = new EventView().wrap(event.buffer(), 0);
+            if (EventType.COMMAND_ATTRIBUTED == view.type() && view.attribution().maxQuantity() >= 0)
+            {
+                new CommandAttributedEncoder()
+                    .wrap(new UnsafeBuffer(event.bytes()), MessageHeaderEncoder.ENCODED_LENGTH)
+                    .maxQuantity(maxQuantity);
+            }
+            model.onEvent(event.buffer(), 0);
         }
 
         final String failed = VerifiedStream.lines(VerifiedStream.failed(model.checks())).toString();

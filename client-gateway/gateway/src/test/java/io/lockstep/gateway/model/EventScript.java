@@ -563,6 +563,7 @@ public final class EventScript
     {
         more().header(new CommandAttributedEncoder().wrapAndApplyHeader(buffer, OFFSET, header).accountId(accountId)
             .refTemplateId(templateId).principalId("gateway").requestedBy(requestedBy).reason(reason).eventHeader());
+        header.version(0).blockLength(CommandAttributedEncoder.maxQuantityEncodingOffset());
         return emit();
     }
 

@@ -63,6 +63,20 @@ class ControlRoutesTest
         return json(response.body());
     }
 
+    @Test
+    void shouldShowAMakerProtectionInTheAuditTrailButNoDeadMansSwitch()
+    {
+        send(ALICE, "POST v3/makerProtection", "symbol=BTCUSDT&maxQty=2.5&interval=500", 200);
+        send(ALICE, "POST v3/countdownCancelAll", "countdownTime=0", 200);
+
+        final JsonNode entry = send(ADMIN, "GET v1/admin/audit", "accountId=1001&limit=1", 200).at("/items/0");
+        assertEquals("SetMakerProtection", entry.path("command").asText(), entry::toString);
+        assertTrue(entry.path("requestedBy").isNull(), entry::toString);
+        assertEquals("MakerProtectionChanged BTC_USDT 2.500000 500.000000",
+            Stream.of("event", "symbol", "maxQuantity", "intervalMs")
+            .map((field) -> entry.at("/changes/0/" + field).asText()).collect(Collectors.joining(" ")));
+    }
+
     private static NewKey createKey(final String permissions, final String label)
     {
         final JsonNode created =

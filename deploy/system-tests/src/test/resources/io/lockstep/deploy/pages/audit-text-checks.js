@@ -16,4 +16,13 @@ says({ event: 'SiteChanged', siteChange: 'HOLDS_CONFIRMED', accountId: 7, transf
   'Marked the withdrawal t of account 7 as not paid.');
 says({ event: 'ApprovalChanged', approvalId: 3, kind: 'FENCE', status: 'EXPIRED' },
   'Request 3, lifting the payout fence, has expired.');
+const protection = { event: 'MakerProtectionChanged', accountId: 7, symbol: 'A_B' };
+says({ ...protection, maxQuantity: '2.50', intervalMs: '500.000000' },
+  'Set the maker protection of account 7 in A_B: 2.5 in 500 ms.');
+says({ ...protection, maxQuantity: '0.00', intervalMs: '0.000000' },
+  'Removed the maker protection of account 7 in A_B.');
+says({ event: 'DeadMansSwitchChanged', accountId: 7, symbol: null, deadline: 1 },
+  "Armed the dead man's switch of account 7 in all markets.");
+says({ event: 'CommandBarChanged', fingerprint: null }, 'Lifted the bars on commands.');
+says({ event: 'FeatureLevelRaised', featureLevel: 9 }, 'Raised the feature level to 9.');
 says({ event: 'Later', count: 0, text: '', other: null }, 'Later: count 0');

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One command of the audit trail. Its requester, reason, principal and name are null unless it was attributed.
+ * One command of the audit trail. Its requester and reason are null unless it was attributed. So are its principal
+ * and name, except for a setting that the cluster records in a CommandAttributed.
  *
  * @param eventSeq of its first audited event, as is {@code chainHash}.
  * @param accountId the first account that it names, or {@link AuditEvent#NO_ACCOUNT}.
@@ -78,7 +79,7 @@ record AuditEntry(
         final CommandAttributedDecoder by = first.wrappedIn(view).attribution();
 
         return new AuditEntry(
-            first.eventSeq(), first.timeNs(), first.chainHash(), by.requestedBy(),
+            first.eventSeq(), first.timeNs(), first.chainHash(), by.requestedBy().isEmpty() ? null : by.requestedBy(),
             by.reason().isEmpty() ? null : by.reason(), by.principalId(), CommandNames.of(by.refTemplateId()),
             accountId, reject, changes);
     }

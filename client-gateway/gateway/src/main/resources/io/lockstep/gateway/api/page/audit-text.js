@@ -105,6 +105,15 @@ const SENTENCES = {
     `Revoked the key ${shortKey(apiKey)}${accountId ? ` (account ${accountId})` : ''}.`),
   ClosureChanged: ({ closure, idFloor }) => (
     CLOSURES[closure] && `${CLOSURES[closure]}${idFloor > 0 ? ` New ids are at least ${idFloor}.` : ''}`),
+  MakerProtectionChanged: ({ accountId, symbol, maxQuantity, intervalMs }) => (Number(maxQuantity) === 0 ?
+    `Removed the maker protection of account ${accountId} in ${symbol}.` :
+    `Set the maker protection of account ${accountId} in ${symbol}: ` +
+    `${number(maxQuantity)} in ${number(intervalMs)} ms.`),
+  DeadMansSwitchChanged: ({ accountId, symbol, deadline }) => (
+    `${deadline ? 'Armed' : 'Disarmed'} the dead man's switch of account ${accountId} in ${symbol ?? 'all markets'}.`),
+  CommandBarChanged: ({ fingerprint }) => (
+    fingerprint ? `Barred the command ${fingerprint}.` : 'Lifted the bars on commands.'),
+  FeatureLevelRaised: ({ featureLevel }) => `Raised the feature level to ${featureLevel}.`,
   CancelRequested: ({ orderId }) => `Cancelled order ${orderId}.`,
   SiteChanged: siteText,
   ApprovalRuleChanged: (rule) => (
