@@ -4,6 +4,7 @@ import io.aeron.Image;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusterClock;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -19,6 +20,7 @@ import static io.lockstep.aeronpatch.Reflection.unreachable;
 public final class ConsensusInternals
 {
     private final ConsensusThreadExecutor executor;
+    private final ClusterClock clock;
     private final Object agent;
     private final Field election;
     private final Field role;
@@ -43,6 +45,7 @@ public final class ConsensusInternals
     public ConsensusInternals(final ConsensusModule consensusModule, final ConsensusThreadExecutor executor)
     {
         this.executor = executor;
+        clock = consensusModule.context().clusterClock();
         try
         {
             agent = Reflection.read(consensusModule, "conductor");
@@ -108,6 +111,18 @@ public final class ConsensusInternals
     {
         return enterElection(false, reason,
             () -> Cluster.Role.LEADER == role.get(agent) && termId == leadershipTermId.getLong(agent));
+    }
+
+    /** Like {@link #resign(long, String)}, in whichever term this node leads. */
+    public boolean resign(final String reason) throws InterruptedException
+    {
+        return enterElection(false, reason, () -> Cluster.Role.LEADER == role.get(agent));
+    }
+
+    /** The time that this node would stamp on a log entry now. */
+    public long timeNs()
+    {
+        return clock.timeNanos();
     }
 
     private boolean enterElection(final boolean hasLogEnded, final String reason, final Precondition precondition)

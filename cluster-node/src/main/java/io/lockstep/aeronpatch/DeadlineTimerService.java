@@ -2,12 +2,17 @@ package io.lockstep.aeronpatch;
 
 import io.aeron.cluster.TimerService;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Wraps the cluster's timer service to expose the deadline at which the leader's consensus module must wake. It tracks
  * only the most recently scheduled timer, because the exchange has just one. Confined to the consensus module's thread.
  */
 public final class DeadlineTimerService implements TimerService
 {
+    /** Ten ticks. A later deadline was set before the cluster clock stepped back, and is due at once. */
+    private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final TimerService timers;
     private long deadline = Long.MAX_VALUE;
 
@@ -25,11 +30,12 @@ public final class DeadlineTimerService implements TimerService
     @Override
     public int poll(final long now)
     {
-        if (now >= deadline)
+        final long time = Long.MAX_VALUE != deadline && deadline - now > MAX_DELAY_NS ? deadline : now;
+        if (time >= deadline)
         {
             deadline = Long.MAX_VALUE;
         }
-        return timers.poll(now);
+        return timers.poll(time);
     }
 
     @Override

@@ -17,7 +17,10 @@ import io.lockstep.aeronpatch.SnapshotRegistrar;
 import io.lockstep.aeronpatch.TornEventTruncator;
 import io.lockstep.aeronpatch.TornRecordingRepairer;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.node.clock.ClockMonitor;
+import io.lockstep.node.clock.MajorityClock;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.AbortedSnapshotPurger;
 import io.lockstep.node.storage.CorruptSnapshotInvalidator;
@@ -52,6 +55,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -74,6 +78,7 @@ public final class ExchangeNode implements AutoCloseable
     private final AgentThreadTracker watch = new AgentThreadTracker();
     private final NodeConfiguration configuration;
     private final WakeupGroup wakeupGroup;
+    private final MajorityClock clock;
     private final DataDirLock lock;
     private final DivergenceMonitor divergenceMonitor;
     private final Thread watchdog = Threads.daemon("agent-watchdog", this::watchAgents);
@@ -92,6 +97,7 @@ public final class ExchangeNode implements AutoCloseable
     private HostLossDetector hostLossDetector;
     private JoinStallDetector joinStallDetector;
     private LeaderMover leaderMover;
+    private ClockMonitor clockMonitor;
     private RebuildReporter rebuildReporter;
     /** Links the code that triggers an election, so that the first fail-over need not. Null once it has run. */
     private Runnable rehearsal;
@@ -105,6 +111,16 @@ public final class ExchangeNode implements AutoCloseable
 
     ExchangeNode(final NodeConfiguration configuration, final WakeupGroup wakeupGroup, final ServiceFactory service)
     {
+        this(configuration, wakeupGroup, service, SlewedClock::systemNs);
+    }
+
+    private ExchangeNode(
+        final NodeConfiguration configuration,
+        final WakeupGroup wakeupGroup,
+        final ServiceFactory service,
+        final LongSupplier systemNs)
+    {
+        clock = new MajorityClock(configuration.members().size(), systemNs, status.counters()::tickTimeNs);
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
         final Principals principals = Principals.read(configuration.principalsFile()).with(status.issuedPrincipals());
@@ -134,7 +150,7 @@ public final class ExchangeNode implements AutoCloseable
             rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
-            consensusModule = contexts.launchConsensusModule(status::featureLevel);
+            consensusModule = contexts.launchConsensusModule(status::featureLevel, clock);
             container = contexts.launchContainer(service.create(status, eventDisk, principals::admits));
             backgroundSnapshot = newBackgroundSnapshot(contexts);
             snapshotSchedule = newSnapshotSchedule(snapshots);
@@ -161,6 +177,12 @@ public final class ExchangeNode implements AutoCloseable
     public static ExchangeNode launch(final NodeConfiguration configuration)
     {
         return new ExchangeNode(configuration, new WakeupGroup(), ExchangeClusteredService::new);
+    }
+
+    /** Starts a node with a system clock of its own, in nanoseconds since the epoch. */
+    public static ExchangeNode launchWithClock(final NodeConfiguration configuration, final LongSupplier systemNs)
+    {
+        return new ExchangeNode(configuration, new WakeupGroup(), ExchangeClusteredService::new, systemNs);
     }
 
     /** Starts a node with a custom service. */
@@ -306,6 +328,8 @@ public final class ExchangeNode implements AutoCloseable
         leaderMover = new LeaderMover(
             configuration, counters, consensus, (OrderedNominationDelay)consensusModule.context().random());
         leaderMover.start(statusPages.server());
+        clockMonitor = new ClockMonitor(clock, consensus);
+        clockMonitor.start();
     }
 
     private void abandon(final ConsensusInternals consensus, final ConsensusInternals.Leader leader, final String why)
@@ -455,7 +479,7 @@ public final class ExchangeNode implements AutoCloseable
         Threads.join(watchdog);
         CloseHelper.quietCloseAll(
             failureDetector, hostLossDetector, leaderMover, divergenceMonitor, diskPurge, eventArchiver,
-            snapshotSchedule, backgroundSnapshot);
+            snapshotSchedule, backgroundSnapshot, clockMonitor);
     }
 
     private static void linger(final long durationNs)

@@ -28,6 +28,7 @@ import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.net.MediaDrivers;
+import io.lockstep.node.clock.MajorityClock;
 import io.lockstep.node.security.ArchiveAuthorisation;
 import io.lockstep.node.security.ChallengeAuthenticator;
 import io.lockstep.node.security.ClusterAuthorisation;
@@ -277,9 +278,10 @@ final class NodeContexts implements StorageContext
             .terminationHook(terminationHook);
     }
 
-    ConsensusModule launchConsensusModule(final LongSupplier featureLevel)
+    ConsensusModule launchConsensusModule(final LongSupplier featureLevel, final MajorityClock clock)
     {
-        final ConsensusModule consensusModule = ConsensusModule.launch(consensusModule(featureLevel));
+        final ConsensusModule consensusModule = ConsensusModule.launch(clock.configure(consensusModule(featureLevel)));
+        clock.attach(consensusModule, consensusTasks);
         wakeups.onLaunched(consensusModule);
         return consensusModule;
     }

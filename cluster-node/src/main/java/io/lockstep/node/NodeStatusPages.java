@@ -6,7 +6,6 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
-import io.lockstep.clock.SlewedClock;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
 import io.lockstep.node.storage.EventArchiveStatus;
@@ -161,9 +160,9 @@ final class NodeStatusPages implements AutoCloseable
 
     private long tickAgeMs()
     {
-        final long tickNs = status.counters().clusterTimeNs();
-        return 0 == tickNs ?
-            Aeron.NULL_VALUE : TimeUnit.NANOSECONDS.toMillis(Math.max(0, SlewedClock.INSTANCE.timeNs() - tickNs));
+        final long tickNs = status.counters().tickTimeNs();
+        return 0 == tickNs || null == consensus ?
+            Aeron.NULL_VALUE : TimeUnit.NANOSECONDS.toMillis(Math.max(0, consensus.timeNs() - tickNs));
     }
 
     private String statusJson(final long raftTermId)

@@ -5,7 +5,7 @@ import io.lockstep.clock.SlewedClock;
 
 import java.util.concurrent.TimeUnit;
 
-/** The source of cluster time on the leader: the process's {@link SlewedClock}, in nanoseconds. */
+/** The cluster clock of an {@link IsolatedNode}: the process's {@link SlewedClock}, in nanoseconds. */
 final class SlewedClusterClock implements ClusterClock
 {
     @Override

@@ -347,6 +347,7 @@ public final class ExchangeClusteredService implements DeferringService
     private void count(final long timestamp)
     {
         final ServiceCounters counters = status.counters();
+        counters.onClusterTime(core.nowNs());
         counters.onTick(timestamp, events.eventSeq(), events.chainHash());
         status.onSite(core.site(), core.unconfirmedHoldCount());
         counters.stock(Stock.OPEN_ORDERS, core.openOrderCount());

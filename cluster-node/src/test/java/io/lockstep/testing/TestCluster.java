@@ -3,6 +3,7 @@ package io.lockstep.testing;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.clock.SlewedClock;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.SnapshotMode;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Function;
 
 /**
@@ -40,6 +42,7 @@ public final class TestCluster implements AutoCloseable
     private final Path principalsFile;
     private final int[] basePorts;
     private final ExchangeNode[] nodes;
+    private final AtomicLongArray clockOffsetsNs;
     private final MediaDriver clientDriver;
     private NodeConfiguration.Upkeep upkeep = NodeConfiguration.Upkeep.NONE;
     private String datagramBytes = "1408";
@@ -68,6 +71,7 @@ public final class TestCluster implements AutoCloseable
             while (isTaken(i));
         }
         nodes = new ExchangeNode[nodeCount];
+        clockOffsetsNs = new AtomicLongArray(nodeCount);
         clientDriver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(aeronDirectoryName("client"))
             .dirDeleteOnStart(true)
@@ -144,7 +148,14 @@ public final class TestCluster implements AutoCloseable
      */
     public void start(final int nodeId)
     {
-        nodes[nodeId] = ExchangeNode.launch(configuration(nodeId));
+        nodes[nodeId] = ExchangeNode.launchWithClock(
+            configuration(nodeId), () -> SlewedClock.systemNs() + clockOffsetsNs.get(nodeId));
+    }
+
+    /** Sets a node's system clock to the real time plus the offset. The node may be running. */
+    public void setClock(final int nodeId, final Duration offset)
+    {
+        clockOffsetsNs.set(nodeId, offset.toNanos());
     }
 
     /**

@@ -44,6 +44,7 @@ public final class ServiceCounters
     private final AtomicLongArray rejects = new AtomicLongArray(RejectCode.values().length);
     private final AtomicLongArray proofFailures = new AtomicLongArray(ProofFailure.values().length);
     private final AtomicLongArray stocks = new AtomicLongArray(Stock.values().length);
+    private final AtomicLong tickTimeNs = new AtomicLong();
     private final AtomicLong clusterTimeNs = new AtomicLong();
     private final AtomicLong comparedEventSeq = new AtomicLong();
     private final AtomicLong comparedChainHash = new AtomicLong();
@@ -85,7 +86,12 @@ public final class ServiceCounters
             }
             comparedMinute = minute;
         }
-        clusterTimeNs.setOpaque(timestampNs);
+        tickTimeNs.setOpaque(timestampNs);
+    }
+
+    public void onClusterTime(final long timeNs)
+    {
+        clusterTimeNs.setOpaque(timeNs);
     }
 
     private void compareAt(final long eventSeq, final long chainHash)
@@ -120,7 +126,13 @@ public final class ServiceCounters
         return stocks.getOpaque(stock.ordinal());
     }
 
-    /** The cluster time of the last tick; 0 before the first. */
+    /** The leader's timestamp of the last tick; 0 before the first. */
+    public long tickTimeNs()
+    {
+        return tickTimeNs.getOpaque();
+    }
+
+    /** The cluster time at the last tick; 0 before the first. It exceeds the timestamp if a leader was once ahead. */
     public long clusterTimeNs()
     {
         return clusterTimeNs.getOpaque();

@@ -26,7 +26,7 @@ class ServiceCountersTest
             counters.onTick(11 * MINUTE_NS + 6, 5, 105);
             assertEquals(4, counters.comparedEventSeq());
             assertEquals(104, counters.comparedChainHash());
-            assertEquals(11 * MINUTE_NS + 6, counters.clusterTimeNs());
+            assertEquals(11 * MINUTE_NS + 6, counters.tickTimeNs());
         }
     }
 }

@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A wall clock that never steps. It advances with the monotonic clock and slews towards the system clock by at most a
- * tenth of the elapsed time. A step of the system clock would otherwise expire all timeouts at once, closing sessions
- * and cancelling their orders. Thread-safe.
+ * A wall clock that never steps by itself. It advances with the monotonic clock and slews towards the system clock by
+ * at most a tenth of the elapsed time. A step of the system clock would otherwise expire all timeouts at once, closing
+ * sessions and cancelling their orders. Thread-safe.
  */
 public final class SlewedClock implements EpochClock
 {
-    /** Shared by the media drivers of this process and their clients. */
+    /** Shared by the media drivers of this process and their clients. It can be hours off, so it dates nothing. */
     public static final SlewedClock INSTANCE = new SlewedClock(SlewedClock::systemNs, System::nanoTime);
 
     private static final int SLEW = 10;
@@ -25,7 +25,7 @@ public final class SlewedClock implements EpochClock
     private volatile long offsetNs;
 
     /** @param systemNs the wall clock, which may step. */
-    SlewedClock(final LongSupplier systemNs, final LongSupplier monotonicNs)
+    public SlewedClock(final LongSupplier systemNs, final LongSupplier monotonicNs)
     {
         this.systemNs = systemNs;
         this.monotonicNs = monotonicNs;
@@ -33,7 +33,8 @@ public final class SlewedClock implements EpochClock
         offsetNs = systemNs.getAsLong() - slewedAtNs;
     }
 
-    private static long systemNs()
+    /** The system clock, in nanoseconds since the epoch. */
+    public static long systemNs()
     {
         final Instant now = Instant.now();
         return TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano();
@@ -63,6 +64,12 @@ public final class SlewedClock implements EpochClock
             slew(nowNs);
         }
         return nowNs + offsetNs;
+    }
+
+    /** Steps the clock. The caller must adjust the timeouts that run on it. */
+    public synchronized void step(final long stepNs)
+    {
+        offsetNs += stepNs;
     }
 
     private synchronized void slew(final long nowNs)
