@@ -37,6 +37,7 @@ final class ExchangeState
     final ApiKeyTable apiKeys = new ApiKeyTable();
     final Approvals approvals = new Approvals();
     final SiteState site = new SiteState();
+    final RetentionClock retention = new RetentionClock();
     final TransferLog transfers;
     final PendingWithdrawals withdrawals;
     /** Identifies the event chain; 0 before genesis. */

@@ -103,8 +103,10 @@ public final class ExchangeStateMachine
      */
     public void advanceTime(final long timestampNs)
     {
-        state.nowNs = timeAt(timestampNs);
-        state.transfers.expire(state.nowNs);
+        final long nowNs = timeAt(timestampNs);
+        state.retention.advance(state.nowNs, nowNs, timestampNs, state.featureLevel);
+        state.nowNs = nowNs;
+        state.transfers.expire(retentionTimeNs());
         bulkCancels.expireDue();
         bulkCancels.endCountdowns();
     }
@@ -113,6 +115,12 @@ public final class ExchangeStateMachine
     public long timeAt(final long timestampNs)
     {
         return Math.max(state.nowNs, timestampNs);
+    }
+
+    /** Returns the time by which money commands are forgotten. It is cluster time, except after a leap. */
+    public long retentionTimeNs()
+    {
+        return state.retention.timeNs(state.nowNs);
     }
 
     /** Returns the cluster time of the current command, which never decreases. */

@@ -202,7 +202,7 @@ final class MoneyCommandHandler
         {
             return earlier;
         }
-        if (command.mayBeForgottenCopy || command.requestTimeNs < state.nowNs - ExchangeLimits.MAX_REQUEST_AGE_NS ||
+        if (command.mayBeForgottenCopy || command.requestTimeNs < state.retention.earliestRequestTimeNs(state.nowNs) ||
             command.requestTimeNs > state.nowNs + ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS)
         {
             return RejectCode.STALE_REQUEST;

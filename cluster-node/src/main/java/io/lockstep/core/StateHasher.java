@@ -199,6 +199,12 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
+    public void onLeap(final long lagNs, final long endTimeNs)
+    {
+        mix(65).mix(lagNs).mix(endTimeNs);
+    }
+
+    @Override
     public void onSite(final SiteState site)
     {
         mix(49).mix(site.epoch).mix(site.requestFloorNs).mix(site.inheritedUntilNs).mix(site.tokenDigest)

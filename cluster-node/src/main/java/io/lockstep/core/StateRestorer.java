@@ -111,6 +111,12 @@ public final class StateRestorer
         state.withdrawals.mark(state.withdrawals.find(accountId, transferId), true);
     }
 
+    public void leap(final long lagNs, final long endTimeNs)
+    {
+        state.retention.lagNs = lagNs;
+        state.retention.leapEndNs = endTimeNs;
+    }
+
     public void site(final SiteState site)
     {
         state.site.set(site);

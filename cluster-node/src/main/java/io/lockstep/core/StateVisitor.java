@@ -94,6 +94,9 @@ public interface StateVisitor
     /** Called after the approvals, if the site has an epoch or the fence. */
     void onSite(SiteState site);
 
+    /** Called after the site, while a leap of cluster time does not count for the retention of money commands. */
+    void onLeap(long lagNs, long endTimeNs);
+
     /** Called in id order for each open approval. */
     void onApproval(Approval approval);
 

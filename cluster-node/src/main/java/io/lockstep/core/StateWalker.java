@@ -126,6 +126,10 @@ final class StateWalker
         {
             visitor.onSite(state.site);
         }
+        if (0 != state.retention.lagNs)
+        {
+            visitor.onLeap(state.retention.lagNs, state.retention.leapEndNs);
+        }
     }
 
     private void visitOrderLimits(final StateVisitor visitor)

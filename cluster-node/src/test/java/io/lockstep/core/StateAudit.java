@@ -367,6 +367,12 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
+    public void onLeap(final long lagNs, final long endTimeNs)
+    {
+        assertTrue(lagNs > 0 && endTimeNs <= machine.nowNs(), "a leap has ended");
+    }
+
+    @Override
     public void onSite(final SiteState site)
     {
         assertTrue(machine.state().isClosed() || 0 == site.tokenDigest, "no token outlasts the closure");

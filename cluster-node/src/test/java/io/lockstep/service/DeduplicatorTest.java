@@ -80,22 +80,51 @@ class DeduplicatorTest
 
         assertEquals("copy INSUFFICIENT_BALANCE duplicate", sendCopy(withdrawal));
         assertEquals(0, result().available(), "the balance that was too low");
-        service.tick(TimeUnit.DAYS.toNanos(6));
+        service.tick(TimeUnit.DAYS.toNanos(5));
         assertEquals("copy INSUFFICIENT_BALANCE duplicate", sendCopy(withCorrelationId(withdrawal, 7)));
-        service.tick(TimeUnit.DAYS.toNanos(2));
+        service.tick(TimeUnit.DAYS.toNanos(3));
         assertEquals("STALE_REQUEST", send(withdrawal));
         assertEquals("NONE", send(withdraw("w")), "a new request with the same id");
+    }
+
+    @Test
+    void shouldMoveMoneyOnceAfterClocksThatWereAYearAheadAreCorrected()
+    {
+        final byte[] rejected = withdraw("rejected");
+        assertEquals("INSUFFICIENT_BALANCE", send(rejected));
+        deposit();
+        final byte[] paid = withdraw("paid");
+        assertEquals("NONE", send(paid));
+        service.tick(TimeUnit.MINUTES.toNanos(5));
+        final byte[] retry = withdraw("paid");
+        final byte[] during = withdraw("during");
+        final byte[] after = withdraw("after");
+        final long trueTimeNs = nowNs();
+
+        service.tick(TimeUnit.DAYS.toNanos(365));
+        assertEquals("STALE_REQUEST", send(during));
+        restart();
+        service.tickTo(trueTimeNs);
+
+        assertEquals("NONE", depositAt(trueTimeNs, "again"));
+        assertEquals("copy INSUFFICIENT_BALANCE duplicate", sendCopy(rejected));
+        assertEquals("copy STALE_REQUEST duplicate", sendCopy(during));
+        assertEquals("NONE duplicate", sendCopy(paid));
+        assertEquals("NONE duplicate", sendCopy(retry));
+        assertEquals("NONE", send(after));
+        assertEquals(0, result().available());
+        assertEquals("STALE_REQUEST", depositAt(trueTimeNs - TimeUnit.DAYS.toNanos(7), "old"));
     }
 
     @Test
     void shouldNeverPayALaterCopyWhenItIsReadAgain()
     {
         assertEquals("INSUFFICIENT_BALANCE", send(keyed(1, withdraw("w"))));
-        service.tick(TimeUnit.DAYS.toNanos(6));
+        service.tick(TimeUnit.DAYS.toNanos(5));
         final byte[] later = keyed(1, withdraw("w"));
         assertEquals("copy INSUFFICIENT_BALANCE duplicate", sendCopy(later));
         deposit();
-        service.tick(TimeUnit.DAYS.toNanos(2));
+        service.tick(TimeUnit.DAYS.toNanos(3));
 
         assertEquals("copy INSUFFICIENT_BALANCE duplicate", sendCopy(later));
     }
@@ -664,9 +693,14 @@ class DeduplicatorTest
 
     private void deposit()
     {
+        assertEquals("NONE", depositAt(nowNs(), "in"));
+    }
+
+    private String depositAt(final long requestTimeNs, final String id)
+    {
         new DepositEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
-            .accountId(BUYER).amount(100).requestTimeNs(nowNs()).assetId(1).transferId("in");
-        assertEquals("NONE", send(bytes(HEADER + DepositEncoder.BLOCK_LENGTH)));
+            .accountId(BUYER).amount(100).requestTimeNs(requestTimeNs).assetId(1).transferId(id);
+        return send(bytes(HEADER + DepositEncoder.BLOCK_LENGTH));
     }
 
     private byte[] withdraw(final String id)

@@ -62,6 +62,8 @@ public enum Feature
     /** The log names the secret with which a session has logged on, so that a change of it ends the session. */
     SECRET_IDS(8),
 
+    /** A leap of cluster time evicts no transfer id, so money moves again once the clocks are corrected. */
+    LEAPS_KEEP_TRANSFERS(9),
     /** A request for a lower feature level is a duplicate. Before, it is rejected. */
     INCLUDED_LEVELS(9),
     /** Maker protections, dead man's switches, bars, claims of a restore and raises of the level have an event. */

@@ -54,6 +54,8 @@ public final class ExchangeLimits
      * evicted.
      */
     public static final long MAX_REQUEST_AGE_NS = TRANSFER_MEMORY_NS - MAX_REQUEST_TIME_AHEAD_NS;
+    /** A larger advance of cluster time between two commands is a leap. A smaller one leaves a day for requests. */
+    public static final long LEAP_NS = 6L * 24 * 60 * 60 * 1_000_000_000L;
     /** Highest id. JSON clients read numbers as doubles, which are exact below 2^53. */
     public static final long MAX_ID = (1L << 53) - 1;
     /** Highest floor for order ids and trade ids. It leaves half of the ids. */

@@ -235,8 +235,8 @@ final class Deduplicator
     boolean mayBeForgottenMoneyCopy()
     {
         final VerdictLog log = verdicts.moneyRejects;
-        return hasOwnKey && log.mayHaveEvicted(ownRequestTimeNs, core.nowNs()) ||
-            isKeyed && log.mayHaveEvicted(idempotencyKey.requestTimeNs, core.nowNs());
+        return hasOwnKey && log.mayHaveEvicted(ownRequestTimeNs, core.retentionTimeNs()) ||
+            isKeyed && log.mayHaveEvicted(idempotencyKey.requestTimeNs, core.retentionTimeNs());
     }
 
     void answerCopy(final CommandDecoder decoder, final DirectBuffer buffer)
@@ -340,7 +340,7 @@ final class Deduplicator
     {
         if (log.isFull())
         {
-            removeOldest(log, core.nowNs());
+            removeOldest(log, log == verdicts.moneyRejects ? core.retentionTimeNs() : core.nowNs());
         }
         command.verdict.key = key;
         command.verdict.digest = digest;
@@ -352,20 +352,21 @@ final class Deduplicator
     {
         expire(verdicts.commands, nowNs);
         expire(verdicts.requests, nowNs);
-        expire(verdicts.moneyRejects, nowNs);
+        expire(verdicts.moneyRejects, core.retentionTimeNs());
     }
 
-    private void expire(final VerdictLog log, final long nowNs)
+    private void expire(final VerdictLog log, final long retentionTimeNs)
     {
-        while (log.hasExpired(nowNs))
+        while (log.hasExpired(retentionTimeNs))
         {
-            removeOldest(log, nowNs);
+            removeOldest(log, retentionTimeNs);
         }
     }
 
-    private void removeOldest(final VerdictLog log, final long nowNs)
+    private void removeOldest(final VerdictLog log, final long retentionTimeNs)
     {
-        log.removeOldest(nowNs, scratch);
+        final long nowNs = core.nowNs();
+        log.removeOldest(nowNs, retentionTimeNs, scratch);
         // Once a rejected order's verdict is gone, the core must reject a resend as stale. The same holds for all
         // quotes, which have no id to be recognised by. A request time in the future is not passed on, because it would
         // make the account's next orders stale too.

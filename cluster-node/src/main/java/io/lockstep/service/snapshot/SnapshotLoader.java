@@ -52,6 +52,7 @@ import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.LastPriceRecordDecoder;
+import io.lockstep.sbe.snapshot.LeapRecordDecoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
@@ -200,6 +201,7 @@ public final class SnapshotLoader implements FragmentHandler
             case TransferRuleRecordDecoder.TEMPLATE_ID -> onTransferRule(buffer, body);
             case UnconfirmedHoldRecordDecoder.TEMPLATE_ID -> onUnconfirmedHold(buffer, body);
             case SiteRecordDecoder.TEMPLATE_ID -> onSite(buffer, body);
+            case LeapRecordDecoder.TEMPLATE_ID -> onLeap(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case FillLimitRecordDecoder.TEMPLATE_ID -> onFillLimit(buffer, body);
             case MakerProtectionRecordDecoder.TEMPLATE_ID -> onMakerProtection(buffer, body);
@@ -530,6 +532,13 @@ public final class SnapshotLoader implements FragmentHandler
             new UnconfirmedHoldRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
         AsciiFields.get(buffer, body + UnconfirmedHoldRecordDecoder.transferIdEncodingOffset(), requestId);
         restore.unconfirmedHold(record.accountId(), requestId);
+    }
+
+    private void onLeap(final DirectBuffer buffer, final int body)
+    {
+        final LeapRecordDecoder record =
+            new LeapRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.leap(record.lagNs(), record.endTimeNs());
     }
 
     private void onSite(final DirectBuffer buffer, final int body)

@@ -53,6 +53,7 @@ import io.lockstep.sbe.snapshot.FillLimitRecordEncoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.LastPriceRecordEncoder;
+import io.lockstep.sbe.snapshot.LeapRecordEncoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordEncoder;
@@ -557,6 +558,16 @@ public final class SnapshotTaker implements StateVisitor
         new UnconfirmedHoldRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .accountId(accountId);
         AsciiFields.put(buffer(), body() + UnconfirmedHoldRecordEncoder.transferIdEncodingOffset(), transferId);
+        claim.commit();
+    }
+
+    @Override
+    public void onLeap(final long lagNs, final long endTimeNs)
+    {
+        claim(LeapRecordEncoder.BLOCK_LENGTH);
+        new LeapRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .lagNs(lagNs)
+            .endTimeNs(endTimeNs);
         claim.commit();
     }
 

@@ -117,11 +117,15 @@ public final class VerdictLog
         records.at(head + place).read(verdict);
     }
 
-    /** Removes the oldest verdict. If it has not expired, it is recorded as evicted. */
-    public void removeOldest(final long nowNs, final Verdict removed)
+    /**
+     * Removes the oldest verdict. If it has not expired, it is recorded as evicted.
+     *
+     * @param retentionTimeNs the time by which this log's verdicts expire.
+     */
+    public void removeOldest(final long nowNs, final long retentionTimeNs, final Verdict removed)
     {
         read(0, removed);
-        if (!hasExpired(nowNs))
+        if (!hasExpired(retentionTimeNs))
         {
             // Requests up to the evicted request time are rejected as stale. Cap that time at the present, so that a
             // request time in the future cannot block later requests.

@@ -203,6 +203,12 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
+    public void onLeap(final long lagNs, final long endTimeNs)
+    {
+        restore.leap(lagNs, endTimeNs);
+    }
+
+    @Override
     public void onSite(final SiteState site)
     {
         restore.site(site);

@@ -21,6 +21,7 @@ final class Limits
     final int maxApprovals = (int)of("MAX_APPROVALS");
     final int maxUnapprovedKeys = (int)of("MAX_UNAPPROVED_KEYS");
     final int maxApiKeys = (int)of("MAX_API_KEYS");
+    final long leapNs = of("LEAP_NS");
     final long transferMemoryNs = of("TRANSFER_MEMORY_NS");
     final long maxRequestTimeAheadNs = of("MAX_REQUEST_TIME_AHEAD_NS");
     final long maxId = of("MAX_ID");

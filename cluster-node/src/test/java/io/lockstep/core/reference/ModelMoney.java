@@ -77,6 +77,11 @@ final class ModelMoney
     /** By account and transfer id, oldest first. */
     final Map<String, Remembered> memory = new LinkedHashMap<>();
     private long nowNs;
+    /** The time at which a request's age is measured. */
+    private long ageAtNs;
+    /** The leaps of the last seven days, which age nothing that is remembered. */
+    long leapedNs;
+    long leapEndNs;
     private long answers;
 
     ModelMoney(
@@ -90,9 +95,16 @@ final class ModelMoney
         this.events = events;
     }
 
-    void advanceTime(final long timeNs)
+    void advanceTime(final long timeNs, final long leaderTimeNs)
     {
+        final boolean isLeap = limits.featureLevel >= 9 && 0 != nowNs && timeNs - nowNs > limits.leapNs;
+        if (isLeap || timeNs - leapEndNs > limits.transferMemoryNs)
+        {
+            leapedNs = isLeap ? leapedNs + timeNs - nowNs : 0;
+            leapEndNs = isLeap ? timeNs : 0;
+        }
         nowNs = timeNs;
+        ageAtNs = 0 == leapedNs ? nowNs : Math.max(nowNs - leapedNs, leaderTimeNs);
         declines.removeIf(decline -> !isRemembered(decline.timeNs));
     }
 
@@ -198,7 +210,7 @@ final class ModelMoney
     private void checkTime(final long requestTimeNs)
     {
         Refused.when(
-            requestTimeNs < nowNs - (limits.transferMemoryNs - limits.maxRequestTimeAheadNs) ||
+            requestTimeNs < ageAtNs - (limits.transferMemoryNs - limits.maxRequestTimeAheadNs) ||
             requestTimeNs > nowNs + limits.maxRequestTimeAheadNs, RejectCode.STALE_REQUEST);
     }
 
@@ -321,7 +333,7 @@ final class ModelMoney
 
     private boolean isRemembered(final long sinceNs)
     {
-        return nowNs - sinceNs <= limits.transferMemoryNs;
+        return nowNs - leapedNs - sinceNs <= limits.transferMemoryNs;
     }
 
     private boolean isForgotten(final Remembered known)

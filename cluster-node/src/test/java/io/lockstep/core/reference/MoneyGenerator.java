@@ -140,6 +140,15 @@ final class MoneyGenerator
                 ((MoneyCommand)first.content()).requestTimeNs =
                     fromNs + chance.of(0L, 60_000_000_000L, 30_000_000_000L);
             }
+            if (workload.exchange.limits.featureLevel >= 9 && !chance.oneIn(4))
+            {
+                // Without this tick the seven days are a leap.
+                workload.then(() ->
+                {
+                    workload.jumpTo(fromNs + DAYS_7_NS / 2);
+                    return workload.tick();
+                });
+            }
             workload.then(() ->
             {
                 workload.jumpTo(laterNs);

@@ -93,7 +93,7 @@ public final class ReferenceExchange
         nowNs = Math.max(nowNs, timestampNs);
         rates.timeNs = nowNs;
         approvals.nowNs = nowNs;
-        money.advanceTime(nowNs);
+        money.advanceTime(nowNs, timestampNs);
         desk.expire(nowNs);
         countdowns.end(nowNs);
     }

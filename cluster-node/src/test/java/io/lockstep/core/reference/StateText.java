@@ -191,6 +191,12 @@ final class StateText implements StateVisitor
     }
 
     @Override
+    public void onLeap(final long lagNs, final long endTimeNs)
+    {
+        add(new Line("LEAP").with("lag", lagNs).with("end", endTimeNs));
+    }
+
+    @Override
     public void onSite(final SiteState site)
     {
         add(new Line("SITE").with("epoch", site.epoch).with("floor", site.requestFloorNs)
@@ -306,6 +312,10 @@ final class StateText implements StateVisitor
         if (0 != exchange.site.epoch || exchange.site.isFenced)
         {
             add(exchange.site.line());
+        }
+        if (0 != exchange.money.leapedNs)
+        {
+            onLeap(exchange.money.leapedNs, exchange.money.leapEndNs);
         }
     }
 

@@ -24,6 +24,7 @@ import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.ContingencyType;
+import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.PegPriceType;
@@ -425,8 +426,7 @@ public final class Scenario
                 return machine.cancelAllAfter(countdown(words));
 
             case "wait":
-                nowNs += Long.parseLong(words[1]) * NS_PER_SECOND;
-                machine.advanceTime(nowNs);
+                pass(Long.parseLong(words[1]) * NS_PER_SECOND);
                 return null;
 
             case "balance":
@@ -725,5 +725,17 @@ public final class Scenario
         }
         place.options.set(OrderField.PEG_PRICE_TYPE, PegPriceType.valueOf(name.toUpperCase().replace('-', '_')).code())
             .set(OrderField.PEG_OFFSET, value);
+    }
+
+    /** Time passes without a leap, as it does while a leader appends ticks. */
+    private void pass(final long durationNs)
+    {
+        final long endNs = nowNs + durationNs;
+        do
+        {
+            nowNs = Math.min(endNs, nowNs + ExchangeLimits.LEAP_NS);
+            machine.advanceTime(nowNs);
+        }
+        while (nowNs < endNs);
     }
 }

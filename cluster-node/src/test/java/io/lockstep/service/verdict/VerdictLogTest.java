@@ -23,7 +23,7 @@ class VerdictLogTest
         {
             if (log.isFull())
             {
-                log.removeOldest(0, verdict);
+                log.removeOldest(0, 0, verdict);
             }
             verdict.key = keys[newest];
             verdict.digest = newest;

@@ -262,6 +262,11 @@ final class FinalStateCollector implements StateVisitor
     }
 
     @Override
+    public void onLeap(final long lagNs, final long endTimeNs)
+    {
+    }
+
+    @Override
     public void onSite(final SiteState site)
     {
     }
