@@ -40,7 +40,7 @@ final class ClientsPreset extends Preset
     ClientsPreset(final CommandSpec spec, final ChaosOptions options, final Progress progress)
     {
         super(spec, options, progress);
-        plan = plan(FaultPlan.Column.CLIENTS, ChaosFault.CLOCK_SET);
+        plan = plan(FaultPlan.Column.CLIENTS, ChaosFault.CLOCK_SET, ChaosFault.CLOCK_AHEAD, ChaosFault.CLOCK_CORRECTED);
     }
 
     @Override

@@ -71,6 +71,10 @@ public enum ChaosFault
     SNAPSHOT_KILLED,
     /** The wall clock of the leader or of all nodes jumps by up to an hour, and then back. */
     CLOCK_SET(Facility.CLOCKS),
+    /** A node starts with its clock up to a year ahead, is offered the leadership, and is killed. */
+    CLOCK_AHEAD(Facility.CLOCKS),
+    /** A node starts with its clock up to a year behind. The clock is corrected, and the node then leads. */
+    CLOCK_CORRECTED(Facility.CLOCKS),
     /** A stopped node gets a random damage, while both others are current. */
     FILE_DAMAGED,
     /** A stopped node gets a random damage, while a peer that was cut off lacks acknowledged commands. */

@@ -40,6 +40,8 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         disk-full               5 1   1 1    3 0
         disk-emptied            5 0   0 0    3 1
         clock-set              20 0   0 0    0 0
+        clock-ahead             8 0   0 0    0 0
+        clock-corrected         8 0   0 0    0 0
         file-damaged            2 0   0 0    0 0
         damage-peer-lags        7 0   0 0    0 0
         damage-peer-absent      7 0   0 0    0 0
@@ -151,6 +153,8 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         Collections.shuffle(faults, random);
         faults.sort(Comparator.comparingInt((fault) -> Facility.CLOCKS == fault.facility() ? 1 :
             ChaosFault.UPGRADED == fault || Facility.LONG_LEADER_TIMEOUT == fault.facility() ? -1 : 0));
+        // A forward step of all clocks leaves cluster time ahead, which the other faults of clocks would report.
+        faults.sort(Comparator.comparing((fault) -> ChaosFault.CLOCK_SET == fault));
         return faults;
     }
 

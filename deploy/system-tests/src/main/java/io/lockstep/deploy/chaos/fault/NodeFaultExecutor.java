@@ -75,6 +75,8 @@ final class NodeFaultExecutor
             case DISK_FULL -> endanger(either, topology.disk(either)::fill, topology.disk(either)::clear);
             case DISK_EMPTIED -> empty(either);
             case CLOCK_SET -> setClocks(random.nextInt(3) > 0 ? List.of(leader) : NODES);
+            case CLOCK_AHEAD -> new ClockFaultExecutor(topology, recovery, random).startAhead(follower);
+            case CLOCK_CORRECTED -> new ClockFaultExecutor(topology, recovery, random).startSlow(follower);
             case POWER_CUT -> cutPower(NODES);
             case LEADER_HOST_LOST -> cutPower(List.of(leader));
             case FOLLOWER_HOST_LOST -> cutPower(List.of(follower));
@@ -85,6 +87,7 @@ final class NodeFaultExecutor
         {
             case LEADER_KILLED, LEADER_STOPPED, LEADER_ASLEEP, LEADER_HOST_LOST, FOLLOWER_LAGS -> List.of(leader);
             case FOLLOWER_KILLED, FOLLOWER_ASLEEP, FOLLOWER_HOST_LOST -> List.of(follower);
+            case CLOCK_AHEAD, CLOCK_CORRECTED -> List.of(follower);
             case SNAPSHOT_KILLED, DISK_FULL, DISK_EMPTIED -> List.of(either);
             case TWO_NODES_KILLED -> others(either);
             case ALL_NODES_KILLED, POWER_CUT -> NODES;

@@ -21,10 +21,13 @@ public final class TestClocks
     {
     }
 
-    /** The wrapper command that gives a node its own wall clock. This slows the node down. */
+    /** The wrapper command that gives a node its own wall clock, which outlasts a restart. This slows the node down. */
     static List<String> starter(final int node)
     {
-        set(node, 0);
+        if (Files.notExists(file(node)))
+        {
+            set(node, 0);
+        }
         // The node's timeouts use the monotonic clock, which is left unchanged.
         return List.of("env", "LD_PRELOAD=" + library(), "FAKETIME_TIMESTAMP_FILE=" + file(node),
             "FAKETIME_CACHE_DURATION=1", "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0");
