@@ -54,6 +54,7 @@ public final class BackupSession implements ClusterBackupEventsListener, AutoClo
             .terminationHook(() -> failure = "the backup agent has terminated")
             .idleStrategySupplier(() ->
                 new DutyCycleHook(() -> queryIfWanted(context), new SleepingMillisIdleStrategy(IDLE_MS))));
+        DriverTimeoutExtender.extend(context.aeron());
     }
 
     /** Runs on the agent's thread, because the counter is unmapped when the agent terminates. */

@@ -5,6 +5,7 @@ import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.client.AeronCluster;
 import io.lockstep.clock.SlewedClock;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -12,9 +13,10 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 
 import java.nio.MappedByteBuffer;
+import java.util.function.Function;
 
 /**
- * Connects short-lived clients to a node's media driver, on the driver's clock. Driver and client each compare the
+ * Connects clients to a node's media driver, on the driver's clock. Driver and client each compare the
  * other's heartbeat with their own epoch clock, and disconnect if it looks stale. The node's driver runs on a
  * {@link SlewedClock}, which differs from the system clock for a long time after a step.
  */
@@ -27,16 +29,31 @@ public final class DriverConnector
     /** Connects to an archive, with an Aeron client that closes with the connection. Works from any process. */
     public static AeronArchive connect(final AeronArchive.Context context)
     {
-        final Aeron aeron = Aeron.connect(new Aeron.Context()
-            .aeronDirectoryName(context.aeronDirectoryName())
-            .clientName("archive-client")
+        return connect(
+            new Aeron.Context().aeronDirectoryName(context.aeronDirectoryName()).clientName("archive-client"),
+            (aeron) -> AeronArchive.connect(context.aeron(aeron).ownsAeronClient(true)));
+    }
+
+    /** Opens a session with a cluster, in the same way. */
+    public static AeronCluster connect(final AeronCluster.Context context)
+    {
+        return connect(
+            new Aeron.Context().aeronDirectoryName(context.aeronDirectoryName()).clientName("cluster-client")
+                .errorHandler(context.errorHandler()),
+            (aeron) -> AeronCluster.connect(context.aeron(aeron).ownsAeronClient(true)));
+    }
+
+    private static <T> T connect(final Aeron.Context context, final Function<Aeron, T> connector)
+    {
+        final Aeron aeron = Aeron.connect(context
             .epochClock(driverClock(context.aeronDirectoryName()))
             // Without this handler, Aeron would log a failure in a fragment handler and continue with the next
             // fragment.
             .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE));
         try
         {
-            return AeronArchive.connect(context.aeron(aeron).ownsAeronClient(true));
+            DriverTimeoutExtender.extend(aeron);
+            return connector.apply(aeron);
         }
         catch (final RuntimeException ex)
         {

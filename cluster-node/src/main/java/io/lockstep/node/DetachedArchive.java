@@ -30,7 +30,7 @@ public final class DetachedArchive implements AutoCloseable
         mediaDriver = MediaDriver.launch(contexts.mediaDriver());
         try
         {
-            archive = Archive.launch(contexts.archive());
+            archive = contexts.launchArchive();
         }
         catch (final RuntimeException ex)
         {

@@ -144,7 +144,7 @@ public final class ExchangeNode implements AutoCloseable
                 archiveStatus);
             NodeRebuilder.discardIncomplete(configuration.dataDir());
             TornRecordingRepairer.repair(contexts.archiveDir().toPath(), Profile.DURABLE == configuration.profile());
-            archive = Archive.launch(contexts.archive());
+            archive = contexts.launchArchive();
             eventDisk = contexts.eventDisk(archive);
             hasStartedEmpty = !RecordingLogFile.exists(contexts.clusterDir());
             rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);

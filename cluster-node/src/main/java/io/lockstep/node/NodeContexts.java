@@ -20,6 +20,7 @@ import io.lockstep.aeronpatch.CanvassPositionLimiter;
 import io.lockstep.aeronpatch.ConsensusThreadExecutor;
 import io.lockstep.aeronpatch.DatagramLengthFilter;
 import io.lockstep.aeronpatch.DriverConnector;
+import io.lockstep.aeronpatch.DriverTimeoutExtender;
 import io.lockstep.aeronpatch.ErrorClassifier;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
@@ -224,12 +225,24 @@ final class NodeContexts implements StorageContext
             .recordingEventsEnabled(false)
             .segmentFileLength(SEGMENT_LENGTH)
             .maxConcurrentReplays(maxReplays(aeronDir.getAbsoluteFile().getParentFile().getTotalSpace()))
-            .connectTimeoutNs(ARCHIVE_TIMEOUT_NS)
+            .connectTimeoutNs(archiveTimeoutNs())
             .errorBufferLength(ERROR_BUFFER_LENGTH)
             // Disables the archive's check for low disk space, because Aeron stops the node when that check rejects a
             // recording. Snapshots check the free space themselves.
             .lowStorageSpaceThreshold(0)
             .errorHandler(errorHandler);
+    }
+
+    Archive launchArchive()
+    {
+        final Archive archive = Archive.launch(archive());
+        DriverTimeoutExtender.extend(archive.context().aeron());
+        return archive;
+    }
+
+    private long archiveTimeoutNs()
+    {
+        return Math.max(ARCHIVE_TIMEOUT_NS, TimeUnit.MILLISECONDS.toNanos(configuration.udp().pauseLimitMs()));
     }
 
     EventFsyncWorker eventDisk(final Archive archive)
@@ -281,6 +294,7 @@ final class NodeContexts implements StorageContext
     ConsensusModule launchConsensusModule(final LongSupplier featureLevel, final MajorityClock clock)
     {
         final ConsensusModule consensusModule = ConsensusModule.launch(clock.configure(consensusModule(featureLevel)));
+        DriverTimeoutExtender.extend(consensusModule.context().aeron());
         clock.attach(consensusModule, consensusTasks);
         wakeups.onLaunched(consensusModule);
         return consensusModule;
@@ -398,7 +412,7 @@ final class NodeContexts implements StorageContext
 
     private AeronArchive.Context localArchive()
     {
-        return localArchive(configuration.aeronDirectoryName(), principals);
+        return localArchive(configuration.aeronDirectoryName(), principals).messageTimeoutNs(archiveTimeoutNs());
     }
 
     /** The context for connecting to the archive that shares the given media driver. */

@@ -2,6 +2,8 @@ package io.lockstep.node;
 
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestTrading;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,28 @@ class NodeProcessTest
             launch(write(properties).toString());
             assertEquals(2, exitCode());
             assertTrue(output().contains("events diverged from the majority"), output());
+        }
+    }
+
+    /** The pause is the fault, so it takes its time. */
+    @Test
+    @Tag("slow")
+    void shouldSurviveAPauseWithinItsLimit() throws Exception
+    {
+        try (TestCluster cluster = TestCluster.prepare(1))
+        {
+            final Properties properties = cluster.properties(0);
+            properties.setProperty("pause.limit.ms", "60000");
+            final int httpPort = NodeConfiguration.of(properties).httpPort();
+            launchAndAwaitReady(write(properties), httpPort);
+
+            final String pause = "kill -STOP $0 && sleep 25 && kill -CONT $0";
+            assertEquals(0, new ProcessBuilder("sh", "-c", pause, Long.toString(process.pid())).start().waitFor());
+
+            new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
+            process.destroy();
+            assertEquals(SIGTERM_EXIT, exitCode(), output());
+            assertFalse(output().contains("ERROR"), output());
         }
     }
 

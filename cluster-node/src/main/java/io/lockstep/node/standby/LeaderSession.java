@@ -1,6 +1,7 @@
 package io.lockstep.node.standby;
 
 import io.aeron.cluster.client.AeronCluster;
+import io.lockstep.aeronpatch.DriverConnector;
 import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
@@ -49,7 +50,7 @@ final class LeaderSession implements AutoCloseable
         final ChallengeResponse credentials,
         final int leaderId)
     {
-        cluster = AeronCluster.connect(new AeronCluster.Context()
+        cluster = DriverConnector.connect(new AeronCluster.Context()
             .aeronDirectoryName(aeronDirectoryName)
             .ingressChannel("aeron:udp?term-length=128k")
             .ingressEndpoints(leaderId + "=" + configuration.nodes().get(leaderId).ingressEndpoint())

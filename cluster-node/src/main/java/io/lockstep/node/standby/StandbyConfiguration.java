@@ -141,6 +141,7 @@ public record StandbyConfiguration(
         properties.setProperty("http.port", Integer.toString(httpPort));
         properties.setProperty(UdpSettings.REPLY_PORTS, udp.replyPorts().toString());
         properties.setProperty(UdpSettings.DATAGRAM_BYTES, Integer.toString(udp.datagramBytes()));
+        properties.setProperty(UdpSettings.PAUSE_LIMIT, Long.toString(udp.pauseLimitMs()));
         return NodeConfiguration.of(properties);
     }
 }

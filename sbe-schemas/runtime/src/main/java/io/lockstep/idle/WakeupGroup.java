@@ -139,16 +139,26 @@ public final class WakeupGroup
         };
     }
 
+    /**
+     * Gives a client the clock and the timeout of this group's driver, and returns the context. Driver and client judge
+     * each other's heartbeats by their own clocks, so the clocks must agree.
+     */
+    public Aeron.Context matchDriver(final Aeron.Context context)
+    {
+        if (null == driverContext)
+        {
+            return context;
+        }
+        return context
+            .epochClock(null == context.epochClock() ? driverContext.epochClock() : context.epochClock())
+            .driverTimeoutMs(Math.max(context.driverTimeoutMs(), driverContext.driverTimeoutMs()));
+    }
+
     /** Connects an Aeron client as a {@linkplain #addMember member}, with a conductor that blocks when idle. */
     public Aeron connect(final Aeron.Context context)
     {
-        if (null != driverContext && null == context.epochClock())
-        {
-            // Driver and client judge each other's heartbeats by their own clocks, so the clocks must agree.
-            context.epochClock(driverContext.epochClock());
-        }
         final ConductorIdleStrategy conductor = new ConductorIdleStrategy(this);
-        final Aeron aeron = Aeron.connect(context.idleStrategy(conductor));
+        final Aeron aeron = Aeron.connect(matchDriver(context).idleStrategy(conductor));
         conductors.add(conductor);
         addMember(aeron);
         // The driver keeps a closed client's heartbeat counter for up to a second. That counter looks like a non-member

@@ -9,33 +9,45 @@ import io.lockstep.settings.Settings;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * How the media driver of a server or an operator's tool uses UDP.
+ * How the media driver of a server or an operator's tool uses UDP, and how long it waits for its clients.
  *
  * @param datagramBytes Aeron's MTU: the longest UDP payload.
  * @param fixedPorts configured ports, which are not used as reply ports even if they lie in the range.
+ * @param pauseLimitMs the longest pause of the process after which the driver and its clients go on.
  */
-public record UdpSettings(ReplyPorts replyPorts, int datagramBytes, Set<Integer> fixedPorts)
+public record UdpSettings(ReplyPorts replyPorts, int datagramBytes, Set<Integer> fixedPorts, long pauseLimitMs)
 {
+    public static final String PAUSE_LIMIT = "pause.limit.ms";
     public static final String REPLY_PORTS = "reply.ports";
     public static final String DATAGRAM_BYTES = "datagram.bytes";
     /** Fits WireGuard's MTU of 1,420, with the headers of UDP and IPv4. */
     public static final int MIN_DATAGRAM_BYTES = 1_376;
     public static final UdpSettings DEFAULT = new UdpSettings(ReplyPorts.EPHEMERAL, 1_408, Set.of());
 
+    /** Aeron's default. */
+    private static final long DEFAULT_PAUSE_LIMIT_MS = 10_000;
+    private static final long MAX_PAUSE_LIMIT_MS = 600_000;
     private static final int MAX_DATAGRAM_BYTES = 65_504;
     private static final int DATAGRAM_STEP_BYTES = 32;
     /** A node's ports run from its archive port to its status port. */
     private static final int NODE_PORT_COUNT = 6;
+
+    public UdpSettings(final ReplyPorts replyPorts, final int datagramBytes, final Set<Integer> fixedPorts)
+    {
+        this(replyPorts, datagramBytes, fixedPorts, DEFAULT_PAUSE_LIMIT_MS);
+    }
 
     /** The configuration keys, which are the same for every process. */
     public static final class Keys
     {
         private final Setting<Long> datagramBytes;
         private final Setting<ReplyPorts> replyPorts;
+        private final Setting<Long> pauseLimit;
 
         public Keys(final Settings keys)
         {
@@ -45,11 +57,16 @@ public record UdpSettings(ReplyPorts replyPorts, int datagramBytes, Set<Integer>
             replyPorts = keys.add(REPLY_PORTS, ReplyPorts.rule(), DEFAULT.replyPorts.toString(),
                 "UDP ports on which the nodes answer this process; open them to the nodes. Bundles set " +
                 ReplyPorts.STANDARD + ", which the processes of a host share. On loopback, ephemeral ports are used");
+            pauseLimit = keys.add(PAUSE_LIMIT, Rule.number(DEFAULT_PAUSE_LIMIT_MS, MAX_PAUSE_LIMIT_MS, "milliseconds"),
+                Long.toString(DEFAULT_PAUSE_LIMIT_MS),
+                "Aeron's liveness timeout inside this process; a pause that comes within a second of it, as of a " +
+                "virtual machine, ends a node and makes other servers reconnect");
         }
 
         public UdpSettings of(final SettingValues values)
         {
-            return new UdpSettings(values.get(replyPorts), values.getInt(datagramBytes), Set.of());
+            return new UdpSettings(
+                values.get(replyPorts), values.getInt(datagramBytes), Set.of(), values.get(pauseLimit));
         }
     }
 
@@ -71,7 +88,7 @@ public record UdpSettings(ReplyPorts replyPorts, int datagramBytes, Set<Integer>
     {
         return new UdpSettings(replyPorts, datagramBytes,
             IntStream.concat(fixedPorts.stream().mapToInt(Integer::intValue), IntStream.of(ports))
-            .boxed().collect(Collectors.toUnmodifiableSet()));
+            .boxed().collect(Collectors.toUnmodifiableSet()), pauseLimitMs);
     }
 
     /** Returns a copy that leaves the nodes' ports free, since a node may share the host and start later. */
@@ -89,6 +106,13 @@ public record UdpSettings(ReplyPorts replyPorts, int datagramBytes, Set<Integer>
     /** Applies the settings to a driver, and returns its context. */
     public MediaDriver.Context configure(final MediaDriver.Context context)
     {
+        if (pauseLimitMs > DEFAULT_PAUSE_LIMIT_MS)
+        {
+            // The driver must not unblock the publication of a client that is only paused.
+            final long limitNs = TimeUnit.MILLISECONDS.toNanos(pauseLimitMs);
+            context.clientLivenessTimeoutNs(limitNs).publicationUnblockTimeoutNs(limitNs + limitNs / 2)
+                .driverTimeoutMs(pauseLimitMs);
+        }
         return context.mtuLength(datagramBytes).receiverPortManager(newPortAllocator());
     }
 }

@@ -4,6 +4,7 @@ import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.DriverTimeoutException;
+import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.ReceivePacer;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.net.MediaDrivers;
@@ -54,7 +55,7 @@ public final class MediaDriverLauncher
     /** Returns the launched driver, or null if one is already running in the directory. */
     public static MediaDriver launchUnlessRunning(final String aeronDir, final UdpSettings udp)
     {
-        return isRunning(aeronDir) ? null : launch(aeronDir, udp, 0);
+        return isRunning(aeronDir) ? null : MediaDriver.launch(context(aeronDir, udp, 0));
     }
 
     /**
@@ -76,7 +77,9 @@ public final class MediaDriverLauncher
             return null;
         }
         Files.writeString(file, NOT_BEGUN);
-        final MediaDriver driver = launch(aeronDir, udp, receiveIntervalNs);
+        // The bridge's clients take their driver's clock, so that a step of the system clock times none of them out.
+        final MediaDriver driver =
+            MediaDriver.launch(context(aeronDir, udp, receiveIntervalNs).epochClock(SlewedClock.INSTANCE));
         Files.writeString(file, id(aeronDir));
         return driver;
     }
@@ -101,15 +104,15 @@ public final class MediaDriverLauncher
         }
     }
 
-    private static MediaDriver launch(final String aeronDir, final UdpSettings udp, final long receiveIntervalNs)
+    private static MediaDriver.Context context(
+        final String aeronDir, final UdpSettings udp, final long receiveIntervalNs)
     {
         final WakeupGroup group = new WakeupGroup();
         if (receiveIntervalNs > 0)
         {
             group.coalesce(EventStream.STREAM_ID, new FixedPacer(receiveIntervalNs));
         }
-        return MediaDriver.launch(group.configure(udp.configure(MediaDrivers.context(aeronDir)))
-            .spiesSimulateConnection(false));
+        return group.configure(udp.configure(MediaDrivers.context(aeronDir))).spiesSimulateConnection(false);
     }
 
     /**
@@ -145,9 +148,12 @@ public final class MediaDriverLauncher
             final boolean isAlive = ProcessHandle.of(CncFileDescriptor.pid(CncFileDescriptor.createMetaDataBuffer(cnc)))
                 .map(ProcessHandle::isAlive).orElse(false);
             final long heartbeatMs = toDriver.consumerHeartbeatTime();
+            // The heartbeat lies in the future if the system clock has stepped back.
+            final long silentSinceNs = System.nanoTime() -
+                TimeUnit.MILLISECONDS.toNanos(Math.max(0, System.currentTimeMillis() - heartbeatMs));
             while (toDriver.consumerHeartbeatTime() <= heartbeatMs)
             {
-                final long silentMs = System.currentTimeMillis() - heartbeatMs;
+                final long silentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - silentSinceNs);
                 if (silentMs > TIMEOUT_MS || silentMs > BEATS_MISSED_MS && !isAlive)
                 {
                     return false;

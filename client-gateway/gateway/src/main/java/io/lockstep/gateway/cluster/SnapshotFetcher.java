@@ -6,7 +6,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.client.SnapshotRecording;
-import io.lockstep.clock.SlewedClock;
+import io.lockstep.idle.WakeupGroup;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,9 +65,8 @@ public final class SnapshotFetcher
 
     private AeronArchive connect(final String endpoint)
     {
-        final Aeron aeron = Aeron.connect(new Aeron.Context()
+        final Aeron aeron = Aeron.connect(WakeupGroup.of(aeronDirectory).matchDriver(new Aeron.Context())
             .aeronDirectoryName(aeronDirectory)
-            .epochClock(SlewedClock.INSTANCE)
             .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE));
         // The archive client closes the Aeron client, also when it fails to connect.
         return AeronArchive.connect(new AeronArchive.Context()
