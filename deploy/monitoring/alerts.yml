@@ -377,8 +377,8 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: The clock of {{ $labels.instance }} is {{ $value | printf "%.1f" }} s off the leader's.
-      description: Signed requests and order expiry depend on the clock. Cluster time follows the leader's clock. Check that chrony or timesyncd runs on every node. If all nodes but one have an offset, the leader's clock is wrong.
+      summary: The clock of {{ $labels.instance }} is {{ $value | printf "%.1f" }} s off cluster time.
+      description: Signed requests and order expiry depend on the clock. Cluster time follows the majority's clocks, and a node that is 5 s off does not lead. Check that chrony or timesyncd runs on every node. If all nodes have the same negative offset, a majority was ahead; see "Clocks" in docs/operating/cluster.md.
       runbook: docs/reference/alerts.md#lockstepclockoff
   - alert: LockstepCertificateExpires
     expr: lockstep_certificate_expiry_timestamp_seconds - time() < 14 * 86400

@@ -386,10 +386,10 @@ alerts:
   severity: warning
   for: 2m
   expr: abs(lockstep_clock_offset_seconds) > 1
-  summary: The clock of {{ $labels.instance }} is {{ $value | printf "%.1f" }} s off the leader's.
-  meaning: Signed requests and order expiry depend on the clock. Cluster time follows the leader's clock.
+  summary: The clock of {{ $labels.instance }} is {{ $value | printf "%.1f" }} s off cluster time.
+  meaning: Signed requests and order expiry depend on the clock. Cluster time follows the majority's clocks, and a node that is 5 s off does not lead.
   action: >-
-    Check that chrony or timesyncd runs on every node. If all nodes but one have an offset, the leader's clock is wrong.
+    Check that chrony or timesyncd runs on every node. If all nodes have the same negative offset, a majority was ahead; see "Clocks" in docs/operating/cluster.md.
 
 - name: LockstepCertificateExpires
   severity: warning

@@ -77,7 +77,7 @@ final class NodeMetrics
         "Time since the event archive last worked. It grows while the store is full, hung, unmounted or damaged.");
     private static final Metric CLOCK_OFFSET = LIST.gauge(
         "lockstep_clock_offset_seconds",
-        "System clock minus cluster time, which follows the leader's clock. Up to 0.2 s is normal lag.");
+        "System clock minus cluster time, which follows the majority's clocks. Up to 0.2 s is normal lag.");
     private static final Metric DROPPED_REPLIES = LIST.counter(
         "lockstep_dropped_replies_total", "Replies dropped because the client was too slow or disconnecting.");
     private static final Metric ERRORS = LIST.counter("lockstep_errors_total", "Errors on all threads of the node.");
