@@ -9,7 +9,6 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.parts.TextFile;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
@@ -55,7 +54,7 @@ final class ClockFaultExecutor
         requireRightTime();
         if (hasLed)
         {
-            throw new CommandFailure(Instance.node(node) + " has led with a clock that was ahead");
+            throw new ViolationException(Instance.node(node) + " has led with a clock that was ahead");
         }
     }
 
@@ -70,7 +69,7 @@ final class ClockFaultExecutor
         {
             if (MOVE_ATTEMPTS == attempt)
             {
-                throw new CommandFailure(Instance.node(node) + " does not lead, although its clock is right again");
+                throw new ViolationException(Instance.node(node) + " does not lead, although its clock is right again");
             }
             offerLeadership(node);
         }
@@ -133,12 +132,12 @@ final class ClockFaultExecutor
         }
         catch (final NotAppliedException ex)
         {
-            throw new CommandFailure(ex.getMessage() + "; cluster time is " + times + " at " + Instant.now(), ex);
+            throw new ViolationException(ex.getMessage() + "; cluster time is " + times + " at " + Instant.now());
         }
         final Instant last = times.get(times.size() - 1);
         if (!last.isAfter(times.get(0)) || Duration.between(last, Instant.now()).abs().compareTo(NEAR) > 0)
         {
-            throw new CommandFailure("cluster time stands still or is wrong: " + times + " at " + Instant.now());
+            throw new ViolationException("cluster time stands still or is wrong: " + times + " at " + Instant.now());
         }
     }
 }
