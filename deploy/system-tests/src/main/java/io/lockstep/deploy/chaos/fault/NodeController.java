@@ -5,6 +5,7 @@ import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.json.Json;
 
 import java.util.Collection;
@@ -128,13 +129,21 @@ final class NodeController
         return lowest(Topology.NODES, SNAPSHOT_POSITION) >= 0;
     }
 
-    /** Has every node take a snapshot, and waits for them. */
-    void takeSnapshots()
+    /** Has every node take a snapshot, and returns whether all have done so in time. */
+    boolean tryTakeSnapshots(final long timeoutMs)
     {
         final long position = lowest(Topology.NODES, LOG_POSITION);
         topology.beginSnapshot();
-        Await.require(TIMEOUT_MS, () -> lowest(Topology.NODES, SNAPSHOT_POSITION) >= position,
-            () -> "not every node takes a snapshot at or after log position " + position);
+        return Await.until(timeoutMs, () -> lowest(Topology.NODES, SNAPSHOT_POSITION) >= position);
+    }
+
+    /** Snapshots have the lowest priority, so this can take minutes on a busy machine. */
+    void takeSnapshots()
+    {
+        if (!tryTakeSnapshots(Await.TIMEOUT_MS))
+        {
+            throw new CommandFailure("not every node has taken a snapshot after " + Await.TIMEOUT_MS + " ms");
+        }
     }
 
     StatusPageClient.Answer page(final int node, final String path)

@@ -33,6 +33,7 @@ final class RandomDamageExecutor
     /** Enough for a whole block that the peer lacks. */
     private static final int LAG_BYTES = 2 * FileCorrupter.BLOCK_LENGTH;
     private static final int FAULTS_TO_A_SNAPSHOT = 8;
+    private static final long SNAPSHOT_MS = 8_000;
     private static final int FAULTS_TO_A_COPY = 6;
     private static final int ABSENCES_TO_A_LONG_ONE = 12;
     /** The log decides what was acknowledged, so one draw in this many is reserved for it. */
@@ -54,9 +55,14 @@ final class RandomDamageExecutor
 
     void execute(final ChaosFault fault)
     {
-        if (0 == random.nextInt(FAULTS_TO_A_SNAPSHOT) || !nodes.haveSnapshots())
+        final boolean isSnapshotDue = 0 == random.nextInt(FAULTS_TO_A_SNAPSHOT);
+        if (!nodes.haveSnapshots())
         {
             nodes.takeSnapshots();
+        }
+        else if (isSnapshotDue && !nodes.tryTakeSnapshots(SNAPSHOT_MS))
+        {
+            context.progress().say("the next fault begins during a snapshot");
         }
         final int victim = random.nextBoolean() ? context.leader() : context.follower();
         final int witness = context.leader() + context.follower() - victim;
