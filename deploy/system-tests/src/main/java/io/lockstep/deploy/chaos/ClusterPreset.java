@@ -77,8 +77,10 @@ final class ClusterPreset extends Preset
                 exchange.keepClasses(Set.of(Instance.NODE));
             }
         };
-        final Topology topology = new LocalTopology(
-            instance, exchange, reasonNotIsolated, hasQuickStarts ? "warm.up.ms=0\n" : "", startNodes);
+        // A background snapshot has the lowest priority, and can take longer than a whole short run.
+        final String settings = (hasQuickStarts ? "warm.up.ms=0\n" : "") +
+            (hasQuickStarts && options.isShort() ? "snapshot.mode=pause\n" : "");
+        final Topology topology = new LocalTopology(instance, exchange, reasonNotIsolated, settings, startNodes);
         if (!isControl)
         {
             return serial(topology, new OrderWorkload(topology, progress, false), plan, rounds(plan, topology),
