@@ -6,7 +6,6 @@ import io.aeron.CommonContext;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
-import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
@@ -26,6 +25,7 @@ import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
 import io.lockstep.aeronpatch.SetupFrameResender;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.aeronpatch.VerifyingReplayBuffer;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.net.MediaDrivers;
@@ -193,7 +193,7 @@ final class NodeContexts implements StorageContext
 
     Archive.Context archive()
     {
-        final Archive.Context context = new Archive.Context();
+        final Archive.Context context = VerifyingReplayBuffer.install(new Archive.Context(), isDedicated());
         final ArchiveRequestGuard guard =
             new ArchiveRequestGuard(ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath());
         final Supplier<IdleStrategy> idleStrategy =
@@ -220,8 +220,6 @@ final class NodeContexts implements StorageContext
             .replayerIdleStrategySupplier(idleStrategy)
             .fileSyncLevel(configuration.profile().fileSyncLevel())
             .catalogFileSyncLevel(configuration.profile().fileSyncLevel())
-            .recordChecksum(Checksums.crc32c())
-            .replayChecksum(Checksums.crc32c())
             .recordingEventsEnabled(false)
             .segmentFileLength(SEGMENT_LENGTH)
             .maxConcurrentReplays(maxReplays(aeronDir.getAbsoluteFile().getParentFile().getTotalSpace()))

@@ -10,6 +10,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.aeronpatch.VerifyingReplayBuffer;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
@@ -67,7 +68,7 @@ class EventPurgerTest
         driver = ArchivingMediaDriver.launch(
             new MediaDriver.Context()
                 .aeronDirectoryName(aeronDir).dirDeleteOnShutdown(true).threadingMode(ThreadingMode.SHARED),
-            new Archive.Context()
+            VerifyingReplayBuffer.install(new Archive.Context(), false)
                 .aeronDirectoryName(aeronDir)
                 .archiveDir(folder.resolve("archive").toFile())
                 .controlChannelEnabled(false)

@@ -131,6 +131,7 @@ public record RecordedSegment(Path file, long recordingId, long basePosition)
         final int length = bytes.getInt(offset);
         if (length <= HEADER || length > (bytes.capacity() - offset & -ALIGNMENT) ||
             DataHeaderFlyweight.HDR_TYPE_DATA != bytes.getShort(offset + DataHeaderFlyweight.TYPE_FIELD_OFFSET) ||
+            FrameSeal.isBroken(new UnsafeBuffer(bytes), offset) ||
             bytes.getInt(offset + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET) !=
             checksum(bytes.slice(offset + HEADER, BitUtil.align(length, ALIGNMENT) - HEADER)))
         {
