@@ -12,6 +12,7 @@ import io.aeron.archive.codecs.ReplayRequestDecoder;
 import io.aeron.archive.codecs.ReplayRequestEncoder;
 import io.aeron.archive.codecs.ReplayTokenRequestDecoder;
 import io.aeron.archive.codecs.StopReplayRequestDecoder;
+import io.aeron.archive.codecs.TruncateRecordingRequestDecoder;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
@@ -36,6 +37,7 @@ import java.util.function.Predicate;
  * for proof of sender.</li>
  * <li>A reader stops only its own replays.</li>
  * <li>Readers cannot use up the replays, because elections, catch-ups and snapshots need them too.</li>
+ * <li>A node truncates only what its {@link TruncationPolicy} permits.</li>
  * </ul>
  */
 public final class ArchiveRequestGuard implements AuthorisationService
@@ -48,16 +50,27 @@ public final class ArchiveRequestGuard implements AuthorisationService
     private final AuthorisationService byAction;
     private final Predicate<byte[]> isNode;
     private final Path archiveDir;
+    private final TruncationPolicy truncation;
     private Object conductor;
     private FragmentHandler adapter;
     private Archive.Context context;
     private int maxReplays;
     private boolean areArgumentsAllowed;
 
+    /** Decides whether a node may truncate one of its recordings. */
+    public interface TruncationPolicy
+    {
+        TruncationPolicy ANY = (recordingId, position) -> true;
+
+        boolean permits(long recordingId, long position);
+    }
+
     /** @param isNode tests an encoded principal. All others are readers. */
     public ArchiveRequestGuard(
-        final AuthorisationService byAction, final Predicate<byte[]> isNode, final Path archiveDir)
+        final AuthorisationService byAction, final Predicate<byte[]> isNode, final Path archiveDir,
+        final TruncationPolicy truncation)
     {
+        this.truncation = truncation;
         this.byAction = byAction;
         this.isNode = isNode;
         this.archiveDir = archiveDir;
@@ -128,7 +141,10 @@ public final class ArchiveRequestGuard implements AuthorisationService
         if (isNode.test((byte[])Reflection.read(session, "encodedPrincipal")))
         {
             context.maxConcurrentReplays(maxReplays + RESERVED_REPLAYS);
-            return true;
+            final TruncateRecordingRequestDecoder asked =
+                new TruncateRecordingRequestDecoder().wrap(request, BODY, 0, 0);
+            return TruncateRecordingRequestDecoder.TEMPLATE_ID != header.templateId() ||
+                truncation.permits(asked.recordingId(), asked.position());
         }
         return checkReader(request, session);
     }

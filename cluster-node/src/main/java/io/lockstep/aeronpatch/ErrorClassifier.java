@@ -4,6 +4,7 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.client.ClusterException;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Tells which Aeron errors a node survives. Aeron gives them no type or code, so their messages are matched. */
@@ -11,6 +12,7 @@ public final class ErrorClassifier
 {
     private static final Pattern BROKEN_RECORDING =
         Pattern.compile("recording stopped unexpectedly|publication is (not connected|closed)");
+    private static final Pattern FAILED_SEGMENT = Pattern.compile("segmentFile=(\\d+-\\d+\\.rec)");
 
     private ErrorClassifier()
     {
@@ -47,6 +49,18 @@ public final class ErrorClassifier
         final String message = String.valueOf(error.getMessage());
         return message.contains("clashing sessionId") && message.contains("alias=catchup") ||
             hasStartedEmpty && message.contains("unknown leadershipTermId") && isThrownIn("truncateLogEntry", error);
+    }
+
+    /** The name of the segment file in which a replay has failed. */
+    public static Optional<String> failedSegment(final Throwable error)
+    {
+        return FAILED_SEGMENT.matcher(String.valueOf(error.getMessage())).results().map((it) -> it.group(1)).findAny();
+    }
+
+    /** Whether a replay has read an intact frame of another position. The error does not name the file. */
+    public static boolean isMisplacedFrame(final Throwable error)
+    {
+        return isThrownIn("checkFirstFrame", error);
     }
 
     private static boolean isThrownIn(final String method, final Throwable error)

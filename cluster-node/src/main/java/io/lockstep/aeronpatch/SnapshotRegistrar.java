@@ -42,6 +42,29 @@ public final class SnapshotRegistrar
         recordingLog.force(consensusModule.fileSyncLevel());
     }
 
+    /** Marks the latest snapshot as invalid, if it is the one at this log position. */
+    public void invalidate(final long logPosition)
+    {
+        final RecordingLog recordingLog = consensusModule.recordingLog();
+        try
+        {
+            executor.run(() ->
+            {
+                final RecordingLog.Entry latest =
+                    recordingLog.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
+                if (null != latest && logPosition == latest.logPosition)
+                {
+                    recordingLog.invalidateLatestSnapshot();
+                }
+            });
+            recordingLog.force(consensusModule.fileSyncLevel());
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Increments Aeron's snapshot counter, which announces the appended snapshot to its readers. */
     public void announce()
     {

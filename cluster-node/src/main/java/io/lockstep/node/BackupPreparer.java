@@ -115,13 +115,25 @@ public final class BackupPreparer implements Runnable
         clear(work);
         progress.accept("copying " + source);
         NodeDataCopier.copy(source, work, progress);
-        final LogCutter cutter = null == before ? null : new LogCutter(work, before);
+        final long damagePoint = BackupVerifier.verify(source, work, before, progress);
+        final LogCutter cutter =
+            null == before || damagePoint == before.position() ? null : new LogCutter(work, before);
         final boolean isShortened = null != cutter && cutter.keepsPartOfEntry();
         final IsolatedNode node = new IsolatedNode(work, progress);
         final RestoreManifest manifest;
         try (node)
         {
-            node.open(null == cutter ? (archive) -> {} : cutter::cut);
+            node.open((archive) ->
+            {
+                if (null != cutter)
+                {
+                    cutter.cut(archive);
+                }
+                else if (null != before)
+                {
+                    LogCutter.alignWithLog(work, archive);
+                }
+            });
             progress.accept("loading the snapshot and replaying the log");
             node.start(new PreparingService(
                 node.status(), node.logEnd(), isShortened ? cutter::shorten : null, mustCancelAhead));

@@ -3,6 +3,7 @@ package io.lockstep.node;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.DriverConnector;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.StorageContext;
@@ -30,7 +31,7 @@ public final class DetachedArchive implements AutoCloseable
         mediaDriver = MediaDriver.launch(contexts.mediaDriver());
         try
         {
-            archive = contexts.launchArchive();
+            archive = contexts.launchArchive(ArchiveRequestGuard.TruncationPolicy.ANY);
         }
         catch (final RuntimeException ex)
         {

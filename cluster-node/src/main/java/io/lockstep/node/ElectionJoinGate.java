@@ -1,14 +1,14 @@
 package io.lockstep.node;
 
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
-import io.lockstep.node.storage.NodeRebuilder;
-import io.lockstep.node.storage.StorageContext;
 
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -21,8 +21,8 @@ import static io.lockstep.net.StatusServer.TEXT;
  * The node does not wait for a leader if too few peers are running to elect one, as after a power loss or on the first
  * start.
  * <p>
- * A node without a log also waits for peers that are still starting, if they have logs and form a quorum. It has lost
- * the entries that it acknowledged, so its vote could elect a peer that lacks them, before the other peer is up.
+ * Whatever its peers do, the node waits as long as its {@link DataGate} is closed. Meanwhile it serves them its intact
+ * frames.
  * <p>
  * The wait times out if this node and the peers that answer form a majority. The peers may never elect a leader on
  * their own, because a machine is lost or two peers are partitioned. The timeout is long enough for any election among
@@ -40,6 +40,8 @@ final class ElectionJoinGate
     static final String STARTS = "starts";
     /** The node has no log, and has not joined the cluster since it started. */
     static final String EMPTY = "empty";
+    /** The node has had a log, and cannot prove it. It does not vote. */
+    static final String DAMAGED = "damaged";
     /** Stands for a node of an older release, which does not serve the page. */
     private static final String UNKNOWN = "unknown";
 
@@ -52,48 +54,54 @@ final class ElectionJoinGate
     }
 
     /** Blocks until the node may start. Returns false if shutdown was requested first. */
-    static boolean pass(final NodeConfiguration configuration, final BooleanSupplier isStopping)
+    static boolean pass(
+        final NodeConfiguration configuration, final NodeStorage storage, final BooleanSupplier isStopping)
     {
-        return pass(configuration, TIMEOUT_NS + 2 * configuration.peers().leaderTimeout().toNanos(), isStopping);
+        final long timeoutNs = TIMEOUT_NS + 2 * configuration.peers().leaderTimeout().toNanos();
+        return pass(configuration, storage, timeoutNs, isStopping);
     }
 
     static boolean pass(
-        final NodeConfiguration configuration, final long timeoutNs, final BooleanSupplier isStopping)
+        final NodeConfiguration configuration, final NodeStorage storage, final long timeoutNs,
+        final BooleanSupplier isStopping)
     {
         final int required = configuration.peers().required();
-        if (0 == required)
+        final DataGate data = new DataGate(configuration, storage);
+        if (0 == required && null == tryPass(configuration, data, true))
         {
             return true;
         }
-        final boolean hasLog = hasLog(configuration.dataDir());
+
         final String waiting =
             "waits until " + required + " other nodes run and one of them leads (start.requires.peers)";
+        final AtomicReference<String> reason = new AtomicReference<>(waiting);
         try (StatusServer server =
-            new StatusServer(configuration.httpHost(), configuration.httpPort(), TEXT, () -> waiting))
+            new StatusServer(configuration.httpHost(), configuration.httpPort(), TEXT, reason::get))
         {
-            server.page(PAGE, TEXT, () -> (hasLog ? STARTS : EMPTY) + "\n").start();
+            storage.addPages(server, (segment) -> {});
+            server.page(PAGE, TEXT, () -> data.standing() + "\n")
+                .page("/metrics", Scrape.CONTENT_TYPE, () -> NodeMetrics.textAtGate(configuration, storage.status()))
+                .start();
             NodeLog.LOG.info("node {} {}", configuration.nodeId(), waiting);
+            data.repair();
             final long beginNs = System.nanoTime();
             long reportNs = beginNs;
             while (!isStopping.getAsBoolean())
             {
                 final List<String> others = standings(configuration);
-                if (isOpen(required, hasLog, others))
+                final String obstacle = data.poll(others, true);
+                final boolean isOverdue = System.nanoTime() - beginNs >= timeoutNs && !EMPTY.equals(data.standing());
+                if (null == obstacle && (isOpen(required, others) || isOverdue && joinsLate(configuration, others)))
                 {
+                    data.onStart(others);
                     return true;
                 }
-                if (System.nanoTime() - beginNs >= timeoutNs && isMajority(others) && hasLog)
-                {
-                    NodeLog.LOG.warn(
-                        "node {} timed out waiting for its peers; joining those that are running",
-                        configuration.nodeId());
-                    return true;
-                }
-                if (System.nanoTime() - reportNs >= REPORT_INTERVAL_NS)
+
+                final String current = Objects.requireNonNullElse(obstacle, waiting);
+                if (!current.equals(reason.getAndSet(current)) || System.nanoTime() - reportNs >= REPORT_INTERVAL_NS)
                 {
                     reportNs = System.nanoTime();
-                    NodeLog.LOG.info("node {}{} still {}; {} of them answer", configuration.nodeId(),
-                        hasLog ? "" : " has no data and", waiting,
+                    NodeLog.LOG.info("node {} {}; {} of its peers answer", configuration.nodeId(), current,
                         others.size() - Collections.frequency(others, ""));
                 }
                 LockSupport.parkNanos(POLL_INTERVAL_NS);
@@ -103,17 +111,51 @@ final class ElectionJoinGate
     }
 
     /**
-     * Whether the node may start.
+     * Lets a node start without waiting for its peers.
+     *
+     * @throws IllegalStateException if its data is damaged, and no peer can help at once.
+     */
+    static void passNow(final NodeConfiguration configuration, final NodeStorage storage)
+    {
+        final String obstacle = tryPass(configuration, new DataGate(configuration, storage), false);
+        if (null != obstacle)
+        {
+            throw new IllegalStateException("node " + configuration.nodeId() + " " + obstacle);
+        }
+    }
+
+    private static String tryPass(final NodeConfiguration configuration, final DataGate data, final boolean mayWait)
+    {
+        final List<String> others = standings(configuration);
+        final String obstacle = data.poll(others, mayWait);
+        if (null == obstacle)
+        {
+            data.onStart(others);
+        }
+        return obstacle;
+    }
+
+    private static boolean joinsLate(final NodeConfiguration configuration, final List<String> others)
+    {
+        if (isMajority(others))
+        {
+            NodeLog.LOG.warn(
+                "node {} timed out waiting for its peers; joining those that are running", configuration.nodeId());
+        }
+        return isMajority(others);
+    }
+
+    /**
+     * Whether the peers let the node start.
      *
      * @param required the number of peers that must be running.
      * @param others the state of each peer; empty for one that does not answer.
      */
-    static boolean isOpen(final int required, final boolean hasLog, final List<String> others)
+    static boolean isOpen(final int required, final List<String> others)
     {
         final int quorum = (others.size() + 1) / 2 + 1;
-        final int voters = Collections.frequency(others, RUNS) + (hasLog ? 0 : Collections.frequency(others, STARTS));
-        return others.size() - Collections.frequency(others, "") >= required &&
-            (others.contains(LEADS) || voters < quorum);
+        return 0 == required || others.size() - Collections.frequency(others, "") >= required &&
+            (others.contains(LEADS) || Collections.frequency(others, RUNS) < quorum);
     }
 
     /** Whether the peers that answer form a majority with this node. */
@@ -122,11 +164,10 @@ final class ElectionJoinGate
         return others.size() - Collections.frequency(others, "") >= (others.size() + 1) / 2;
     }
 
-    /** An interrupted rebuild is discarded at the next start, so it does not count as a log. */
-    static boolean hasLog(final Path dataDir)
+    /** Whether a peer's state shows that the cluster has a log. */
+    static boolean hasLog(final String standing)
     {
-        return !NodeRebuilder.isIncomplete(dataDir) &&
-            !UncommittedLogTruncator.terms(dataDir.resolve(StorageContext.CLUSTER_FOLDER).toFile()).isEmpty();
+        return List.of(LEADS, RUNS, STARTS, DAMAGED).contains(standing);
     }
 
     private static List<String> standings(final NodeConfiguration configuration)

@@ -10,26 +10,23 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.FormerLeaderGuard;
+import io.lockstep.aeronpatch.IngressValve;
 import io.lockstep.aeronpatch.JoinTimeoutExtender;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.SnapshotRegistrar;
-import io.lockstep.aeronpatch.TornEventTruncator;
-import io.lockstep.aeronpatch.TornRecordingRepairer;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.node.clock.ClockMonitor;
 import io.lockstep.node.clock.MajorityClock;
+import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.AbortedSnapshotPurger;
-import io.lockstep.node.storage.CorruptSnapshotInvalidator;
-import io.lockstep.node.storage.DataDirLock;
 import io.lockstep.node.storage.DiskPurger;
 import io.lockstep.node.storage.EventArchiveStatus;
 import io.lockstep.node.storage.EventArchiver;
 import io.lockstep.node.storage.EventPurger;
-import io.lockstep.node.storage.EventRecordings;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
@@ -79,9 +76,10 @@ public final class ExchangeNode implements AutoCloseable
     private final NodeConfiguration configuration;
     private final WakeupGroup wakeupGroup;
     private final MajorityClock clock;
-    private final DataDirLock lock;
+    private final NodeStorage storage;
     private final DivergenceMonitor divergenceMonitor;
     private final Thread watchdog = Threads.daemon("agent-watchdog", this::watchAgents);
+    private IntegrityGuard integrity;
     private MediaDriver mediaDriver;
     private Archive archive;
     private ConsensusModule consensusModule;
@@ -101,6 +99,8 @@ public final class ExchangeNode implements AutoCloseable
     private RebuildReporter rebuildReporter;
     /** Links the code that triggers an election, so that the first fail-over need not. Null once it has run. */
     private Runnable rehearsal;
+    /** False for the service of a bench, which has no events to compare. */
+    private volatile boolean hasChain = true;
     private volatile boolean hasStartedEmpty;
     private volatile boolean isClosing;
 
@@ -111,47 +111,49 @@ public final class ExchangeNode implements AutoCloseable
 
     ExchangeNode(final NodeConfiguration configuration, final WakeupGroup wakeupGroup, final ServiceFactory service)
     {
-        this(configuration, wakeupGroup, service, SlewedClock::systemNs);
+        this(configuration, wakeupGroup, service, SlewedClock::systemNs, null);
     }
 
+    /** @param verified the storage that has passed the {@link ElectionJoinGate}; null to verify it now. */
     private ExchangeNode(
         final NodeConfiguration configuration,
         final WakeupGroup wakeupGroup,
         final ServiceFactory service,
-        final LongSupplier systemNs)
+        final LongSupplier systemNs,
+        final NodeStorage verified)
     {
         clock = new MajorityClock(configuration.members().size(), systemNs, status.counters()::tickTimeNs);
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
         final Principals principals = Principals.read(configuration.principalsFile()).with(status.issuedPrincipals());
         configuration.tuning().cpuPins().requireUsable();
-        lock = new DataDirLock(configuration.dataDir());
-        divergenceMonitor =
-            new DivergenceMonitor(configuration, status.chainMarks(), status::onDifference, this::onDivergence);
+        storage = null == verified ? new NodeStorage(configuration) : verified;
+        divergenceMonitor = new DivergenceMonitor(configuration, status, new DivergenceListener());
         try
         {
-            RestoreGuard.requireInstalled(configuration.dataDir());
+            if (null == verified)
+            {
+                ElectionJoinGate.passNow(configuration, storage);
+            }
+            integrity = new IntegrityGuard(configuration, storage, failed::countDown);
             final NodeContexts contexts = new NodeContexts(
-                configuration, principals, watch, new FatalEntryReporter(configuration.dataDir(),
-                new NodeErrorHandler(status, () -> isClosing, () -> hasStartedEmpty)),
+                configuration, principals, watch, integrity.watching(new FatalEntryReporter(configuration.dataDir(),
+                new NodeErrorHandler(status, () -> isClosing, () -> hasStartedEmpty))),
                 this::onTermination, wakeupGroup);
             mediaDriver = MediaDriver.launch(contexts.mediaDriver());
             counters = new NodeCounters(mediaDriver);
             final LatestSnapshotTracker snapshots =
                 new LatestSnapshotTracker(contexts.clusterDir(), counters::snapshotCount);
-            statusPages = new NodeStatusPages(
-                configuration, status, counters, snapshots, contexts.clusterDir(), divergenceMonitor::agreedEventSeq,
-                archiveStatus);
-            NodeRebuilder.discardIncomplete(configuration.dataDir());
-            TornRecordingRepairer.repair(contexts.archiveDir().toPath(), Profile.DURABLE == configuration.profile());
-            archive = contexts.launchArchive();
+            statusPages = new NodeStatusPages(configuration, status, counters, snapshots, contexts.clusterDir(),
+                divergenceMonitor, integrity, this::unprovenReason, archiveStatus);
+            archive = contexts.launchArchive(integrity.truncationGuard());
             eventDisk = contexts.eventDisk(archive);
             hasStartedEmpty = !RecordingLogFile.exists(contexts.clusterDir());
             rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
             consensusModule = contexts.launchConsensusModule(status::featureLevel, clock);
-            container = contexts.launchContainer(service.create(status, eventDisk, principals::admits));
+            launchService(contexts, service.create(status, eventDisk, principals::admits));
             backgroundSnapshot = newBackgroundSnapshot(contexts);
             snapshotSchedule = newSnapshotSchedule(snapshots);
             snapshotSchedule.start();
@@ -164,9 +166,41 @@ public final class ExchangeNode implements AutoCloseable
         {
             isClosing = true;
             closeBackgroundTasks();
-            CloseHelper.quietCloseAll(container, consensusModule, eventDisk, archive, statusPages, mediaDriver, lock);
-            throw ex;
+            CloseHelper.quietCloseAll(
+                container, consensusModule, eventDisk, archive, integrity, statusPages, mediaDriver, storage);
+            // A restart would meet the same conflict.
+            throw null == integrity || null == integrity.conflict() ? ex : new SettingsException(integrity.conflict());
         }
+    }
+
+    /** The guards come first, because the first election starts with the service. */
+    private void launchService(final NodeContexts contexts, final ClusteredService service)
+    {
+        hasChain = service instanceof DeferringService;
+        integrity.start(consensusModule, contexts.consensusTasks(), eventDisk);
+        contexts.consensusTasks().runAfterEachCycle(new IngressValve(consensusModule, this::isChainConfirmed));
+        container = contexts.launchContainer(service);
+    }
+
+    private boolean isChainConfirmed()
+    {
+        return divergenceMonitor.isConfirmed() || !hasChain;
+    }
+
+    /** Why a node outside an election is not ready; null if it is. */
+    private String unprovenReason()
+    {
+        if (integrity.isCatchingUp())
+        {
+            return "catching up";
+        }
+        return isLeader() && !isChainConfirmed() ? "no majority has confirmed the leader's chain hash" : null;
+    }
+
+    static ExchangeNode launch(final NodeConfiguration configuration, final NodeStorage verified)
+    {
+        return new ExchangeNode(
+            configuration, new WakeupGroup(), ExchangeClusteredService::new, SlewedClock::systemNs, verified);
     }
 
     /**
@@ -182,7 +216,7 @@ public final class ExchangeNode implements AutoCloseable
     /** Starts a node with a system clock of its own, in nanoseconds since the epoch. */
     public static ExchangeNode launchWithClock(final NodeConfiguration configuration, final LongSupplier systemNs)
     {
-        return new ExchangeNode(configuration, new WakeupGroup(), ExchangeClusteredService::new, systemNs);
+        return new ExchangeNode(configuration, new WakeupGroup(), ExchangeClusteredService::new, systemNs, null);
     }
 
     /** Starts a node with a custom service. */
@@ -212,16 +246,14 @@ public final class ExchangeNode implements AutoCloseable
         }
     }
 
-    /** Repairs the damage of a crash. The archive is running, and the consensus module has not started yet. */
+    /** Removes what a crash has left unfinished. The archive runs, and the consensus module has not started. */
     static void recover(final NodeContexts contexts)
     {
         try (AeronArchive client = contexts.connectArchive())
         {
             UncommittedLogTruncator.truncate(contexts.clusterDir(), client, contexts.peerTerms());
-            TornEventTruncator.truncate(client, contexts.archiveDir().toPath(), EventRecordings.newestId(client));
         }
         OrphanedSnapshotPurger.purge(contexts);
-        CorruptSnapshotInvalidator.invalidate(contexts);
     }
 
     private SnapshotProcessRunner newBackgroundSnapshot(final NodeContexts contexts)
@@ -283,10 +315,26 @@ public final class ExchangeNode implements AutoCloseable
         }
     }
 
-    private void onDivergence()
+    private final class DivergenceListener implements DivergenceMonitor.Listener
     {
-        QuarantineMarker.begin(configuration.dataDir());
-        failed.countDown();
+        @Override
+        public long joinedPosition()
+        {
+            return statusPages.joinedPosition();
+        }
+
+        @Override
+        public void onPeerPosition(final int nodeId, final long logPosition)
+        {
+            integrity.onPeerPosition(nodeId, logPosition);
+        }
+
+        @Override
+        public void onDivergence()
+        {
+            QuarantineMarker.begin(configuration.dataDir());
+            failed.countDown();
+        }
     }
 
     private void onTermination()
@@ -385,6 +433,7 @@ public final class ExchangeNode implements AutoCloseable
                 Threads.daemon("fail-over-rehearsal", rehearsal).start();
                 rehearsal = null;
             }
+            integrity.poll();
             rebuildReporter.onPosition(status.logPosition());
             final String ended = watch.findEnded();
             if (null != ended && !isClosing)
@@ -413,16 +462,22 @@ public final class ExchangeNode implements AutoCloseable
         return status;
     }
 
+    /** What the checks of the node's files have found. */
+    public IntegrityStatus integrity()
+    {
+        return storage.status();
+    }
+
     /** The node's Raft role; CANDIDATE during an election. */
     public Cluster.Role role()
     {
         return counters.role();
     }
 
-    /** Whether the service has started and no election is in progress. */
+    /** Whether the service has started, no election is in progress, and the node has proved its data. */
     public boolean isReady()
     {
-        return status.isStarted() && counters.isElectionClosed();
+        return status.isStarted() && counters.isElectionClosed() && null == unprovenReason();
     }
 
     /** The number of snapshots taken since the node started. */
@@ -464,12 +519,12 @@ public final class ExchangeNode implements AutoCloseable
         {
             linger(LINGER_NS);
         }
-        CloseHelper.quietCloseAll(container, eventDisk, archive);
+        CloseHelper.quietCloseAll(container, eventDisk, archive, integrity);
         if (divergenceMonitor.hasDiverged())
         {
             linger(SHOW_DIFFERENCE_NS);
         }
-        CloseHelper.quietCloseAll(statusPages, mediaDriver, lock);
+        CloseHelper.quietCloseAll(statusPages, mediaDriver, storage);
     }
 
     private void closeBackgroundTasks()
@@ -477,6 +532,10 @@ public final class ExchangeNode implements AutoCloseable
         // The watchdog reads counters, which the media driver unmaps when it closes.
         LockSupport.unpark(watchdog);
         Threads.join(watchdog);
+        if (null != integrity)
+        {
+            integrity.stopScrub();
+        }
         CloseHelper.quietCloseAll(
             failureDetector, hostLossDetector, leaderMover, divergenceMonitor, diskPurge, eventArchiver,
             snapshotSchedule, backgroundSnapshot, clockMonitor);
@@ -500,7 +559,7 @@ public final class ExchangeNode implements AutoCloseable
         closeBackgroundTasks();
         CloseHelper.quietClose(eventDisk);
         // Close the HTTP port right after the driver, as happens when a process is killed.
-        CloseHelper.quietCloseAll(mediaDriver, statusPages, archive, container, consensusModule, lock);
+        CloseHelper.quietCloseAll(mediaDriver, statusPages, archive, container, consensusModule, integrity, storage);
     }
 
     /** Blocks until an agent has failed, or the thread is interrupted. */

@@ -17,7 +17,6 @@ import io.aeron.exceptions.AeronException;
 import io.lockstep.aeronpatch.MutedSendEndpoint;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.SessionIdRaiser;
-import io.lockstep.aeronpatch.TornRecordingRepairer;
 import io.lockstep.node.security.Principals;
 import io.lockstep.service.FatalEntryException;
 import io.lockstep.service.snapshot.SnapshotFailedException;
@@ -97,12 +96,11 @@ final class IsolatedNode implements AutoCloseable
         return NodeConfiguration.of(properties);
     }
 
-    /** Starts only the archive. Call it once, before {@link #start}. */
+    /** Starts only the archive. Call it once, after {@link BackupVerifier} and before {@link #start}. */
     void open(final Editor editor)
     {
         mediaDriver = MediaDriver.launch(contexts.mediaDriver().sendChannelEndpointSupplier(MutedSendEndpoint::new));
         counters = new NodeCounters(mediaDriver);
-        TornRecordingRepairer.repair(contexts.archiveDir().toPath(), false);
         archive = Archive.launch(contexts.archive());
         try (AeronArchive client = contexts.connectArchive())
         {

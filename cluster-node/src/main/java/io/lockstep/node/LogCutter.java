@@ -89,6 +89,13 @@ final class LogCutter
         cutEvents(dataDir, archive, point.position());
     }
 
+    /** Drops the terms and the events that lie beyond a log which has lost its end. */
+    static void alignWithLog(final Path dataDir, final AeronArchive archive) throws IOException
+    {
+        final File clusterDir = dataDir.resolve(StorageContext.CLUSTER_FOLDER).toFile();
+        cutEvents(dataDir, archive, RecordingLogRebuilder.rebuild(clusterDir, archive) + 1);
+    }
+
     private static long snapshotPosition(final RecordingLog recordingLog)
     {
         final RecordingLog.Entry latest = recordingLog.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);

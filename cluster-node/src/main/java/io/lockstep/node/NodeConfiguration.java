@@ -102,6 +102,12 @@ public record NodeConfiguration(
         "added to events.keep.days, for a retention of less than a day");
     private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
         "folder of the event archive; the node copies its events there, and deletes none that are not in it");
+    private static final Setting<Long> SCRUB_RATE = KEYS.add(
+        "scrub.mb.per.second", Rule.number(0, 10_000, "MB/s"), Long.toString(Upkeep.DEFAULT_SCRUB_RATE),
+        "rate at which the node reads its files in the background to find and repair damage; 0 for no scrub");
+    private static final Setting<Boolean> CREATES_CLUSTER = KEYS.add("start.creates.cluster", Rule.flag(), "true",
+        "whether a node without data creates a cluster if no peer has a log; set false after the first start, so " +
+        "that nodes which have all lost their disks wait for a restore");
     private static final Setting<Long> REQUIRED_PEERS = KEYS.add("start.requires.peers", Rule.number(0, 99, "nodes"),
         "0", "peers that must be running before this node joins; if they form a majority, it also waits until they " +
         "have elected a leader");
@@ -120,10 +126,11 @@ public record NodeConfiguration(
      *
      * @param required the number of peers that must be running before this node's process joins, see
      *     {@link ElectionJoinGate}.
+     * @param createsCluster whether an empty node may take part in creating a cluster, see {@link DataGate}.
      * @param leaderTimeout the leader heartbeat timeout, after which an election starts.
      * @param hostTimeout the timeout for a leader whose host does not answer, see {@link HostLossDetector}.
      */
-    public record Peers(int required, Duration leaderTimeout, Duration hostTimeout)
+    public record Peers(int required, boolean createsCluster, Duration leaderTimeout, Duration hostTimeout)
     {
         private static Peers of(final int required, final SettingValues values)
         {
@@ -136,7 +143,9 @@ public record NodeConfiguration(
                 throw values.error(HOST_TIMEOUT,
                     "must be at most " + LEADER_TIMEOUT.name() + ", " + leaderTimeoutMs + ", not " + hostTimeoutMs);
             }
-            return new Peers(required, Duration.ofMillis(leaderTimeoutMs), Duration.ofMillis(hostTimeoutMs));
+            return new Peers(
+                required, values.get(CREATES_CLUSTER), Duration.ofMillis(leaderTimeoutMs),
+                Duration.ofMillis(hostTimeoutMs));
         }
 
         /** Short, because each step of an election may wait for a message that is resent only at this interval. */
@@ -177,19 +186,22 @@ public record NodeConfiguration(
     }
 
     /**
-     * Settings for automatic snapshots and event retention.
+     * Settings for automatic snapshots, event retention and the scrub.
      *
      * @param snapshotInterval the time between snapshots; zero disables them.
      * @param eventRetention the age at which recorded events may be deleted; {@link #FOR_EVER} keeps them.
      * @param eventArchive the folder of the event archive, or null.
      */
     public record Upkeep(
-        Duration snapshotInterval, SnapshotMode snapshotMode, Duration eventRetention, Path eventArchive)
+        Duration snapshotInterval, SnapshotMode snapshotMode, Duration eventRetention, Path eventArchive,
+        long scrubMegabytesPerSecond)
     {
+        public static final long DEFAULT_SCRUB_RATE = 8;
         /** Sentinel: events are never deleted. */
         public static final Duration FOR_EVER = EventPurger.FOR_EVER;
         /** Takes no snapshots and deletes no events. */
-        public static final Upkeep NONE = new Upkeep(Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER, null);
+        public static final Upkeep NONE =
+            new Upkeep(Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER, null, DEFAULT_SCRUB_RATE);
 
         private static Upkeep of(final SettingValues values)
         {
@@ -197,7 +209,7 @@ public record NodeConfiguration(
                 Duration.ofDays(values.get(EVENTS_KEPT)).plusMinutes(values.get(EVENTS_KEPT_MINUTES));
             return new Upkeep(
                 Duration.ofMinutes(values.get(SNAPSHOT_INTERVAL)), values.get(SNAPSHOT_MODE),
-                kept.isZero() ? FOR_EVER : kept, values.get(EVENT_ARCHIVE));
+                kept.isZero() ? FOR_EVER : kept, values.get(EVENT_ARCHIVE), values.get(SCRUB_RATE));
         }
     }
 

@@ -191,11 +191,17 @@ final class NodeContexts implements StorageContext
         return (int)Math.max(MIN_REPLAYS, Math.min(MAX_REPLAYS, sharedMemoryBytes / SHARED_BYTES_PER_REPLAY));
     }
 
+    /** The archive of a copy, which no leader asks to truncate. */
     Archive.Context archive()
     {
+        return archive(ArchiveRequestGuard.TruncationPolicy.ANY);
+    }
+
+    Archive.Context archive(final ArchiveRequestGuard.TruncationPolicy truncation)
+    {
         final Archive.Context context = VerifyingReplayBuffer.install(new Archive.Context(), isDedicated());
-        final ArchiveRequestGuard guard =
-            new ArchiveRequestGuard(ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath());
+        final ArchiveRequestGuard guard = new ArchiveRequestGuard(
+            ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath(), truncation);
         final Supplier<IdleStrategy> idleStrategy =
             () -> configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context));
         return context
@@ -231,9 +237,9 @@ final class NodeContexts implements StorageContext
             .errorHandler(errorHandler);
     }
 
-    Archive launchArchive()
+    Archive launchArchive(final ArchiveRequestGuard.TruncationPolicy truncation)
     {
-        final Archive archive = Archive.launch(archive());
+        final Archive archive = Archive.launch(archive(truncation));
         DriverTimeoutExtender.extend(archive.context().aeron());
         return archive;
     }

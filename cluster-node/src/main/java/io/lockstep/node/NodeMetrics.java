@@ -7,6 +7,7 @@ import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.storage.EventArchiveStatus;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
@@ -15,8 +16,8 @@ import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.service.status.ProofFailure;
-import io.lockstep.service.status.ServiceCounters.Stock;
 import io.lockstep.service.status.ServiceCounters;
+import io.lockstep.service.status.ServiceCounters.Stock;
 import io.lockstep.service.status.ServiceStatus;
 
 import java.nio.file.Path;
@@ -93,6 +94,7 @@ final class NodeMetrics
 
     static
     {
+        LIST.addAll(IntegrityStatus.metrics());
         LIST.addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofCluster()).addAll(AeronMetrics.ofDriver());
     }
 
@@ -122,9 +124,15 @@ final class NodeMetrics
             "data.dir", configuration.dataDir(), "aeron.dir", Path.of(configuration.aeronDirectoryName())));
     }
 
-    String text(final boolean isReady)
+    /** The metrics of a node that waits to start. */
+    static String textAtGate(final NodeConfiguration configuration, final IntegrityStatus integrity)
     {
-        final Scrape scrape = new Scrape(LIST);
+        return integrity.addTo(new Scrape(LIST)).add(READY, false).add(NODE_ID, configuration.nodeId()).text();
+    }
+
+    String text(final boolean isReady, final IntegrityStatus integrity)
+    {
+        final Scrape scrape = integrity.addTo(new Scrape(LIST));
         scrape.add(READY, isReady);
         scrape.add(NODE_ID, nodeId);
         scrape.add(CLOSED, status.closure().code());

@@ -55,7 +55,11 @@ final class NodeProcess
             QuarantineMarker.check(configuration.dataDir());
             Preflight.atStart(plan(configuration), NodeLog.LOG::info, NodeLog.LOG::warn);
             ExchangeNode.warmUp(configuration);
-            return ElectionJoinGate.pass(configuration, isStopping::get) ? runNode(configuration, barrier) : CLEAN;
+            try (NodeStorage storage = new NodeStorage(configuration))
+            {
+                return ElectionJoinGate.pass(configuration, storage, isStopping::get) ?
+                    runNode(configuration, storage, barrier) : CLEAN;
+            }
         }
         catch (final SettingsException ex)
         {
@@ -88,9 +92,10 @@ final class NodeProcess
             "Keys of CONFIG.properties:\n\n" + NodeConfiguration.KEYS.help();
     }
 
-    private static int runNode(final NodeConfiguration configuration, final ShutdownSignalBarrier barrier)
+    private static int runNode(
+        final NodeConfiguration configuration, final NodeStorage storage, final ShutdownSignalBarrier barrier)
     {
-        try (ExchangeNode node = ExchangeNode.launch(configuration))
+        try (ExchangeNode node = ExchangeNode.launch(configuration, storage))
         {
             NodeLog.LOG.info("node {} is running, http port {}", configuration.nodeId(), node.httpPort());
             Threads.daemon("failure-relay", () -> relayFailure(node, barrier)).start();

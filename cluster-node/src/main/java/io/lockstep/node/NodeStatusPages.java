@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import static io.lockstep.net.StatusServer.TEXT;
 import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
@@ -34,7 +35,9 @@ final class NodeStatusPages implements AutoCloseable
     private final ServiceStatus status;
     private final NodeCounters counters;
     private final LatestSnapshotTracker snapshots;
-    private final LongSupplier agreedEventSeq;
+    private final DivergenceMonitor divergence;
+    private final IntegrityGuard integrity;
+    private final Supplier<String> unprovenReason;
     private final NodeMetrics metrics;
     private final FailureDetectorServer lifelines = new FailureDetectorServer();
     private final StatusServer server;
@@ -47,7 +50,9 @@ final class NodeStatusPages implements AutoCloseable
         final NodeCounters counters,
         final LatestSnapshotTracker snapshots,
         final File clusterDir,
-        final LongSupplier agreedEventSeq,
+        final DivergenceMonitor divergence,
+        final IntegrityGuard integrity,
+        final Supplier<String> unprovenReason,
         final EventArchiveStatus archiveStatus)
     {
         this.nodeId = configuration.nodeId();
@@ -55,7 +60,9 @@ final class NodeStatusPages implements AutoCloseable
         this.status = status;
         this.counters = counters;
         this.snapshots = snapshots;
-        this.agreedEventSeq = agreedEventSeq;
+        this.divergence = divergence;
+        this.integrity = integrity;
+        this.unprovenReason = unprovenReason;
         this.metrics = new NodeMetrics(configuration, status, counters, snapshots, archiveStatus);
         server = new StatusServer(configuration.httpHost(), configuration.httpPort(), TEXT, this::notReadyReason)
             .page("/status", StatusServer.JSON, this::statusJson)
@@ -65,8 +72,10 @@ final class NodeStatusPages implements AutoCloseable
             .page(RestoreGuard.PAGE, TEXT, () -> RestoreGuard.page(dataDir))
             .handle("/chain", this::onChain)
             .handle(HistoryProbe.PAGE, this::onProbe)
-            .handle("/lifeline", lifelines::add)
-            .start();
+            .handle(ChainQuorum.PAGE, this::onCheckpoints)
+            .handle("/lifeline", lifelines::add);
+        integrity.addPages(server);
+        server.start();
     }
 
     StatusServer server()
@@ -89,14 +98,20 @@ final class NodeStatusPages implements AutoCloseable
         {
             return "service is starting";
         }
-        return counters.isElectionClosed() ? null : "election is running";
+        return counters.isElectionClosed() ? unprovenReason.get() : "election is running";
+    }
+
+    /** The commit position if the node is a follower or the leader; otherwise -1. */
+    synchronized long joinedPosition()
+    {
+        return !isClosed && counters.isElectionClosed() ? counters.commitPosition() : Aeron.NULL_VALUE;
     }
 
     private synchronized String standing()
     {
         if (isClosed || !counters.hasTakenPart())
         {
-            return ElectionJoinGate.hasLog(dataDir) ? ElectionJoinGate.STARTS : ElectionJoinGate.EMPTY;
+            return integrity.standing();
         }
         return Cluster.Role.LEADER == counters.role() ? ElectionJoinGate.LEADS : ElectionJoinGate.RUNS;
     }
@@ -115,6 +130,20 @@ final class NodeStatusPages implements AutoCloseable
             status.logPosition() + "\n" + PeerHttpClient.text(status.chainMarks().after(after)));
     }
 
+    private void onCheckpoints(final HttpExchange exchange) throws IOException
+    {
+        final String query = exchange.getRequestURI().getQuery();
+        if (null == query || !query.matches("upto=\\d{1,18}"))
+        {
+            StatusServer.respond(exchange, HTTP_BAD_REQUEST, TEXT, "upto: must be a log position\n");
+            return;
+        }
+
+        final long upTo = Long.parseLong(query.substring(query.indexOf('=') + 1));
+        StatusServer.respond(
+            exchange, HTTP_OK, TEXT, PeerHttpClient.text(status.tickMarks().upTo(upTo, ChainQuorum.PAGE_SIZE)));
+    }
+
     private void onProbe(final HttpExchange exchange) throws IOException
     {
         final String time = HistoryProbe.page(dataDir, exchange.getRequestURI().getQuery());
@@ -125,7 +154,7 @@ final class NodeStatusPages implements AutoCloseable
     /** Returns null during shutdown, when the counters may be unmapped. */
     private synchronized String metricsText()
     {
-        return isClosed ? null : metrics.text(null == notReadyReason());
+        return isClosed ? null : metrics.text(null == notReadyReason(), integrity.status());
     }
 
     /** A standby draws conclusions from the role and the positions, so they must be of one term. */
@@ -185,7 +214,7 @@ final class NodeStatusPages implements AutoCloseable
             ",\"eventSeq\":" + status.eventSeq() +
             ",\"eventPosition\":" + status.eventPosition() +
             ",\"chainHash\":\"" + Long.toUnsignedString(status.chainHash()) + '"' +
-            ",\"agreedEventSeq\":" + agreedEventSeq.getAsLong() +
+            ",\"agreedEventSeq\":" + divergence.agreedEventSeq() +
             ",\"featureLevel\":" + status.featureLevel() +
             ",\"latestFeatureLevel\":" + FeatureLevel.LATEST +
             ",\"closure\":\"" + status.closure() + "\"" +
@@ -201,6 +230,9 @@ final class NodeStatusPages implements AutoCloseable
             ",\"snapshotLogPosition\":" + (isClosed ? LatestSnapshotTracker.NONE : snapshots.logPosition()) +
             ",\"snapshotAgeSeconds\":" + (isClosed ? LatestSnapshotTracker.NONE : snapshots.ageSeconds()) +
             ",\"restoreId\":" + RestoreGuard.statusValue(dataDir) +
+            ",\"catchingUp\":" + integrity.isCatchingUp() +
+            ",\"repairs\":" + integrity.status().repairCount() +
+            ",\"damagedRanges\":" + integrity.status().damageCount() +
             ",\"droppedReplies\":" + status.droppedReplyCount() +
             ",\"errors\":" + status.errorCount() + "}\n";
     }

@@ -45,6 +45,7 @@ public final class ReplicaReplayer implements Runnable
         final Path work = DurableFiles.unfinished(target.toAbsolutePath());
         progress.accept("replaying the log in " + replica);
         NodeDataCopier.copy(replica, work, progress);
+        BackupVerifier.verify(replica, work, null, progress);
         final IsolatedNode node = new IsolatedNode(work, progress);
         try (node)
         {

@@ -227,6 +227,7 @@ public final class ExchangeClusteredService implements DeferringService
             count(timestamp);
             revoker.onTick(cluster);
             proofOffers.onTick(core.featureLevel());
+            status.tickMarks().onEntry(cluster.logPosition(), events.chainHash());
             status.onCommand(cluster.logPosition());
             if (status.isMarkWanted())
             {

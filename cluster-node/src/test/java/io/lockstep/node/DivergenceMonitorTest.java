@@ -29,8 +29,26 @@ class DivergenceMonitorTest
         final ServiceStatus status = new ServiceStatus();
         status.chainMarks().onEvents(1024, 7);
         final AtomicInteger stopCount = new AtomicInteger();
-        final DivergenceMonitor watch = new DivergenceMonitor(
-            configuration(), status.chainMarks(), status::onDifference, stopCount::incrementAndGet);
+        final DivergenceMonitor watch = new DivergenceMonitor(configuration(), status, new DivergenceMonitor.Listener()
+        {
+            @Override
+            public long joinedPosition()
+            {
+                return 0;
+            }
+
+            @Override
+            public void onPeerPosition(final int nodeId, final long logPosition)
+            {
+            }
+
+            @Override
+            public void onDivergence()
+            {
+                stopCount.incrementAndGet();
+            }
+        });
+
         watch.compare(Map.of(1, marks(first), 2, marks(second)));
         assertEquals(stops, stopCount.get(), "stops");
         assertEquals(differences, status.differenceCount(), "differences that are told");

@@ -1,10 +1,12 @@
 package io.lockstep.node;
 
 import com.sun.net.httpserver.HttpServer;
-import io.aeron.cluster.RecordingLog;
 import io.lockstep.net.StatusServer;
+import io.lockstep.node.integrity.CatchUpMarker;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestTrading;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,10 +19,10 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -64,17 +66,25 @@ class ElectionJoinGateTest
 
     private CompletableFuture<Boolean> start(final NodeConfiguration configuration, final long timeoutNs)
     {
-        return CompletableFuture.supplyAsync(() ->
-            ElectionJoinGate.pass(configuration, timeoutNs, isStopping::get),
-            (task) -> new Thread(task, "gate").start());
+        return CompletableFuture.supplyAsync(
+            () -> pass(configuration, timeoutNs), (task) -> new Thread(task, "gate").start());
+    }
+
+    private boolean pass(final NodeConfiguration configuration, final long timeoutNs)
+    {
+        try (NodeStorage storage = new NodeStorage(configuration))
+        {
+            return ElectionJoinGate.pass(configuration, storage, timeoutNs, isStopping::get);
+        }
     }
 
     private static void giveLog(final NodeConfiguration configuration) throws IOException
     {
-        final Path clusterDir = Files.createDirectories(configuration.dataDir().resolve("cluster"));
-        try (RecordingLog log = new RecordingLog(clusterDir.toFile(), true))
+        try (TestCluster other = TestCluster.launch(1))
         {
-            log.appendTerm(0, 0, 0, 0);
+            new TestTrading(other.connect(TestPrincipals.GATEWAY)).setUp();
+            other.stop(0);
+            Files.move(other.dataDir(0), configuration.dataDir());
         }
     }
 
@@ -128,26 +138,48 @@ class ElectionJoinGateTest
         "4, runs runs leads -,       false"})
     void shouldOpenWhenOneLeadsOrNoneCan(final int required, final String standings, final boolean isOpen)
     {
-        assertEquals(isOpen, ElectionJoinGate.isOpen(required, true, standings(standings)));
+        assertEquals(isOpen, ElectionJoinGate.isOpen(required, standings(standings)));
     }
 
+    /** No peer serves a status here, so none is a confirmed leader. */
     @ParameterizedTest
     @CsvSource({
         // The first start.
-        "2, empty empty,   true",
-        "2, empty -,       false",
-        // One peer may lack committed entries. It must not win by this node's vote while the other is starting.
-        "2, runs starts,   false",
-        "2, starts starts, false",
-        "2, runs runs,     false",
-        "2, leads starts,  true",
-        // No quorum has a log.
-        "2, runs empty,    true",
-        "1, runs -,        true"})
-    void shouldLetANodeWithoutALogVoteOnlyIfNoQuorumHasOne(
-        final int required, final String standings, final boolean isOpen)
+        "true,  empty empty,    true,  false",
+        "false, empty empty,    false, false",
+        // The silent peer may have a log.
+        "true,  empty -,        true,  true",
+        "true,  - -,            true,  true",
+        // A peer may lack committed entries, and must not win by this node's vote.
+        "true,  runs empty,     false, false",
+        "true,  starts empty,   false, false",
+        "true,  damaged empty,  false, false",
+        "true,  runs -,         false, false",
+        "true,  starts starts,  false, false",
+        "true,  leads empty,    false, false"})
+    void shouldLetAnEmptyNodeStartWithoutALeaderOnlyIfNoPeerHasALog(
+        final boolean createsCluster, final String standings, final boolean mayStart, final boolean isInDoubt)
     {
-        assertEquals(isOpen, ElectionJoinGate.isOpen(required, false, standings(standings)));
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            cluster.configure(Map.of("start.creates.cluster", Boolean.toString(createsCluster)));
+            final NodeConfiguration configuration = configuration(cluster, 0);
+            try (NodeStorage storage = new NodeStorage(configuration))
+            {
+                final DataGate gate = new DataGate(configuration, storage);
+                final String obstacle = gate.poll(standings(standings), true);
+                assertEquals(mayStart, null == obstacle, obstacle);
+                if (mayStart)
+                {
+                    gate.onStart(standings(standings));
+                }
+                else
+                {
+                    assertTrue(obstacle.contains("lockstep restore"), obstacle);
+                }
+                assertEquals(isInDoubt, new CatchUpMarker(configuration.dataDir()).exists());
+            }
+        }
     }
 
     @Test
@@ -234,7 +266,7 @@ class ElectionJoinGateTest
         {
             final NodeConfiguration configuration = configuration(cluster, 0);
             serve(configuration.self(), ElectionJoinGate.STARTS);
-            assertThrows(UncheckedIOException.class, () -> ElectionJoinGate.pass(configuration, 0, isStopping::get));
+            assertThrows(UncheckedIOException.class, () -> pass(configuration, 0));
         }
     }
 
@@ -258,6 +290,7 @@ class ElectionJoinGateTest
         try (TestCluster cluster = TestCluster.prepare(NODES))
         {
             final NodeConfiguration configuration = configuration(cluster, 0);
+            giveLog(configuration);
             final AtomicInteger asked = serve(configuration.members().get(1), ElectionJoinGate.RUNS);
             serve(configuration.members().get(2), ElectionJoinGate.RUNS);
             final CompletableFuture<Boolean> gate = start(configuration);

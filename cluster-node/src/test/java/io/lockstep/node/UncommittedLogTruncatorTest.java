@@ -4,14 +4,19 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.node.integrity.SetAsideStore;
+import io.lockstep.node.integrity.TruncationGuard;
+import io.lockstep.node.integrity.Watermark;
 import io.lockstep.node.security.Principals;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,6 +67,7 @@ class UncommittedLogTruncatorTest
             cluster.awaitReady();
 
             assertTrue(truncate(configuration) > MESSAGE_BYTES, "the leader alone had recorded what was sent last");
+            assertTrue(UncheckedIo.sizeBytes(configuration.dataDir().resolve(SetAsideStore.FOLDER)) > MESSAGE_BYTES);
             assertEquals(0, truncate(configuration), "nothing is left of it");
 
             cluster.start(leader);
@@ -81,7 +87,8 @@ class UncommittedLogTruncatorTest
             {
             });
         final MediaDriver mediaDriver = MediaDriver.launch(contexts.mediaDriver());
-        final Archive archive = Archive.launch(contexts.archive());
+        final Archive archive = contexts.launchArchive(
+            new TruncationGuard(configuration.dataDir(), Watermark.open(configuration.dataDir()), Assertions::fail));
         try (AeronArchive client = contexts.connectArchive())
         {
             return UncommittedLogTruncator.truncate(contexts.clusterDir(), client, contexts.peerTerms());

@@ -1,5 +1,7 @@
 package io.lockstep.system;
 
+import io.lockstep.node.integrity.Watermark;
+import io.lockstep.restore.DurableFiles;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
@@ -83,12 +85,15 @@ class LostEventsTest
 
     private static void copy(final Path from, final Path to) throws IOException
     {
+        // The node is running, and a watermark that is copied after the log would be ahead of it.
+        final byte[] watermark = Files.readAllBytes(from.resolve(Watermark.FILE));
         try (Stream<Path> files = Files.walk(from))
         {
-            for (final Path file : files.toList())
+            for (final Path file : files.filter((it) -> !it.toString().endsWith(DurableFiles.UNFINISHED)).toList())
             {
                 Files.copy(file, to.resolve(from.relativize(file)));
             }
         }
+        Files.write(to.resolve(Watermark.FILE), watermark);
     }
 }

@@ -7,6 +7,8 @@ import io.lockstep.clock.SlewedClock;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.SnapshotMode;
+import io.lockstep.node.integrity.Watermark;
+import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.service.ExchangeClusteredService;
 import io.lockstep.service.status.ServiceStatus;
@@ -184,7 +186,8 @@ public final class TestCluster implements AutoCloseable
     public void snapshotEvery(final Duration interval)
     {
         upkeep = new NodeConfiguration.Upkeep(
-            interval, upkeep.snapshotMode(), upkeep.eventRetention(), upkeep.eventArchive());
+            interval, upkeep.snapshotMode(), upkeep.eventRetention(), upkeep.eventArchive(),
+            upkeep.scrubMegabytesPerSecond());
     }
 
     /**
@@ -193,7 +196,8 @@ public final class TestCluster implements AutoCloseable
     public void snapshotMode(final SnapshotMode mode)
     {
         upkeep = new NodeConfiguration.Upkeep(
-            upkeep.snapshotInterval(), mode, upkeep.eventRetention(), upkeep.eventArchive());
+            upkeep.snapshotInterval(), mode, upkeep.eventRetention(), upkeep.eventArchive(),
+            upkeep.scrubMegabytesPerSecond());
     }
 
     /**
@@ -220,14 +224,16 @@ public final class TestCluster implements AutoCloseable
     public void deleteUnneededEvents()
     {
         upkeep = new NodeConfiguration.Upkeep(
-            upkeep.snapshotInterval(), upkeep.snapshotMode(), Duration.ZERO, upkeep.eventArchive());
+            upkeep.snapshotInterval(), upkeep.snapshotMode(), Duration.ZERO, upkeep.eventArchive(),
+            upkeep.scrubMegabytesPerSecond());
     }
 
     /** Have nodes that are started from now on copy their events into this folder. */
     public void archiveEventsIn(final Path dir)
     {
         upkeep = new NodeConfiguration.Upkeep(
-            upkeep.snapshotInterval(), upkeep.snapshotMode(), upkeep.eventRetention(), dir);
+            upkeep.snapshotInterval(), upkeep.snapshotMode(), upkeep.eventRetention(), dir,
+            upkeep.scrubMegabytesPerSecond());
     }
 
     /**
@@ -313,6 +319,9 @@ public final class TestCluster implements AutoCloseable
      */
     public void truncateEvents(final int nodeId, final long position)
     {
+        // With a watermark the node would know of the loss, and fetch the events. Release 0.7.0 has none.
+        IoUtil.deleteIfExists(dataDir(nodeId).resolve(Watermark.FILE).toFile());
+        IoUtil.deleteIfExists(dataDir(nodeId).resolve(NodeDataCopier.METADATA_COPY).toFile());
         RecordedEvents.truncate(
             aeronDirectoryName("node" + nodeId),
             dataDir(nodeId).resolve("archive").toFile(),

@@ -38,6 +38,12 @@ public final class ChallengeResponse implements CredentialsSupplier
         };
     }
 
+    /** Returns a key for another purpose. The secret is the HMAC's message here, so no challenge yields that key. */
+    public byte[] deriveKey(final String purpose)
+    {
+        return Digests.hmacSha256(purpose.getBytes(StandardCharsets.US_ASCII)).doFinal(secret);
+    }
+
     static byte[] respond(final byte[] secret, final byte[] nonce)
     {
         return Digests.hmacSha256(secret).doFinal(nonce);

@@ -4,16 +4,14 @@ import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
 import io.lockstep.aeronpatch.RecordingLogRebuilder;
-import io.lockstep.aeronpatch.TornEventTruncator;
-import io.lockstep.aeronpatch.TornRecordingRepairer;
 import io.lockstep.node.DetachedArchive;
+import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.NodeConfiguration.Member;
 import io.lockstep.node.PeerHttpClient;
-import io.lockstep.node.storage.EventRecordings;
+import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.storage.HistoryProbe;
 import io.lockstep.node.storage.LogPurger;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
-import io.lockstep.node.storage.StorageContext;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +44,7 @@ final class ReplicaFollower implements AutoCloseable
     private final List<Member> nodes;
     private final long openedNs = System.nanoTime();
     private final LagTracker lag = new LagTracker(openedNs);
+    private ReplicaVerifier verifier;
     private DetachedArchive host;
     private AeronArchive local;
     private LogCopier log;
@@ -62,24 +61,35 @@ final class ReplicaFollower implements AutoCloseable
     private boolean isComplete;
     private boolean isOutrun;
 
-    /** Opens the copy in this folder, or starts one, and repairs what a crash has torn. */
-    ReplicaFollower(final StandbyConfiguration configuration, final Path folder) throws IOException
+    /**
+     * Opens the copy in this folder, or starts one.
+     *
+     * @param isSeed whether the copy has yet to become complete.
+     * @throws DamagedFileException if the copy is damaged, and the nodes cannot repair it.
+     */
+    ReplicaFollower(
+        final StandbyConfiguration configuration, final Path folder, final boolean isSeed, final IntegrityStatus status)
+        throws IOException
     {
         nodes = configuration.nodes();
         Files.createDirectories(folder);
-        final Path archiveDir = folder.resolve(StorageContext.ARCHIVE_FOLDER);
         try
         {
-            TornRecordingRepairer.repair(archiveDir, true);
-            host = new DetachedArchive(configuration.asMember(folder), (ex) -> LOG.warn("{}", ex.toString()));
+            final NodeConfiguration member = configuration.asMember(folder);
+            verifier = new ReplicaVerifier(member, !isSeed, status);
+            host = new DetachedArchive(member, (ex) -> LOG.warn("{}", ex.toString()));
             local = host.storage().connectArchive();
-            TornEventTruncator.truncate(local, archiveDir, EventRecordings.newestId(local));
             log = new LogCopier(nodes, host, local);
             events = new EventCopier(host, local);
             purger = new LogPurger(host.storage().clusterDir(), host.storage()::connectArchive);
             history = new HistoryGuard(folder, new LogLossDetector(log.position(), openedNs), (nodeId) ->
                 HistoryProbe.compare(folder, log.position(), events.position(),
                 (path) -> PeerHttpClient.require(nodes.get(nodeId), path)));
+            verifier.onEventsCopied(events.position());
+            if (!isSeed)
+            {
+                verifier.start();
+            }
         }
         catch (final IOException | RuntimeException ex)
         {
@@ -114,6 +124,7 @@ final class ReplicaFollower implements AutoCloseable
             lag.onPoll(poll);
         }
         lag.onCopied(log.position());
+        verifier.onLogCopied(log.position());
         ready.stream().filter((node) -> log.sourceId() == node.nodeId() && Aeron.NULL_VALUE != log.position())
             .findAny().ifPresent((source) -> copyEventsAndSnapshot(source, ready));
         return verdict;
@@ -135,6 +146,7 @@ final class ReplicaFollower implements AutoCloseable
             if (EventCopier.Result.DONE == result)
             {
                 coveredSnapshotPosition = Math.max(coveredSnapshotPosition, eventTarget.snapshotPosition());
+                verifier.onEventsCopied(events.position());
                 isComplete = coveredSnapshotPosition >= log.snapshotPosition();
                 nextEventsNs = nowNs + EVENT_INTERVAL_NS;
                 eventTarget = null;
@@ -217,6 +229,6 @@ final class ReplicaFollower implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.quietCloseAll(log, local, host);
+        CloseHelper.quietCloseAll(verifier, log, local, host);
     }
 }

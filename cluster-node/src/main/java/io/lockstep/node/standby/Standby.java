@@ -1,11 +1,14 @@
 package io.lockstep.node.standby;
 
 import io.aeron.Aeron;
+import io.lockstep.aeronpatch.DamagedFileException;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
+import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.standby.HistoryGuard.Verdict;
 import io.lockstep.node.storage.DataDirLock;
 import io.lockstep.util.Threads;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.slf4j.Logger;
@@ -33,6 +36,7 @@ public final class Standby implements AutoCloseable
     private static final long HANDOVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final Thread thread = new Thread(this::run, "standby");
+    private final IntegrityStatus integrity = new IntegrityStatus();
     private final StandbyConfiguration configuration;
     private final StandbyFolder folder;
     private final DataDirLock lock;
@@ -73,7 +77,7 @@ public final class Standby implements AutoCloseable
             statusServer = new StatusServer(
                 configuration.httpHost(), configuration.httpPort(), TEXT, () -> status().notReadyReason())
                 .page("/status", StatusServer.JSON, () -> status().json())
-                .page("/metrics", Scrape.CONTENT_TYPE, () -> metrics.text(status()))
+                .page("/metrics", Scrape.CONTENT_TYPE, () -> metrics.text(status(), integrity))
                 .start();
         }
         catch (final RuntimeException ex)
@@ -117,6 +121,10 @@ public final class Standby implements AutoCloseable
                     follow();
                 }
             }
+            catch (final DamagedFileException ex)
+            {
+                onDamagedCopy(ex.getMessage());
+            }
             catch (final IOException | RuntimeException ex)
             {
                 LOG.error("the copy has failed; reopening it", ex);
@@ -130,6 +138,28 @@ public final class Standby implements AutoCloseable
         {
             LockSupport.park();
         }
+    }
+
+    /** A promotion goes on, so that the restore of the copy names the damage and the way around it. */
+    private void onDamagedCopy(final String damage)
+    {
+        closeFollower();
+        if (folder.isPromotionRequested() && !isSeeding)
+        {
+            folder.markPromoted("WARNING: the copy is damaged: " + damage);
+            return;
+        }
+
+        if (!isSeeding)
+        {
+            integrity.onRepair("the copy is damaged: " + damage + "; making a new one beside it");
+            // It cannot be compared with the cluster any more, so it is kept when the new copy replaces it.
+            UncheckedIo.run(() -> StandbyFolder.markContinued(folder.replica(), false));
+        }
+        IoUtil.delete(folder.seed().toFile(), false);
+        isSeeding = true;
+        enter(StandbyState.SEEDING);
+        LockSupport.parkNanos(RETRY_NS);
     }
 
     /** Returns the poll that it has acted on. */
@@ -216,7 +246,8 @@ public final class Standby implements AutoCloseable
 
     private void openFollower() throws IOException
     {
-        follower = new ReplicaFollower(configuration, isSeeding ? folder.seed() : folder.replica());
+        follower =
+            new ReplicaFollower(configuration, isSeeding ? folder.seed() : folder.replica(), isSeeding, integrity);
         acknowledger = isSeeding || folder.isPromotionRequested() ? null : new LogAcknowledger(configuration, folder);
     }
 

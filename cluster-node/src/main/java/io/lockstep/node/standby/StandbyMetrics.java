@@ -4,6 +4,7 @@ import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.node.integrity.IntegrityStatus;
 
 import java.util.Map;
 
@@ -27,7 +28,7 @@ final class StandbyMetrics
 
     static
     {
-        METRICS.addAll(ProcessMetrics.all());
+        METRICS.addAll(IntegrityStatus.metrics()).addAll(ProcessMetrics.all());
     }
 
     private final ProcessMetrics process;
@@ -37,9 +38,9 @@ final class StandbyMetrics
         process = new ProcessMetrics(Map.of("data.dir", configuration.dataDir()));
     }
 
-    String text(final StandbyStatus status)
+    String text(final StandbyStatus status, final IntegrityStatus integrity)
     {
-        final Scrape scrape = new Scrape(METRICS);
+        final Scrape scrape = integrity.addTo(new Scrape(METRICS));
         for (final StandbyState state : StandbyState.values())
         {
             scrape.add(STATE, state == status.state(), state.name());

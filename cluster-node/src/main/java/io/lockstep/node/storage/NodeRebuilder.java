@@ -10,6 +10,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.IoUtil;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.status.CountersReader;
@@ -61,6 +62,13 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     public static boolean isIncomplete(final Path dataDir)
     {
         return Files.exists(dataDir.resolve(MARK));
+    }
+
+    /** The disk space that a copy needs, judging by the segment files of a directory. */
+    public static long sizeOfCopy(final Path dataDir)
+    {
+        final Path archiveDir = dataDir.resolve(StorageContext.ARCHIVE_FOLDER);
+        return Files.isDirectory(archiveDir) ? UncheckedIo.sizeBytes(archiveDir) : 0;
     }
 
     /** Deletes the remains of an interrupted copy. Call this before the archive starts. */

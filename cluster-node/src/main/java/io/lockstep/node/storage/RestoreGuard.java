@@ -37,7 +37,21 @@ public final class RestoreGuard
         return RestoreManifest.read(dataDir).map(RestoreManifest::text).orElse("\n");
     }
 
-    private static String id(final Path dataDir)
+    /** Whether a directory's data descends from another restore. A damaged manifest does not tell. */
+    public static boolean isOfOtherRestore(final Path dataDir, final String restoreId)
+    {
+        try
+        {
+            return null != restoreId && !restoreId.equals(id(dataDir));
+        }
+        catch (final IllegalStateException ex)
+        {
+            return false;
+        }
+    }
+
+    /** The restore from which a directory descends; empty if it was never restored. */
+    public static String id(final Path dataDir)
     {
         return RestoreManifest.read(dataDir).map(RestoreManifest::id).orElse("");
     }

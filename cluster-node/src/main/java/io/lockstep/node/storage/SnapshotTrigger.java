@@ -1,5 +1,6 @@
 package io.lockstep.node.storage;
 
+import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,12 @@ public final class SnapshotTrigger
     public SnapshotTrigger(final Path dataDir)
     {
         file = dataDir.resolve("take-snapshot");
+    }
+
+    /** Asks for a snapshot, as an operator would. */
+    public void request()
+    {
+        UncheckedIo.run(() -> Files.write(file, new byte[0]));
     }
 
     /** Deletes the trigger file and returns whether it existed. */

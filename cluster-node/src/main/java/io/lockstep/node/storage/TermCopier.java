@@ -1,11 +1,15 @@
 package io.lockstep.node.storage;
 
+import io.aeron.archive.client.AeronArchive;
+import io.lockstep.aeronpatch.FrameScanner;
+import io.lockstep.aeronpatch.RecordedFrames;
 import io.lockstep.aeronpatch.SegmentFiles;
-import io.lockstep.aeronpatch.SegmentFrameReader;
+import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.sbe.archive.EventFile;
 import io.lockstep.sbe.archive.EventFileName;
+import org.agrona.DirectBuffer;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +21,12 @@ final class TermCopier
     private final EventArchive archive;
     private final RecordedRange range;
     private final SegmentFiles segments;
+    private final StoredRecording recording;
+
+    private interface EventHandler
+    {
+        void onEvent(DirectBuffer buffer, int offset, int length);
+    }
 
     TermCopier(final EventArchive archive, final RecordedRange range, final Path recordingsDir)
     {
@@ -24,6 +34,8 @@ final class TermCopier
         this.range = range;
         segments = new SegmentFiles(
             recordingsDir, range.recordingId(), range.startPosition(), range.segmentLength(), EventStream.TERM_LENGTH);
+        recording = new StoredRecording(segments, range.isActive() ? AeronArchive.NULL_POSITION : range.endPosition(),
+            EventStream.STREAM_ID, EventStream.INITIAL_TERM_ID, EventStream.MTU_LENGTH);
     }
 
     static long endOfTerm(final long position)
@@ -67,7 +79,7 @@ final class TermCopier
     private long[] boundary(final long position) throws IOException
     {
         final long[] event = new long[2];
-        SegmentFrameReader.read(segments, position, position + 1, (buffer, offset, length) ->
+        read(position, position + 1, (buffer, offset, length) ->
         {
             event[0] = EventFile.eventSeqOf(buffer, offset);
             event[1] = EventFile.hashOf(buffer, offset, length);
@@ -79,11 +91,28 @@ final class TermCopier
     {
         final EventFile.Builder builder = new EventFile.Builder(from);
         final long end = endOfTerm(from);
-        SegmentFrameReader.read(segments, from, Math.min(end, range.endPosition()), builder::add);
+        read(from, Math.min(end, range.endPosition()), builder::add);
         if (isComplete(from))
         {
-            SegmentFrameReader.read(segments, end, end + 1, builder::add);
+            read(end, end + 1, builder::add);
         }
         return builder.build(segments.file(segments.beginOfFile(from)));
+    }
+
+    /** Reads the files, because a replay would cost the archive's thread, which also records the Raft log. */
+    private void read(final long from, final long to, final EventHandler handler) throws IOException
+    {
+        final long end = new FrameScanner(recording).scan(from, to, (position, buffer, frame) ->
+        {
+            if (!RecordedFrames.isPadding(buffer, frame))
+            {
+                handler.onEvent(buffer, frame + RecordedFrames.HEADER_LENGTH,
+                    RecordedFrames.length(buffer, frame) - RecordedFrames.HEADER_LENGTH);
+            }
+        });
+        if (end < to)
+        {
+            throw new IOException(segments.file(segments.beginOfFile(end)) + " has no valid frame at position " + end);
+        }
     }
 }

@@ -119,6 +119,12 @@ public final class EventFsyncWorker implements AutoCloseable
         }
     }
 
+    /** The end of the events that are recorded, and fsynced if the profile asks for that. Thread-safe. */
+    public long durablePosition()
+    {
+        return Math.min(recordedPosition, syncedPosition);
+    }
+
     /** Whether the events before this position are fsynced. If not, triggers an fsync. Thread-safe. */
     public boolean isSynced(final long position)
     {

@@ -81,7 +81,7 @@ public final class EventRecording implements RecordedEventChannel
         {
             final RecordingDescriptor found = RecordingDescriptor.findCovering(archive, idleStrategy, eventPosition);
             tail = null == found ? RecordedTail.emptyAt(eventPosition) :
-                new RecordedTailReader(archive, aeron, idleStrategy).read(found);
+                new RecordedTailReader(archive, aeron, idleStrategy).read(found, eventPosition);
             publication = aeron.addExclusivePublication(
                 publicationChannel(tail.streamPosition()), EventStream.STREAM_ID);
             final long position = tail.streamPosition();

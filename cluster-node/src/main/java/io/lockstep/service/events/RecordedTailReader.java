@@ -48,20 +48,24 @@ final class RecordedTailReader implements FragmentHandler
     /**
      * Reads the tail of a recording. If the recording ends with padding that Aeron wrote in place of an uncommitted
      * event, that padding is truncated.
+     *
+     * @param from the position of the restored state. Damage before it must not stop the node, so it is not read.
      */
-    RecordedTail read(final RecordingDescriptor recording)
+    RecordedTail read(final RecordingDescriptor recording, final long from)
     {
         final long stopPosition = recording.stopPosition();
         long end = stopPosition;
-        while (!hasEvent && end > recording.startPosition())
+        while (!hasEvent && end > from)
         {
-            end = Math.max(recording.startPosition(), termStart(end - 1));
+            end = Math.max(from, termStart(end - 1));
             replay(recording.recordingId(), end, stopPosition);
         }
         if (!hasEvent)
         {
-            return new RecordedTail(recording.startPosition(), stopPosition, 0, RecordedTail.NONE);
+            eventEndPosition = from;
+            leadershipTermId = RecordedTail.NONE;
         }
+
         if (eventEndPosition < stopPosition && stopPosition != termStart(stopPosition))
         {
             truncate(recording.recordingId());

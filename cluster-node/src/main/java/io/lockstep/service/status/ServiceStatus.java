@@ -28,6 +28,7 @@ public final class ServiceStatus
     private final AtomicLong differenceCount = new AtomicLong();
     private final AtomicLong failedSnapshotCount = new AtomicLong();
     private final ChainHashHistory chainMarks = new ChainHashHistory();
+    private final ChainHashHistory tickMarks = new ChainHashHistory();
     private final IssuedPrincipals issuedPrincipals = new IssuedPrincipals();
     private final ServiceCounters counters = new ServiceCounters();
     private final AtomicLong newestSnapshotEventPosition = new AtomicLong();
@@ -137,6 +138,7 @@ public final class ServiceStatus
     public void onTermStart(final LogCheckpoint termStart)
     {
         this.termStart = termStart;
+        tickMarks.onEntry(termStart.logPosition(), termStart.chainHash());
     }
 
     /** Where the latest leadership term that the service has applied began; null before the first. */
@@ -227,6 +229,12 @@ public final class ServiceStatus
     public ChainHashHistory chainMarks()
     {
         return chainMarks;
+    }
+
+    /** The chain hash at the recent ticks and starts of terms, by log position. */
+    public ChainHashHistory tickMarks()
+    {
+        return tickMarks;
     }
 
     public ServiceCounters counters()

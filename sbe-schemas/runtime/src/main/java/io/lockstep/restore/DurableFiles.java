@@ -38,7 +38,12 @@ public final class DurableFiles
     /** Creates or replaces a file, and creates its folder if needed. */
     public static void write(final Path file, final String text)
     {
-        commit(create(unfinishedInFolder(file), text.getBytes(StandardCharsets.UTF_8)), file);
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static void write(final Path file, final byte[] content)
+    {
+        commit(create(unfinishedInFolder(file), content), file);
     }
 
     /** Like {@link #write}, for a file that only its owner may ever read. */

@@ -22,6 +22,8 @@ public final class NodeDataCopier
     public static final List<String> FOLDERS = List.of("archive", "cluster");
     /** This file marks the data of a node whose events differ from the majority's. */
     public static final String DIVERGED_MARK = "differs-from-others";
+    /** A node's checksummed copy of its catalog, its recording log and its restore manifest. */
+    public static final String METADATA_COPY = "metadata.copy";
     /** The subdirectory in which a standby keeps its copy of a node's data. */
     public static final String REPLICA = "replica";
 

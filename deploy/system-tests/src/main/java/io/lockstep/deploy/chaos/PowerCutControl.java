@@ -8,6 +8,7 @@ import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.tools.ToolException;
@@ -27,6 +28,8 @@ final class PowerCutControl implements Workload, FaultInjector
     /** Short, because the kernel writes dirty pages back after a few seconds even without fsync. */
     private static final int LEAST_TRAFFIC_MS = 4_000;
     private static final long BACK_WITHIN_MS = TimeUnit.MINUTES.toMillis(5);
+    /** Nodes that know of their loss wait for a restore, unless a peer has the entries. */
+    private static final long REPAIRED_WITHIN_MS = 20_000;
     /** On a busy machine a timeout may abort the first start; a second failure means that the files are unreadable. */
     private static final int STARTS = 2;
 
@@ -101,7 +104,8 @@ final class PowerCutControl implements Workload, FaultInjector
         for (int i = 0; i < STARTS; i++)
         {
             nodes.stream().filter((node) -> !topology.isRunning(node)).forEach(topology::start);
-            Await.until(BACK_WITHIN_MS, () -> areBack() || !nodes.stream().allMatch(topology::isRunning));
+            Await.until(BACK_WITHIN_MS, () -> areBack() || isAnyDamaged() || !areRunning());
+            Await.until(REPAIRED_WITHIN_MS, () -> areBack() || !areRunning());
         }
         if (!areBack())
         {
@@ -116,6 +120,17 @@ final class PowerCutControl implements Workload, FaultInjector
         {
             return "some, because " + ex.getMessage();
         }
+    }
+
+    private boolean areRunning()
+    {
+        return nodes.stream().allMatch(topology::isRunning);
+    }
+
+    private boolean isAnyDamaged()
+    {
+        return nodes.stream().map((node) -> StatusPageClient.get(topology.statusPages().get(node), "/readyz").body())
+            .anyMatch((reason) -> reason.contains("cannot prove its data"));
     }
 
     private boolean areBack()

@@ -25,11 +25,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** If the newest snapshot is corrupt, the node recovers from the previous one and reaches the same state. */
 @Tag("system")
 @Timeout(240)
-class CorruptSnapshotInvalidatorTest
+class DamagedSnapshotTest
 {
     private static final int SERVICE = 0;
     private static final int CONSENSUS_MODULE = -1;
-    /** In the second record. Headers of frames have no checksum. */
+    /** In the second record. */
     private static final int SPOILT_OFFSET = 132;
 
     private static RecordingLog.Entry newestSnapshot(final Path dataDir, final int serviceId)

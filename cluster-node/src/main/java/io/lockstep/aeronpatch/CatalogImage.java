@@ -1,0 +1,199 @@
+package io.lockstep.aeronpatch;
+
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.codecs.CatalogHeaderDecoder;
+import io.aeron.archive.codecs.CatalogHeaderEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
+import io.aeron.archive.codecs.RecordingState;
+import io.lockstep.util.Digests;
+import org.agrona.BitUtil;
+import org.agrona.SemanticVersion;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+/**
+ * The verified content of an archive's catalog. Aeron writes a checksum for each entry, but never reads it, and takes
+ * a damaged length for the end of the catalog.
+ */
+public final class CatalogImage
+{
+    public static final String FILE = "archive.catalog";
+
+    private static final int HEADER_LENGTH = CatalogHeaderDecoder.BLOCK_LENGTH;
+    private static final int ENTRY_HEADER_LENGTH = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
+    private static final int ALIGNMENT = BitUtil.CACHE_LINE_LENGTH;
+    private static final int VERSION = SemanticVersion.compose(3, 1, 0);
+    /** A repair skips the ids of recordings that the catalog has lost. */
+    private static final int MAX_SKIPPED_IDS = 1024;
+
+    private final NavigableMap<Long, Entry> entries = new TreeMap<>();
+    private final Path archiveDir;
+    private final byte[] bytes;
+    private final long nextRecordingId;
+
+    private record Entry(int offset, int length, boolean isDeleted, StoredRecording recording)
+    {
+    }
+
+    /** @throws DamagedFileException if a byte of the content is wrong. */
+    public CatalogImage(final Path archiveDir, final byte[] content) throws DamagedFileException
+    {
+        this.archiveDir = archiveDir;
+        final UnsafeBuffer buffer = new UnsafeBuffer(content);
+        require(content.length >= HEADER_LENGTH, "has no header");
+        final CatalogHeaderDecoder header = new CatalogHeaderDecoder().wrap(buffer, 0, HEADER_LENGTH, 0);
+        nextRecordingId = header.nextRecordingId();
+        require(VERSION == header.version() && HEADER_LENGTH == header.length() && ALIGNMENT == header.alignment() &&
+            RecordedFrames.isZero(buffer, CatalogHeaderDecoder.alignmentEncodingOffset() + Integer.BYTES,
+            HEADER_LENGTH), "has a wrong header");
+
+        int offset = HEADER_LENGTH;
+        long lastId = -1;
+        while (!isUnused(content, offset))
+        {
+            final Entry entry = entryAt(buffer, offset);
+            require(entry.recording.id() > lastId, "has an entry out of order at offset " + offset);
+            lastId = entry.recording.id();
+            entries.put(lastId, entry);
+            offset += entry.length;
+        }
+        require(nextRecordingId > lastId && nextRecordingId <= lastId + MAX_SKIPPED_IDS,
+            "ends with recording " + lastId + ", but its next id is " + nextRecordingId);
+        bytes = Arrays.copyOf(content, offset);
+    }
+
+    private static boolean isUnused(final byte[] content, final int offset)
+    {
+        // Each byte equals the next one, and the first is zero. The JDK compares with vector instructions.
+        return offset == content.length || 0 == content[offset] &&
+            Arrays.equals(content, offset, content.length - 1, content, offset + 1, content.length);
+    }
+
+    private Entry entryAt(final UnsafeBuffer buffer, final int offset) throws DamagedFileException
+    {
+        final String fault = "has a damaged entry at offset " + offset;
+        require(offset + ENTRY_HEADER_LENGTH <= buffer.capacity(), fault);
+        final RecordingDescriptorHeaderDecoder header =
+            new RecordingDescriptorHeaderDecoder().wrap(buffer, offset, ENTRY_HEADER_LENGTH, 0);
+        final int body = offset + ENTRY_HEADER_LENGTH;
+        final int state = buffer.getInt(offset + RecordingDescriptorHeaderDecoder.stateEncodingOffset(), LITTLE_ENDIAN);
+        require(header.length() > RecordingDescriptorDecoder.BLOCK_LENGTH &&
+            header.length() <= buffer.capacity() - body && 0 == (ENTRY_HEADER_LENGTH + header.length()) % ALIGNMENT &&
+            (RecordingState.VALID.value() == state || RecordingState.DELETED.value() == state) &&
+            RecordedFrames.isZero(
+            buffer, offset + RecordingDescriptorHeaderDecoder.checksumEncodingOffset() + Integer.BYTES, body), fault);
+
+        final UnsafeBuffer copy =
+            new UnsafeBuffer(Arrays.copyOfRange(buffer.byteArray(), body, body + header.length()));
+        if (header.checksum() != checksum(copy))
+        {
+            // After a crash, Aeron fills in the end of a recording without updating the checksum.
+            new RecordingDescriptorEncoder().wrap(copy, 0)
+                .stopPosition(AeronArchive.NULL_POSITION).stopTimestamp(AeronArchive.NULL_TIMESTAMP);
+            require(header.checksum() == checksum(copy), fault);
+        }
+
+        final RecordingDescriptorDecoder it =
+            new RecordingDescriptorDecoder().wrap(copy, 0, RecordingDescriptorDecoder.BLOCK_LENGTH, 0);
+        final SegmentFiles files = new SegmentFiles(
+            archiveDir, it.recordingId(), it.startPosition(), it.segmentFileLength(), it.termBufferLength());
+        return new Entry(offset, ENTRY_HEADER_LENGTH + header.length(), RecordingState.DELETED.value() == state,
+            new StoredRecording(files, it.stopPosition(), it.streamId(), it.initialTermId(), it.mtuLength()));
+    }
+
+    private static int checksum(final UnsafeBuffer descriptor)
+    {
+        return Digests.crc32c(descriptor.byteArray(), descriptor.capacity());
+    }
+
+    private static void require(final boolean isTrue, final String fault) throws DamagedFileException
+    {
+        if (!isTrue)
+        {
+            throw new DamagedFileException(FILE + " " + fault);
+        }
+    }
+
+    /** The used part of the file. */
+    public byte[] bytes()
+    {
+        return bytes.clone();
+    }
+
+    /** The recordings that are not deleted, oldest first. */
+    public List<StoredRecording> recordings()
+    {
+        return entries.values().stream().filter((entry) -> !entry.isDeleted).map(Entry::recording).toList();
+    }
+
+    /** Returns null for a recording that is unknown or deleted. */
+    public StoredRecording find(final long recordingId)
+    {
+        final Entry entry = entries.get(recordingId);
+        return null == entry || entry.isDeleted ? null : entry.recording;
+    }
+
+    /** Whether the catalog has an entry for the recording, even a deleted one. */
+    public boolean knows(final long recordingId)
+    {
+        return entries.containsKey(recordingId);
+    }
+
+    /** @throws DamagedFileException unless the archive can have turned the earlier catalog into this one. */
+    public void requireSuccessorOf(final CatalogImage earlier) throws DamagedFileException
+    {
+        require(nextRecordingId >= earlier.nextRecordingId, "lacks recording " + (earlier.nextRecordingId - 1));
+        for (final Map.Entry<Long, Entry> each : earlier.entries.entrySet())
+        {
+            final Entry before = each.getValue();
+            final Entry now = entries.get(each.getKey());
+            require(null != now && (now.isDeleted || !before.isDeleted) &&
+                now.recording.startPosition() >= before.recording.startPosition(),
+                "has lost the state of recording " + each.getKey());
+        }
+    }
+
+    /** Writes a recording's stop position into the file. The archive must be stopped. */
+    public void storeStopPosition(final long recordingId, final long position, final long timeMs) throws IOException
+    {
+        final Entry entry = entries.get(recordingId);
+        final int body = entry.offset + ENTRY_HEADER_LENGTH;
+        final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+        new RecordingDescriptorEncoder().wrap(buffer, body).stopPosition(position).stopTimestamp(timeMs);
+        new RecordingDescriptorHeaderEncoder().wrap(buffer, entry.offset)
+            .checksum(checksum(new UnsafeBuffer(Arrays.copyOfRange(bytes, body, entry.offset + entry.length))));
+        store(entry.offset, entry.length);
+        entries.put(recordingId, new Entry(entry.offset, entry.length, false, entry.recording.stoppedAt(position)));
+    }
+
+    /** Keeps the archive from reusing the ids below this one. The archive must be stopped. */
+    public void storeNextRecordingId(final long recordingId) throws IOException
+    {
+        new CatalogHeaderEncoder().wrap(new UnsafeBuffer(bytes), 0)
+            .nextRecordingId(Math.max(nextRecordingId, recordingId));
+        store(0, HEADER_LENGTH);
+    }
+
+    private void store(final int offset, final int length) throws IOException
+    {
+        try (RandomAccessFile file = new RandomAccessFile(archiveDir.resolve(FILE).toFile(), "rw"))
+        {
+            file.seek(offset);
+            file.write(bytes, offset, length);
+            file.getFD().sync();
+        }
+    }
+}

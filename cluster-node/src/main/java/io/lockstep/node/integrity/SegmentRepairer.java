@@ -1,0 +1,196 @@
+package io.lockstep.node.integrity;
+
+import io.lockstep.aeronpatch.DamagedFileException;
+import io.lockstep.aeronpatch.FrameScanner;
+import io.lockstep.aeronpatch.RecordingLogImage;
+import io.lockstep.aeronpatch.StoredRecording;
+import io.lockstep.node.storage.StorageContext;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+
+/** Verifies and repairs one segment file while the archive runs. Single-threaded. */
+public final class SegmentRepairer
+{
+    private static final long SNAPSHOT_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int KEPT_SNAPSHOTS = 2;
+
+    private final Path dataDir;
+    private final List<FrameSource> peers;
+    private final IntegrityStatus status;
+    private final Owner owner;
+    private long nextSnapshotNs = System.nanoTime();
+
+    /** The process that writes the recordings. */
+    public interface Owner
+    {
+        /** The end of the committed log, which is never truncated. */
+        long committedPosition();
+
+        /** The end of the recorded log. */
+        long appendedPosition();
+
+        /** The end of the recorded events. */
+        long eventPosition();
+
+        /** Takes or copies a snapshot, so that no recovery needs a damaged file. It need not wait for that. */
+        void requestSnapshot();
+
+        /** Keeps the newest snapshot from being used, if that is still the one at this log position. */
+        void invalidateSnapshot(long logPosition);
+
+        /** Reports events that are damaged in every copy. The description names the ways out. */
+        void onLostEvents(String description);
+
+        /** Reports damage with which the process must not go on. Its next start repairs that. */
+        void onFatalDamage(String description);
+    }
+
+    public SegmentRepairer(
+        final Path dataDir, final List<FrameSource> peers, final IntegrityStatus status, final Owner owner)
+    {
+        this.dataDir = dataDir;
+        this.peers = peers;
+        this.status = status;
+        this.owner = owner;
+    }
+
+    /** The recordings that a recovery or a reader may need. */
+    List<StoredRecording> recordings() throws DamagedFileException
+    {
+        final MetadataFiles metadata = MetadataFiles.read(dataDir, null);
+        return metadata.catalog().recordings().stream().filter((it) -> isNeeded(it, metadata)).toList();
+    }
+
+    private static boolean isNeeded(final StoredRecording recording, final MetadataFiles metadata)
+    {
+        return recording.isEvents() || recording.id() == metadata.recordingLog().logRecordingId() ||
+            null != snapshotOf(recording, metadata);
+    }
+
+    private static RecordingLogImage.Snapshot snapshotOf(final StoredRecording recording, final MetadataFiles metadata)
+    {
+        return metadata.recordingLog().snapshots().stream().limit(KEPT_SNAPSHOTS)
+            .filter((it) -> it.service().recordingId() == recording.id() ||
+            it.consensusModule().recordingId() == recording.id())
+            .findAny().orElse(null);
+    }
+
+    /** How far a recording can be verified. */
+    long end(final StoredRecording recording)
+    {
+        if (recording.isLog())
+        {
+            return owner.committedPosition();
+        }
+        return recording.isEvents() && !recording.isStopped() ? owner.eventPosition() : recording.stopPosition();
+    }
+
+    /** Does nothing for a name that is not that of a needed segment. */
+    public void repair(final String segmentName) throws DamagedFileException
+    {
+        final Matcher name = SegmentIndex.NAME.matcher(segmentName);
+        if (!name.matches())
+        {
+            return;
+        }
+
+        final long recordingId = Long.parseLong(name.group(1));
+        final long base = Long.parseLong(name.group(2));
+        final StoredRecording scanned = MetadataFiles.readCatalog(dataDir, null).find(recordingId);
+        final boolean isDamaged = null != scanned && !isIntact(scanned, base, end(scanned));
+        // A purge changes the catalog before it deletes a file, so this tells a purge from damage.
+        final MetadataFiles metadata = MetadataFiles.read(dataDir, null);
+        final StoredRecording recording = metadata.catalog().find(recordingId);
+        if (null == recording || !isNeeded(recording, metadata) || !isDamaged)
+        {
+            status.onIntact(segmentName);
+            if (null != recording && recording.isLog())
+            {
+                requireIntactTail(recording, base);
+            }
+        }
+        else if (recording.isLog() || recording.isEvents())
+        {
+            refill(recording, base, metadata.recordingLog());
+        }
+        else
+        {
+            replace(snapshotOf(recording, metadata), segmentName, metadata.recordingLog());
+        }
+    }
+
+    private static boolean isIntact(final StoredRecording recording, final long from, final long end)
+    {
+        final long to = Math.min(end, recording.files().endOfFile(from));
+        return new FrameScanner(recording)
+            .scan(Math.max(from, recording.startPosition()), to, FrameScanner.FrameHandler.NONE) >= to;
+    }
+
+    /** An election may truncate uncommitted entries at any time, so only a start can repair them. */
+    private void requireIntactTail(final StoredRecording log, final long base)
+    {
+        final long from = owner.committedPosition();
+        final long to = owner.appendedPosition();
+        if (base == log.files().beginOfFile(from) && !isIntact(log, from, to) && owner.appendedPosition() >= to)
+        {
+            owner.onFatalDamage(new Damage(log, from, to, false).describe());
+        }
+    }
+
+    private void refill(final StoredRecording recording, final long base, final RecordingLogImage terms)
+    {
+        final LostEventsFile lostEvents = new LostEventsFile(dataDir);
+        final long to = Math.min(end(recording), recording.files().endOfFile(base));
+        final List<Damage> remaining = new FrameRepairer(dataDir, peers, status, terms, owner.committedPosition())
+            .repair(recording, Math.max(base, recording.startPosition()), to, FrameScanner.FrameHandler.NONE)
+            .damage().stream().filter((it) -> recording.isLog() || !lostEvents.isAccepted(it)).toList();
+        if (remaining.isEmpty())
+        {
+            status.onIntact(recording.segmentName(base));
+            return;
+        }
+
+        status.onDamage(recording.segmentName(base), remaining.get(0).describe());
+        if (recording.isLog())
+        {
+            if (terms.snapshots().isEmpty() || terms.snapshots().get(0).logPosition() < to)
+            {
+                requestSnapshot();
+            }
+            return;
+        }
+        final List<Damage> lost = remaining.stream().filter(Damage::isEverywhere).toList();
+        lost.forEach(lostEvents::add);
+        lost.stream().findFirst().map(lostEvents::describe).ifPresent(owner::onLostEvents);
+    }
+
+    /** No peer has the same snapshot, but the state that a new one is made from is intact. */
+    private void replace(
+        final RecordingLogImage.Snapshot snapshot, final String segmentName, final RecordingLogImage recordingLog)
+    {
+        final String description = "the snapshot at log position " + snapshot.logPosition();
+        if (!status.damagedFiles().contains(segmentName))
+        {
+            status.onRepair(description + " is damaged; replacing it with a new one");
+            nextSnapshotNs = System.nanoTime();
+        }
+        status.onDamage(segmentName, description + ", in " + StorageContext.ARCHIVE_FOLDER + "/" + segmentName);
+        if (snapshot.equals(recordingLog.snapshots().get(0)))
+        {
+            owner.invalidateSnapshot(snapshot.logPosition());
+        }
+        requestSnapshot();
+    }
+
+    private void requestSnapshot()
+    {
+        if (System.nanoTime() - nextSnapshotNs >= 0)
+        {
+            nextSnapshotNs = System.nanoTime() + SNAPSHOT_RETRY_NS;
+            owner.requestSnapshot();
+        }
+    }
+}

@@ -1,0 +1,451 @@
+package io.lockstep.system;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.aeronpatch.StoredRecording;
+import io.lockstep.aeronpatch.VoteFile;
+import io.lockstep.core.ExchangeEvents;
+import io.lockstep.node.BackupPreparer;
+import io.lockstep.node.ExchangeNode;
+import io.lockstep.node.SnapshotMode;
+import io.lockstep.node.integrity.Finding;
+import io.lockstep.node.integrity.IntegrityStatus;
+import io.lockstep.node.integrity.Scrubber;
+import io.lockstep.node.integrity.SetAsideStore;
+import io.lockstep.node.integrity.StorageRepairer;
+import io.lockstep.node.integrity.TruncationGuard;
+import io.lockstep.node.integrity.Watermark;
+import io.lockstep.node.storage.SnapshotTrigger;
+import io.lockstep.node.storage.StorageContext;
+import io.lockstep.restore.LogPoint;
+import io.lockstep.restore.NodeDataCopier;
+import io.lockstep.restore.RecordedSegment;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.client.StateHashReportDecoder;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.service.ExchangeClusteredService;
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestClient;
+import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestStandby;
+import io.lockstep.testing.TestTrading;
+import io.lockstep.util.UncheckedIo;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Damage and lost data on real nodes. {@code chaos cluster --disks} combines them with crashes of processes. */
+@Tag("system")
+@Timeout(180)
+class StorageRepairTest
+{
+    private static final int NODES = 3;
+    private static final int ACCOUNT = 1001;
+    private static final int TYPE = DataHeaderFlyweight.TYPE_FIELD_OFFSET;
+    private static final int PAYLOAD = DataHeaderFlyweight.HEADER_LENGTH + 1;
+
+    @Test
+    void shouldNeverReplayADamagedFrameAndRepairItWhileItRuns() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            cluster.snapshotMode(SnapshotMode.PAUSE);
+            IntStream.range(0, NODES).forEach(cluster::start);
+            final int leader = cluster.awaitReady();
+            final int lagging = (leader + 1) % NODES;
+            final TestTrading trading = setUp(cluster);
+            cluster.stop(lagging);
+            deposit(trading, "hidden");
+            cluster.awaitEvent(cluster.node(leader).status().eventSeq());
+
+            // With this bit, the command looks like padding.
+            flip(cluster.dataDir(leader), StoredRecording.LOG_STREAM_ID, "hidden", TYPE);
+            cluster.start(lagging);
+            cluster.awaitReady();
+            assertSameState(cluster);
+            final IntegrityStatus status = cluster.node(leader).integrity();
+            Await.until("the repair is counted", () -> 1 == status.repairCount());
+
+            final List<byte[]> events = cluster.recordedEvents(leader);
+            flip(cluster.dataDir(leader), EventStream.STREAM_ID, "hidden", PAYLOAD);
+            scrub(cluster, leader);
+            assertEquals(2, status.repairCount());
+            assertArrayEquals(events.toArray(), cluster.recordedEvents(leader).subList(0, events.size()).toArray());
+
+            final long damaged = snapshot(cluster, leader);
+            flip(cluster.dataDir(leader), ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT, "", PAYLOAD);
+            scrub(cluster, leader);
+            Await.until("a new snapshot", () -> latestSnapshot(cluster, leader) > damaged);
+            assertEquals(3, status.repairCount());
+            assertEquals(2, UncheckedIo.list(cluster.dataDir(leader).resolve(SetAsideStore.FOLDER)).size(), "frames");
+
+            cluster.stop(leader);
+            cluster.start(leader);
+            cluster.awaitReady();
+            assertEquals(0, cluster.node(leader).integrity().repairCount(), "the start finds nothing more");
+            assertSameState(cluster);
+        }
+    }
+
+    @Test
+    void shouldKeepCommittedEntriesThatTheOthersHaveLost() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch(NODES))
+        {
+            final int leader = cluster.awaitReady();
+            final int lagging = (leader + 1) % NODES;
+            final int rolledBack = (leader + 2) % NODES;
+            setUp(cluster);
+            cluster.stop(lagging);
+            cluster.stop(rolledBack);
+            final Path earlier = copy(cluster.dataDir(rolledBack));
+            cluster.start(rolledBack);
+            cluster.awaitReady();
+            deposit(new TestTrading(cluster.connect(TestPrincipals.GATEWAY)), "acknowledged");
+            cluster.awaitEvent(cluster.node(cluster.awaitReady()).status().eventSeq());
+            cluster.stop(leader);
+            cluster.stop(rolledBack);
+
+            // No running node has seen the later folder, so nothing can tell.
+            cluster.wipe(rolledBack);
+            Files.move(earlier, cluster.dataDir(rolledBack));
+            cluster.start(rolledBack);
+            cluster.start(lagging);
+            cluster.awaitReady();
+
+            final Path dataDir = cluster.dataDir(leader);
+            final long committed = Watermark.read(dataDir).committedPosition();
+            // First the new log is the shorter one, and then it has other entries at the same positions.
+            for (final long position : new long[]{0, committed})
+            {
+                Await.until("the new log grows", () -> cluster.node(lagging).status().logPosition() > position);
+                final String message = assertThrows(RuntimeException.class, () -> cluster.start(leader)).getMessage();
+                assertTrue(message.endsWith("lockstep restore " + dataDir), message);
+            }
+
+            // A running node is asked by its new leader.
+            final RecordedSegment.Frame kept = find(dataDir, StoredRecording.LOG_STREAM_ID, "acknowledged");
+            final List<String> conflicts = new ArrayList<>();
+            assertFalse(new TruncationGuard(dataDir, Watermark.open(dataDir), conflicts::add)
+                .permits(kept.segment().recordingId(), kept.position()));
+            assertEquals(List.of(TruncationGuard.describeConflict(dataDir, committed)), conflicts);
+        }
+    }
+
+    @Test
+    void shouldRebuildAFolderThatAPeerHasSeenFurtherOn() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch(NODES))
+        {
+            final int leader = cluster.awaitReady();
+            final int follower = (leader + 1) % NODES;
+            final TestTrading trading = setUp(cluster);
+            cluster.stop(follower);
+            final Path earlier = copy(cluster.dataDir(follower));
+            cluster.start(follower);
+            deposit(trading, "later");
+            final long position = cluster.node(leader).status().logPosition();
+            Await.until("the leader has seen the follower",
+                () -> Watermark.read(cluster.dataDir(leader)).peerPosition(follower) >= position);
+
+            cluster.stop(follower);
+            cluster.wipe(follower);
+            Files.move(earlier, cluster.dataDir(follower));
+            cluster.start(follower);
+            cluster.awaitReady();
+
+            assertEquals(1, cluster.node(follower).integrity().repairCount());
+            final Path setAside = UncheckedIo.list(cluster.dataDir(follower).resolve(SetAsideStore.FOLDER)).get(0);
+            assertNotNull(find(setAside, StoredRecording.LOG_STREAM_ID, "dep-1"));
+            assertSameState(cluster);
+        }
+    }
+
+    @Test
+    void shouldNotVoteWithAnEmptyFolderEvenIfNoStatusPortAnswers() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            cluster.configure(Map.of("http.port", "0"));
+            IntStream.range(0, NODES).forEach(cluster::start);
+            cluster.awaitReady();
+            setUp(cluster);
+            cluster.awaitEvent(cluster.node(cluster.awaitReady()).status().eventSeq());
+            IntStream.range(0, NODES).forEach(cluster::stop);
+            cluster.wipe(1);
+            cluster.wipe(2);
+
+            final Path clusterDir = cluster.dataDir(0).resolve(StorageContext.CLUSTER_FOLDER);
+            final long termId = VoteFile.readTermId(clusterDir);
+            IntStream.range(0, NODES).forEach(cluster::start);
+            Await.until("node 0 has lost two elections", () ->
+            {
+                IntStream.range(0, NODES).forEach((id) -> assertFalse(cluster.node(id).isReady(), "node " + id));
+                return UncheckedIo.get(() -> VoteFile.readTermId(clusterDir)) > termId + 2;
+            });
+        }
+    }
+
+    @Test
+    void shouldTakeNoCommandWhileNoMajorityHasTheLeadersChain()
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            final AtomicInteger faulty = new AtomicInteger(-1);
+            IntStream.range(0, 2).forEach((id) -> cluster.start(id, (status) ->
+                new ExchangeClusteredService(status, (events) -> droppingEvents(events, () -> id == faulty.get()))));
+            final int leader = cluster.awaitReady();
+            final ExchangeNode node = cluster.node(leader);
+            final TestTrading trading = setUp(cluster);
+            faulty.set(leader);
+            deposit(trading, "without-event");
+            faulty.set(-1);
+
+            Await.until("the leader is not ready", () -> !node.isReady());
+            awaitTicks(node, 2);
+            final long eventSeq = node.status().eventSeq();
+            trading.sendLimit(ACCOUNT, Side.SELL, 5_000_000, 10_000, "held");
+            awaitTicks(node, 10);
+            assertEquals(Cluster.Role.LEADER, node.role());
+            assertEquals(eventSeq, node.status().eventSeq(), "the order waits");
+
+            cluster.start(2);
+            Await.until("the majority stops the leader", node::hasFailed);
+            assertEquals(eventSeq, node.status().eventSeq());
+            cluster.kill(leader);
+            cluster.awaitReady();
+            assertSameState(cluster);
+        }
+    }
+
+    private static void awaitTicks(final ExchangeNode node, final int count)
+    {
+        for (int tick = 0; tick < count; tick++)
+        {
+            final long position = node.status().logPosition();
+            Await.until("a tick", () -> node.status().logPosition() > position);
+        }
+    }
+
+    private static ExchangeEvents droppingEvents(final ExchangeEvents events, final BooleanSupplier isDropping)
+    {
+        return (ExchangeEvents)Proxy.newProxyInstance(
+            ExchangeEvents.class.getClassLoader(), new Class<?>[]{ExchangeEvents.class}, (proxy, method, arguments) ->
+            isDropping.getAsBoolean() && void.class == method.getReturnType() ?
+            null : method.invoke(events, arguments));
+    }
+
+    @Test
+    void shouldStopAndNameTheWaysOutIfNoCopyOfAnEventIsIntact() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch(1))
+        {
+            final Path dataDir = cluster.dataDir(0);
+            deposit(setUp(cluster), "precious");
+            snapshot(cluster, 0);
+            final List<byte[]> events = cluster.recordedEvents(0);
+            cluster.stop(0);
+            final Path backup = copy(dataDir);
+
+            cluster.start(0);
+            cluster.awaitReady();
+            final long position = flip(dataDir, EventStream.STREAM_ID, "precious", PAYLOAD);
+            Files.createFile(dataDir.resolve(Scrubber.TRIGGER));
+            Await.until("the node stops", cluster.node(0)::hasFailed);
+            cluster.stop(0);
+            final String message = assertThrows(IllegalStateException.class, () -> cluster.start(0)).getMessage();
+            assertTrue(message.contains("positions " + position + " to "), message);
+
+            final Path link = Files.createSymbolicLink(named(message, "ln -s FOLDER "), backup);
+            cluster.start(0);
+            cluster.awaitReady();
+            assertArrayEquals(events.toArray(), cluster.recordedEvents(0).subList(0, events.size()).toArray());
+
+            cluster.stop(0);
+            Files.delete(link);
+            flip(dataDir, EventStream.STREAM_ID, "precious", TYPE);
+            assertThrows(IllegalStateException.class, () -> cluster.start(0));
+            Files.createFile(named(message, "touch "));
+            cluster.start(0);
+            cluster.awaitReady();
+            scrub(cluster, 0);
+            deposit(new TestTrading(cluster.connect(TestPrincipals.GATEWAY)), "afterwards");
+            assertFalse(cluster.node(0).hasFailed());
+        }
+    }
+
+    @Test
+    void shouldRestoreADamagedLogOnlyUpToTheDamageAndOnlyIfAsked() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch(1))
+        {
+            final Path dataDir = cluster.dataDir(0);
+            final TestTrading trading = setUp(cluster);
+            final long eventSeq = cluster.node(0).status().eventSeq();
+            deposit(trading, "damaged");
+            deposit(trading, "behind-it");
+            cluster.stop(0);
+            flip(dataDir, StoredRecording.LOG_STREAM_ID, "damaged", TYPE);
+
+            final String advice = assertThrows(IllegalStateException.class, () -> cluster.start(0)).getMessage();
+            final Path target = dataDir.resolveSibling("prepared");
+            final String refusal = assertThrows(
+                IllegalStateException.class, () -> BackupPreparer.prepare(dataDir, target, (line) -> {})).getMessage();
+            final String point = named(advice, "--before ").toString();
+            assertTrue(refusal.endsWith("--before " + point), refusal);
+
+            assertEquals(eventSeq,
+                BackupPreparer.prepare(dataDir, target, LogPoint.parse(point), (line) -> {}).lastCommonEventSeq());
+        }
+    }
+
+    @Test
+    void shouldRepairAStandbysCopyOrMakeANewOne() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch(1))
+        {
+            final TestTrading trading = setUp(cluster);
+            try (TestStandby standby = new TestStandby(cluster))
+            {
+                final Path replica = standby.configuration().dataDir().resolve(NodeDataCopier.REPLICA);
+                standby.copySnapshot(cluster.connect(TestPrincipals.GATEWAY));
+                deposit(trading, "copied");
+                standby.awaitLog();
+                standby.stop();
+                flip(replica, StoredRecording.LOG_STREAM_ID, "copied", TYPE);
+                standby.start();
+                standby.awaitLog();
+                assertNotNull(find(replica, StoredRecording.LOG_STREAM_ID, "copied"));
+
+                standby.stop();
+                Files.write(replica.resolve("archive/archive.catalog"), new byte[1]);
+                standby.start();
+                standby.awaitLog();
+                standby.stop();
+                assertEquals(Finding.State.INTACT,
+                    new StorageRepairer(replica, List.of(), new IntegrityStatus()).ofCopy(true).repair().state());
+            }
+        }
+    }
+
+    /** The word that follows a text in a message. */
+    private static Path named(final String message, final String text)
+    {
+        final Matcher word = Pattern.compile(Pattern.quote(text) + "(\\S*[^\\s.])").matcher(message);
+        assertTrue(word.find(), message);
+        return Path.of(word.group(1));
+    }
+
+    private static TestTrading setUp(final TestCluster cluster)
+    {
+        final TestTrading trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
+        trading.setUp();
+        return trading;
+    }
+
+    private static void deposit(final TestTrading trading, final String transferId)
+    {
+        assertEquals(RejectCode.NONE, trading.deposit(ACCOUNT, TestTrading.BTC, 1, transferId));
+    }
+
+    private static void scrub(final TestCluster cluster, final int nodeId) throws IOException
+    {
+        final IntegrityStatus status = cluster.node(nodeId).integrity();
+        final long passes = status.scrubPassCount();
+        Files.createFile(cluster.dataDir(nodeId).resolve(Scrubber.TRIGGER));
+        Await.until("a pass of the scrub", () -> status.scrubPassCount() > passes);
+    }
+
+    private static long snapshot(final TestCluster cluster, final int nodeId)
+    {
+        final long before = latestSnapshot(cluster, nodeId);
+        new SnapshotTrigger(cluster.dataDir(nodeId)).request();
+        Await.until("a snapshot", () -> latestSnapshot(cluster, nodeId) > before);
+        return latestSnapshot(cluster, nodeId);
+    }
+
+    private static long latestSnapshot(final TestCluster cluster, final int nodeId)
+    {
+        try (RecordingLog log = RecordingLogFile.open(cluster.dataDir(nodeId).resolve("cluster").toFile()))
+        {
+            final RecordingLog.Entry latest = log.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
+            return null == latest ? 0 : latest.logPosition;
+        }
+    }
+
+    private static void assertSameState(final TestCluster cluster)
+    {
+        final StateHashReportDecoder report =
+            TestClient.stateHashReport(new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).stateHash());
+        IntStream.range(0, NODES).mapToObj(cluster::node).filter(Objects::nonNull).forEach((node) ->
+        {
+            Await.until("the state is hashed", () -> node.status().stateHashLogPosition() == report.logPosition());
+            assertEquals(report.stateHash(), node.status().stateHash());
+        });
+    }
+
+    private static Path copy(final Path dataDir) throws IOException
+    {
+        final Path copy = dataDir.resolveSibling(dataDir.getFileName() + "-copy");
+        NodeDataCopier.copy(dataDir, copy, (line) -> {});
+        for (final String name : List.of(Watermark.FILE, NodeDataCopier.METADATA_COPY))
+        {
+            Files.copy(dataDir.resolve(name), copy.resolve(name));
+        }
+        return copy;
+    }
+
+    /** The first intact frame of a stream's newest recording that contains a text, or null. */
+    private static RecordedSegment.Frame find(final Path dataDir, final int streamId, final String text)
+    {
+        return RecordedSegment.list(dataDir.resolve(StorageContext.ARCHIVE_FOLDER), streamId).stream()
+            .max(Comparator.comparingLong(RecordedSegment::recordingId)).orElseThrow()
+            .find(0, (frame) -> new String(frame.payload().byteArray(), StandardCharsets.ISO_8859_1).contains(text))
+            .orElse(null);
+    }
+
+    /** Flips the lowest bit of a byte of that frame, and returns the frame's position. */
+    private static long flip(final Path dataDir, final int streamId, final String text, final int offset)
+        throws IOException
+    {
+        Await.until(text + " is recorded", () -> null != find(dataDir, streamId, text));
+        final RecordedSegment.Frame frame = find(dataDir, streamId, text);
+        try (RandomAccessFile file = new RandomAccessFile(frame.segment().file().toFile(), "rw"))
+        {
+            file.seek(frame.position() + offset);
+            final int value = file.read();
+            file.seek(frame.position() + offset);
+            file.write(value ^ 1);
+        }
+        return frame.position();
+    }
+}
