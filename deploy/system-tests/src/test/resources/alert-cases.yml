@@ -67,6 +67,8 @@ healthy:
   lockstep_snapshot_age_seconds{instance="n0"}: 3000x400
   lockstep_snapshot_interval_seconds{instance="n0"}: 3600x400
   lockstep_snapshot_failures_total{instance="n0"}: '0x400'
+  lockstep_storage_repair_age_seconds{instance="n0"}: 3600x400
+  lockstep_storage_damaged_ranges{instance="n0"}: '0x400'
   lockstep_event_archive_stalled_seconds{instance="n0"}: 2x400
   lockstep_event_archive_lag_bytes{instance="n0"}: 16000000x400
   process_start_time_seconds{instance="n0"}: '0x400'
@@ -174,6 +176,10 @@ cases:
   series: {'lockstep_snapshot_age_seconds{instance="n0"}': 7300x400}
 - alert: LockstepSnapshotOld # there never was one
   series: {'lockstep_snapshot_age_seconds{instance="n0"}': _x400, 'process_start_time_seconds{instance="n0"}': -8000x400}
+- alert: LockstepNodeRepaired
+  series: {'lockstep_storage_repair_age_seconds{instance="n0"}': 60x400}
+- alert: LockstepStorageDamaged
+  series: {'lockstep_storage_damaged_ranges{instance="n0"}': 1x400}
 - alert: LockstepSnapshotFailed
   series: {'lockstep_snapshot_failures_total{instance="n0"}': 0x130 1x270}
 - alert: LockstepEventArchiveStalled

@@ -2,6 +2,8 @@ package io.lockstep.deploy.monitoring;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.lockstep.client.ExchangeCommands;
+import io.lockstep.deploy.chaos.disk.FileCorrupter;
+import io.lockstep.deploy.chaos.disk.FileKind;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -57,6 +60,11 @@ final class Causes
 
     List<Cause> all()
     {
+        return Stream.of(withFewEvents(), withManyEvents()).flatMap(List::stream).toList();
+    }
+
+    private List<Cause> withFewEvents()
+    {
         return List.of(
             cause("a row of the database is deleted", this::deleteRow, this::putRowBack, "LockstepVerifyFailed"),
             cause("verify last ended three days ago", () -> verify.age(3), () -> verify.run(exchange),
@@ -80,6 +88,15 @@ final class Causes
             cause("a node's clock is 5 s fast", () -> exchange.restart(follower(), Wrong.command(clock("+5s"))),
                 this::mend, "LockstepClockOff"),
             cause("a node has a faulty memory", this::spoilEvents, this::replaceNode, "LockstepNodesDiffer"),
+            cause("a bit of a stopped node's catalog flips", () -> damage(FileKind.CATALOG), this::restartDamaged,
+                "LockstepNodeRepaired"),
+            cause("a bit of a node's events flips, and no peer repairs it", this::damageWithoutPeers, this::replaceNode,
+                "LockstepStorageDamaged"));
+    }
+
+    private List<Cause> withManyEvents()
+    {
+        return List.of(
             cause("Kafka is killed while many trade", this::stopKafka, this::mend,
                 "LockstepStoreBehind", "LockstepStoreFarBehind", "LockstepNothingStored", "LockstepSinkRetrying"),
             cause("somebody deletes a topic and makes it anew", this::makeTopicAnew, this::fillTopic,
@@ -221,6 +238,32 @@ final class Causes
         exchange.restart(faulty, PlantedFault.plant("cluster-node", "io/lockstep/service/events/EventPublisher.java",
             "EventChain.next(chainHash, address, length)",
             "EventChain.next(chainHash, address, length) ^ (isClaimed ? 1 : 0)", folder("faulty-node")));
+    }
+
+    private void damage(final FileKind kind)
+    {
+        faulty = follower();
+        exchange.kill(faulty);
+        FileCorrupter.flipBit(kind.files(exchange.instance().data(faulty)).get(0), 0, 0);
+        exchange.start(faulty);
+    }
+
+    private void restartDamaged()
+    {
+        exchange.kill(faulty);
+        exchange.mend();
+    }
+
+    /** With another key, the peers reject its requests for frames. */
+    private void damageWithoutPeers() throws IOException
+    {
+        faulty = follower();
+        exchange.restart(faulty, PlantedFault.plant("cluster-node", "io/lockstep/node/NodeStorage.java",
+            "deriveKey(\"frames\")", "deriveKey(\"planted\")", folder("lonely-node")));
+        exchange.awaitReady();
+        final Path dataDir = exchange.instance().data(faulty);
+        FileCorrupter.flipBit(FileKind.EVENTS.files(dataDir).get(0), 0, 0);
+        Files.createFile(dataDir.resolve("scrub"));
     }
 
     private void replaceNode()
