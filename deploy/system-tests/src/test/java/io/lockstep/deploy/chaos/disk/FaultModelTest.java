@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
 /** Generates the manual's fault model from the list that the harness draws from. */
 class FaultModelTest
 {
-    private static final String REBUILDS = "The node waits without a vote, and is rebuilt";
-
     /** The cells of a row, apart from its kinds of damage. */
     private record Row(String file, String detection, String consequence)
     {
@@ -38,13 +36,16 @@ class FaultModelTest
         return switch (damage.file())
         {
             case LOG, EVENTS -> damage.kind().isLocal() ?
-                "Each frame's header and checksum are checked at a start, in a replay or by the scrub" :
-                "The recording ends before the position in the catalog or the watermark";
-            case SNAPSHOT -> "The newest snapshot is checked at a start";
-            case CATALOG, RECORDING_LOG, RESTORE_MANIFEST -> "It is compared with `metadata.copy` at a start";
-            case NODE_STATE, WATERMARK, METADATA_COPY -> "It is checked at a start";
+                "Each frame has a checksum of its header and one of its payload" :
+                "The frames end before the position in the catalog, the watermark or the last event";
+            case SNAPSHOT -> "The same checks, and its log position must be that of its entry";
+            case CATALOG -> "Each entry has a checksum, and the file must continue `metadata.copy`";
+            case RECORDING_LOG -> "It must continue `metadata.copy`, and list the terms of the log";
+            case RESTORE_MANIFEST -> "It must equal `metadata.copy`";
+            case NODE_STATE -> "Its term must fit the watermark's";
+            case WATERMARK, METADATA_COPY -> "It has checksums. An old one is harmless";
             case FOLDER -> DamageKind.EMPTY == damage.kind() ?
-                "A peer has a log" : "Only by a peer that has the later log";
+                "A peer has a log" : "A peer's watermark has a later position of this node";
         };
     }
 
@@ -52,11 +53,13 @@ class FaultModelTest
     {
         return switch (damage.file())
         {
-            case LOG, EVENTS -> "The frames are fetched from a peer that has them intact";
-            case SNAPSHOT -> "The node starts from the older snapshot";
-            case CATALOG, RECORDING_LOG, RESTORE_MANIFEST -> "It is repaired from that copy";
-            case NODE_STATE, WATERMARK, METADATA_COPY -> "It is written anew, or the node is rebuilt";
-            case FOLDER -> DamageKind.EMPTY == damage.kind() ? REBUILDS : "The node catches up";
+            case LOG -> "The frames are fetched from a peer";
+            case EVENTS -> "The frames are fetched from a peer, or regenerated from the log";
+            case SNAPSHOT -> "The older snapshot is used, or a new one is taken";
+            case CATALOG, RECORDING_LOG, RESTORE_MANIFEST -> "It is restored from that copy";
+            case NODE_STATE -> "It is written anew, with a later term";
+            case WATERMARK, METADATA_COPY -> "It is written anew";
+            case FOLDER -> "The node waits without a vote, and is rebuilt";
         };
     }
 }
