@@ -1,7 +1,11 @@
 package io.lockstep.settlement.source;
 
+import io.aeron.Aeron;
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.clock.SlewedClock;
+import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.UdpSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,10 +15,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 import static io.lockstep.net.UdpSettings.DEFAULT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 @Timeout(60)
 @Execution(ExecutionMode.CONCURRENT)
@@ -55,6 +63,22 @@ class MediaDriverLauncherTest
             {
                 assertNotNull(second, "whoever owns the folder had started the first, and starts again");
             }
+        }
+    }
+
+    @Test
+    void shouldGiveTheBridgesClientsItsPauseLimitAndAClockThatDoesNotStep(@TempDir final Path folder)
+        throws IOException
+    {
+        final String aeronDir = folder.resolve("driver").toString();
+        final UdpSettings udp = new UdpSettings(DEFAULT.replyPorts(), DEFAULT.datagramBytes(), Set.of(), 60_000);
+        try (MediaDriver driver = MediaDriverLauncher.launchUnlessRunning(aeronDir, udp, folder, 0);
+            Aeron client = WakeupGroup.of(aeronDir).connect(new Aeron.Context().aeronDirectoryName(aeronDir)))
+        {
+            assertSame(SlewedClock.INSTANCE, driver.context().epochClock());
+            assertSame(SlewedClock.INSTANCE, client.context().epochClock());
+            assertEquals(60_000, client.context().driverTimeoutMs());
+            assertEquals(TimeUnit.MINUTES.toNanos(1), client.context().interServiceTimeoutNs());
         }
     }
 
