@@ -95,6 +95,12 @@ final class LossRecorder
             made.add(write(new Branch(UNKNOWN == statedSharedSeq ? restored.lastSeq() : statedSharedSeq, 0),
                 List.of(), null));
         }
+        // A gap needs a record even if no source has a further event, because only a record holds RECONCILE.
+        if (made.isEmpty() && !sources.failures().isEmpty() && current().allMatch(LossRecord::isComplete))
+        {
+            made.add(write(
+                new Branch(current().mapToLong(LossRecord::sharedSeq).max().orElseThrow(), 0), List.of(), null));
+        }
         for (final LossRecord record : undone)
         {
             new CorrectionLog(record).supersede();

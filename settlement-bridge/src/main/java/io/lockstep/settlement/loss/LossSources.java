@@ -4,6 +4,7 @@ import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.verify.StoreReader;
 import org.agrona.CloseHelper;
@@ -67,6 +68,10 @@ final class LossSources implements AutoCloseable
             topics = new TopicStore(configuration);
             resources.add(topics);
             add(topics);
+            if (topics.isEmptied())
+            {
+                onUnread("Kafka", "all records of " + KafkaTopics.ENGINE_OUTPUTS + " were deleted");
+            }
         });
     }
 

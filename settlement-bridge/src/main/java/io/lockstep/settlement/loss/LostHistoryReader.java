@@ -66,7 +66,7 @@ final class LostHistoryReader
             fillUntil(nextSeqs.get(store) - 1);
             if (!readExact(store))
             {
-                record.onUnknown(store.name() + " is damaged: its event " + (lastSeq + 1) + " breaks the hash chain");
+                record.onMissing(store.name() + " is damaged: its event " + (lastSeq + 1) + " breaks the hash chain");
                 left.remove(store);
             }
         }
@@ -129,13 +129,15 @@ final class LostHistoryReader
         {
             final EventRange range = new EventRange(lastSeq + 1, rowsEndSeq);
             System.err.println("scanning the CQL store for events " + range);
-            tables.events(range, restored::hasAccount, (unaudited) -> record.onUnknown("events " + unaudited +
+            tables.events(range, restored::hasAccount, (unaudited) -> record.onMissing("events " + unaudited +
                 ": changes of API keys, of limits and of approval rules" + (tables.hasLedger() ? "" : ", and money") +
                 ", because the CQL store has no audit trail of them")).forEach(record::onRebuilt);
             record.onRange(range, "the rows of the CQL store");
+            tables.skippedSeqs(range).forEach(
+                (eventSeq) -> record.onMissing("event " + eventSeq + ": an operator had the CQL store skip it"));
             if (tables.completeSeq() < rowsEndSeq)
             {
-                record.onUnknown("events " + new EventRange(Math.max(lastSeq, tables.completeSeq()) + 1, rowsEndSeq) +
+                record.onMissing("events " + new EventRange(Math.max(lastSeq, tables.completeSeq()) + 1, rowsEndSeq) +
                     ": the CQL store has their trades, but may lack their other rows");
             }
             skipTo(rowsEndSeq);
@@ -179,7 +181,7 @@ final class LostHistoryReader
         movements.values().forEach(new RowEventEncoder(record::onRebuilt)::balanceChanged);
         if (!movements.isEmpty())
         {
-            record.onUnknown("the events around " + movements.size() + " movements of money that only " +
+            record.onMissing("the events around " + movements.size() + " movements of money that only " +
                 KafkaTopics.BALANCE_RESULTS + " knows of");
         }
     }

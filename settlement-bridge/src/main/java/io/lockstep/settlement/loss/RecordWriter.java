@@ -49,7 +49,6 @@ final class RecordWriter implements AutoCloseable
     private final Map<String, Correction> rejects = new LinkedHashMap<>();
     private SettlementEvent lastExact;
     private long exactCount;
-    private boolean mustReconcile;
 
     /** @param recordedEarlier the events of this lost history that earlier records list, and this one leaves out. */
     RecordWriter(
@@ -156,16 +155,10 @@ final class RecordWriter implements AutoCloseable
         }
     }
 
-    void onUnknown(final String what)
-    {
-        unknowns.add(what);
-    }
-
-    /** Notes an unknown that may hide payouts. It keeps the exchange closed until an operator has answered for it. */
+    /** Notes a gap. Any gap may hide a payout or a revocation, so it keeps the exchange closed until it is waived. */
     void onMissing(final String what)
     {
-        onUnknown(what);
-        mustReconcile = true;
+        unknowns.add(what);
     }
 
     /** Whether this or an earlier record has read the event. */
@@ -206,7 +199,7 @@ final class RecordWriter implements AutoCloseable
         }
         corrections.addAll(planner.finish());
         corrections.addAll(rejects.values());
-        if (mustReconcile)
+        if (!unknowns.isEmpty())
         {
             corrections.add(new Correction(lastSeq(), CorrectionAction.RECONCILE, 0, LossRecord.SUMMARY, "", "", ""));
         }

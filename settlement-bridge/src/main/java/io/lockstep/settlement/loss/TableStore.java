@@ -58,6 +58,14 @@ final class TableStore
         return omitted.contains(TableGroup.HISTORY) ? 0 : completeSeq;
     }
 
+    /** Returns the events of a range that the store has skipped, and so has no rows of. */
+    List<Long> skippedSeqs(final EventRange range)
+    {
+        final List<Long> eventSeqs = new ArrayList<>();
+        scan("skipped_events", "event_seq", range, (row) -> eventSeqs.add(row.number("event_seq")));
+        return eventSeqs;
+    }
+
     boolean hasLedger()
     {
         return !omitted.contains(TableGroup.LEDGER);

@@ -72,6 +72,12 @@ final class TopicStore implements EventStore, AutoCloseable
         }
     }
 
+    /** Whether the topic had events, and has none left to tell how far it reached. */
+    boolean isEmptied()
+    {
+        return endOffset > 0 && beginOffset == endOffset;
+    }
+
     @Override
     public String name()
     {

@@ -5,6 +5,9 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.settlement.sink.TableGroup;
+import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.settlement.verify.MemoryTables;
 import io.lockstep.tools.Reply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,8 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
@@ -103,7 +108,8 @@ class CorrectionsTest
 
             assertTrue(Files.readString(record.folder().resolve("README.txt")).contains("changes of API keys"));
             assertEquals(List.of(), restore.apply(record).stream().filter((open) -> !open.contains("MARKET") &&
-                !open.contains("UNKNOWN_INSTRUMENT")).toList(), "only a market lacks fields in its row");
+                !open.contains("UNKNOWN_INSTRUMENT") && !open.contains("RECONCILE")).toList(),
+                "only a market lacks fields in its row");
             assertCorrected(restore);
         }
     }
@@ -328,6 +334,55 @@ class CorrectionsTest
             sources.add(restore.store(1, restore.lost.size()));
             sources.onUnknown("Kafka was not read");
             assertMustReconcile(restore, restore.record(restore.sharedSeq, sources));
+        }
+    }
+
+    @Test
+    void shouldStayClosedWhenASourceBreaksTheHashChain() throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            final List<SettlementEvent> events = new ArrayList<>(restore.lost);
+            final SettlementEvent last = events.get(events.size() - 1);
+            events.set(events.size() - 1, new SettlementEvent(
+                last.eventSeq(), last.position(), last.chainHash() + 1, last.chainId(), last.bytes()));
+
+            assertMustReconcile(restore, restore.record(restore.sharedSeq, null, RestoreFixture.store(events)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no audit trail", "no history tables", "a skipped event"})
+    void shouldStayClosedWhenTheCqlStoreHasOnlyAPart(final String lack) throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            final int lastSeq = restore.lost.size();
+            final TableStore tables = switch (lack)
+            {
+                case "no audit trail" -> restore.unauditedTables(lastSeq);
+                case "no history tables" ->
+                    new TableStore(new MemoryTables(restore.lost)::scan, Set.of(TableGroup.HISTORY));
+                default -> restore.tablesThatSkipped(lastSeq);
+            };
+
+            assertMustReconcile(restore, restore.record(restore.sharedSeq, tables));
+        }
+    }
+
+    @Test
+    void shouldCloseAgainOnceWhenALaterSourceIsDamaged() throws IOException
+    {
+        try (RestoreFixture restore = cut(1); LossSources sources = new LossSources())
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+            sources.onUnknown("another bridge's journal is damaged");
+
+            final List<LossRecord> made = restore.record(LossRecorder.UNKNOWN, sources);
+
+            assertEquals(1, made.size());
+            assertMustReconcile(restore, made);
+            assertEquals(List.of(), restore.record(LossRecorder.UNKNOWN, sources));
         }
     }
 

@@ -212,6 +212,14 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
             (table, target) -> tables.scan("audit_events".equals(table) ? "none" : table, target), Set.of());
     }
 
+    /** A CQL store with all events, of which an operator has had the bridge skip one. */
+    TableStore tablesThatSkipped(final long eventSeq)
+    {
+        final MemoryTables tables = new MemoryTables(lost);
+        return new TableStore((table, target) -> tables.scan(
+            table, "skipped_events".equals(table) ? (row) -> target.accept((column) -> eventSeq) : target), Set.of());
+    }
+
     List<LossRecord> record(final long statedSharedSeq, final TableStore tables, final EventStore... stores)
         throws IOException
     {

@@ -58,7 +58,8 @@ class TopicStoreTest
 
             assertEquals(List.of(new EventRange(restore.sharedSeq + 1, lastSeq)), record.ranges());
             assertTrue(restore.records.covers(sink.furthest()));
-            assertEquals(List.of(), restore.apply(record));
+            final List<String> open = restore.apply(record);
+            assertTrue(1 == open.size() && open.get(0).contains(" RECONCILE"), open::toString);
             final Map<String, Long> totals = new HistoryOutcome(restore.lost).totals;
             totals.merge("100/1", 7L, Long::sum);
             assertEquals(totals, new HistoryOutcome(restore.restoredEvents()).totals);
