@@ -1,7 +1,12 @@
 package io.lockstep.settlement;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.HistoryMark;
+import io.lockstep.client.LeaderGuard;
 import io.lockstep.client.NoOpListener;
+import io.lockstep.client.SeenHistory;
+import io.lockstep.settlement.loss.LossRecords;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
@@ -31,17 +36,34 @@ final class AckSender extends StoppableLoop
     private final List<SinkStatus> sinks;
     private final JournalingAgent tail;
     private final SettlementAckAgeTracker age = new SettlementAckAgeTracker();
+    private final HistoryMark mark;
+    private final LeaderGuard guard;
+    private final LossRecords losses;
+    private boolean hasRequiredSinks;
     private String lastReason = "";
     private volatile boolean connected;
     private volatile long ackedEventSeq;
 
     /** @param tail bounds the acks: a sink position beyond the tail, or on another chain, is not acknowledged. */
-    AckSender(final SettlementConfiguration configuration, final List<SinkStatus> sinks, final JournalingAgent tail)
+    AckSender(
+        final SettlementConfiguration configuration,
+        final List<SinkStatus> sinks,
+        final JournalingAgent tail,
+        final HistoryMark mark)
     {
         super("ack-sender");
         this.configuration = configuration;
         this.sinks = sinks;
         this.tail = tail;
+        this.mark = mark;
+        guard = LeaderGuardFactory.create(configuration, mark, "settlement acks");
+        losses = new LossRecords(configuration.lossDir());
+    }
+
+    /** Returns why the leader gets no command from this bridge, or null. */
+    String refusal()
+    {
+        return guard.refusal();
     }
 
     long ackedEventSeq()
@@ -71,6 +93,7 @@ final class AckSender extends StoppableLoop
                 .aeronDirectoryName(configuration.aeronDir())
                 .keyFile(configuration.clusterKeyFile())
                 .connectTimeoutNs(CONNECT_TIMEOUT_NS)
+                .leaderGuard(guard)
                 .listener(new NoOpListener())))
             {
                 serve(client);
@@ -104,19 +127,47 @@ final class AckSender extends StoppableLoop
             if (connected && System.nanoTime() - nextNs >= 0)
             {
                 nextNs = System.nanoTime() + ACK_INTERVAL_NS;
+                forgetRecordedLoss();
                 acknowledge(client);
             }
             if (0 == work)
             {
-                pause(connected ? IDLE_NS : CONNECTING_IDLE_NS);
+                pause(connected && !guard.isHolding() ? IDLE_NS : CONNECTING_IDLE_NS);
             }
         }
+    }
+
+    /** Once a record lists the lost events, its corrections decide when the exchange opens. */
+    private void forgetRecordedLoss()
+    {
+        if (null != guard.refusal())
+        {
+            final SeenHistory seen = mark.seen();
+            if (0 != seen.eventSeq() &&
+                losses.covers(new SinkPosition(0, new Checkpoint(seen.eventSeq(), 0, seen.chainHash()))))
+            {
+                LOG.info("a record lists event {} as lost, so the leader need not have it", seen.eventSeq());
+                mark.clear();
+            }
+        }
+    }
+
+    private List<SeenHistory> storedHistories()
+    {
+        return sinks.stream().map(SinkStatus::position).filter((position) -> !losses.covers(position))
+            .map(SinkPosition::checkpoint).distinct().map((last) -> SeenHistory.of(last, last)).toList();
     }
 
     private void acknowledge(final ExchangeClient client)
     {
         final SinkPosition lowest = JournalingAgent.lowestSynced(sinks);
         final SinkPosition received = tail.position();
+        if (null != lowest && !hasRequiredSinks)
+        {
+            // The stores may know more than the mark, which goes with the journal's directory.
+            hasRequiredSinks = true;
+            guard.alsoRequire(this::storedHistories);
+        }
         if (tail.eventTimeMs() > 0)
         {
             age.received(received.eventSeq(), tail.eventTimeMs());

@@ -20,6 +20,8 @@ final class BridgeMetrics
     static final MetricList LIST = new MetricList();
 
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
+    private static final Metric UNCONFIRMED = LIST.gauge("lockstep_history_unconfirmed",
+        "1 while no command is sent, because the leader has not shown the events that this process has seen.");
     private static final Metric EVENT_SEQ = LIST.gauge("lockstep_bridge_event_seq",
         "Last event that was received, journaled, stored by kafka or cql, or acknowledged to the nodes.", "stage");
     private static final Metric STATE = LIST.gauge("lockstep_bridge_state",
@@ -93,6 +95,7 @@ final class BridgeMetrics
     {
         final Scrape scrape = new Scrape(LIST);
         scrape.add(READY, isReady)
+            .add(UNCONFIRMED, null != BridgeStatusPages.refusal(acks, operations))
             .add(EVENT_SEQ, tail.position().eventSeq(), "received")
             .add(EVENT_SEQ, tail.journaledEventSeq(), "journal")
             .add(EVENT_SEQ, acks.ackedEventSeq(), "acknowledged")

@@ -36,6 +36,11 @@ final class BridgeStatusPages
     /** Returns the reason why the bridge is not ready, or null if it is ready. */
     String notReady()
     {
+        final String refusal = refusal(acks, operations);
+        if (null != refusal)
+        {
+            return refusal + LeaderGuardFactory.REMEDY;
+        }
         if (tail.isHalted())
         {
             return "tail halted: " + tail.error();
@@ -64,6 +69,13 @@ final class BridgeStatusPages
             return "tail not started";
         }
         return null;
+    }
+
+    /** Returns why the leader gets no command from one of the bridge's sessions, or null. */
+    static String refusal(final AckSender acks, final OperationsAgent operations)
+    {
+        final String ofAcks = acks.refusal();
+        return null != ofAcks || null == operations ? ofAcks : operations.refusal();
     }
 
     String status() throws IOException

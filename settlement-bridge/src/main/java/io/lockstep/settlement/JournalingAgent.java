@@ -2,6 +2,7 @@ package io.lockstep.settlement;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
+import io.lockstep.client.HistoryMark;
 import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventView;
 import io.lockstep.metrics.Histogram;
@@ -57,6 +58,7 @@ final class JournalingAgent extends StoppableLoop
     private final AtomicReference<String> damage = new AtomicReference<>();
     private final EventView view = new EventView();
     private final EventHandler handler = this::onEvent;
+    private HistoryMark mark;
     private Start start = Start.JOURNAL;
     private long chainId;
     private volatile int node = -1;
@@ -76,6 +78,17 @@ final class JournalingAgent extends StoppableLoop
         idleStrategy = source.newIdleStrategy();
         this.journal = journal;
         this.sinks = sinks;
+    }
+
+    /** Has the agent, before it starts, note each event. A journal from before the mark existed is its start. */
+    JournalingAgent markingIn(final HistoryMark historyMark)
+    {
+        mark = historyMark;
+        if (journal.lastEventSeq() > 0)
+        {
+            mark.beginAt(journal.last());
+        }
+        return this;
     }
 
     /** Requests that the journal be discarded and fetched again. Callable from any thread. */
@@ -285,6 +298,10 @@ final class JournalingAgent extends StoppableLoop
     private void onHalted(final TailHaltedException ex)
     {
         error = ex.getMessage();
+        if (null != mark)
+        {
+            mark.doubt();
+        }
         if (Start.JOURNAL == start && journal.lastEventSeq() > 0)
         {
             LOG.warn("journal set aside in {} for lockstep loss record, because the nodes do not continue it: {}",
@@ -321,6 +338,11 @@ final class JournalingAgent extends StoppableLoop
             chainId = view.genesis().chainId();
         }
         journal.append(buffer, offset, length, eventSeq, endPosition, chainHash, chainId);
+        if (null != mark)
+        {
+            final Checkpoint before = position.checkpoint();
+            mark.onEvent(buffer, offset, eventSeq, chainHash, before.position(), before.chainHash());
+        }
         final long nowMs = System.currentTimeMillis();
         receivedMs = nowMs;
         eventTimeMs = TimeUnit.NANOSECONDS.toMillis(view.header().clusterTimeNs());

@@ -1,15 +1,23 @@
 package io.lockstep.settlement;
 
+import io.lockstep.client.HistoryMark;
+import io.lockstep.client.LeaderGuard;
+import io.lockstep.client.SeenHistory;
+import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.kafka.TopicTailReader;
 import io.lockstep.settlement.loss.LossRecords;
 import io.lockstep.settlement.operations.BalanceOperationsConsumer;
 import io.lockstep.settlement.operations.OperationCounts;
 import io.lockstep.settlement.sink.RefusalTracker;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.util.StoppableLoop;
+import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -22,17 +30,25 @@ final class OperationsAgent extends StoppableLoop
 
     private final SettlementConfiguration configuration;
     private final LossRecords losses;
+    private final LeaderGuard guard;
     private final SinkStatus status = new SinkStatus();
     private final RefusalTracker refusals = new RefusalTracker();
     private final OperationCounts counts = new OperationCounts();
     private final Consumer<BalanceOperationsConsumer.FailPoint> failPoints = FailPoints.fromProperty();
     private volatile long workedNs = System.nanoTime();
 
-    OperationsAgent(final SettlementConfiguration configuration)
+    OperationsAgent(final SettlementConfiguration configuration, final HistoryMark mark)
     {
         super("operations");
         this.configuration = configuration;
         losses = new LossRecords(configuration.lossDir());
+        guard = LeaderGuardFactory.create(configuration, mark, KafkaTopics.BALANCE_OPERATIONS);
+    }
+
+    /** Returns why the leader gets no operation, or null. */
+    String refusal()
+    {
+        return guard.refusal();
     }
 
     SinkStatus status()
@@ -63,8 +79,7 @@ final class OperationsAgent extends StoppableLoop
                 pause(RETRY_NS);
                 continue;
             }
-            try (BalanceOperationsConsumer operations =
-                new BalanceOperationsConsumer(configuration, this::isStopped, this::onWithheld, failPoints))
+            try (BalanceOperationsConsumer operations = open())
             {
                 while (!isStopped() && !losses.hasOpenCorrections())
                 {
@@ -82,6 +97,20 @@ final class OperationsAgent extends StoppableLoop
                 onFailure(ex);
             }
         }
+    }
+
+    /** Kafka may know more than the mark, which goes with the journal's directory. */
+    private BalanceOperationsConsumer open() throws Exception
+    {
+        try (TopicTailReader tails = new TopicTailReader(configuration))
+        {
+            final List<SinkPosition> last =
+                tails.lastTwoPositions(new TopicPartition(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS), 0));
+            final List<SeenHistory> stored = last.isEmpty() || losses.covers(last.get(1)) ?
+                List.of() : List.of(SeenHistory.of(last.get(0).checkpoint(), last.get(1).checkpoint()));
+            guard.alsoRequire(() -> stored);
+        }
+        return new BalanceOperationsConsumer(configuration, guard, this::isStopped, this::onWithheld, failPoints);
     }
 
     /** The bridge stays ready, because nothing is wrong with it and a restart would not help. */

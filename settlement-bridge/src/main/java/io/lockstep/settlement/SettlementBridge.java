@@ -2,6 +2,7 @@ package io.lockstep.settlement;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.client.HistoryMark;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
 import io.lockstep.preflight.Preflight;
@@ -54,6 +55,7 @@ public final class SettlementBridge implements AutoCloseable
     private final WriterIdentity identity;
     private final MediaDriver driver;
     private final EventJournal journal;
+    private final HistoryMark mark;
     private final EventSource source;
     private final JournalingAgent tail;
     private final List<SinkRunner> runners;
@@ -80,8 +82,9 @@ public final class SettlementBridge implements AutoCloseable
         source = new ClusterEventSource(configuration.clusterArchives(), configuration.eventArchive(),
             configuration.clusterEgressHost(), configuration.clusterKeyFile(), configuration.aeronDir(),
             leader::isPresent);
-        tail = new JournalingAgent(source, journal, statuses);
-        acks = new AckSender(configuration, statuses, tail);
+        mark = new HistoryMark(configuration.journalDir().resolve(HistoryMark.BRIDGE_FILE), LOG::warn);
+        tail = new JournalingAgent(source, journal, statuses).markingIn(mark);
+        acks = new AckSender(configuration, statuses, tail, mark);
         leader.acks = acks;
         runners = new ArrayList<>();
         runners.add(runner(
@@ -95,7 +98,7 @@ public final class SettlementBridge implements AutoCloseable
                 new CqlSink(configuration, status, identity.name(), range, FailPoints.fromProperty()),
                 status, configuration));
         }
-        operations = null == configuration.operationsKeyFile() ? null : new OperationsAgent(configuration);
+        operations = null == configuration.operationsKeyFile() ? null : new OperationsAgent(configuration, mark);
         final BridgeStatusPages pages = new BridgeStatusPages(tail, runners, acks, operations);
         final BridgeMetrics metrics =
             new BridgeMetrics(configuration.journalDir(), driver, tail, runners, acks, operations);
@@ -152,7 +155,7 @@ public final class SettlementBridge implements AutoCloseable
         }
         CloseHelper.quietClose(statusServer);
         CloseHelper.quietCloseAll(runners);
-        CloseHelper.quietCloseAll(operations, tail, acks, journal, driver, identity);
+        CloseHelper.quietCloseAll(operations, tail, acks, mark, journal, driver, identity);
         LOG.info("bridge stopped");
     }
 

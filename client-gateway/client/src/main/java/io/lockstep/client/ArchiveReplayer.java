@@ -100,6 +100,12 @@ final class ArchiveReplayer implements AutoCloseable
         return isAhead;
     }
 
+    /** Whether the node records events, but has deleted those at the start position. */
+    boolean hasDeletedStart()
+    {
+        return NULL_ID == recordingId && NULL_ID != laterRecordingId;
+    }
+
     /** Whether the replay has delivered all that the node had recorded when it was last asked. */
     boolean isCaughtUp()
     {

@@ -36,6 +36,8 @@ final class ClusterSession implements ClusterTransport, EgressListener
     private final PrincipalKey key;
     private final AeronConnection connection;
     private final Receiver receiver;
+    /** Null if any leader is trusted. */
+    private final LeaderGuard guard;
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private AeronCluster.AsyncConnect asyncConnect;
     private AeronCluster cluster;
@@ -56,6 +58,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
         this.context = context;
         this.key = key;
         this.receiver = receiver;
+        this.guard = context.leaderGuard();
         this.connection = new AeronConnection(
             context.aeron(), context.aeronDirectoryName(), "lockstep-client", context.errorHandler());
         this.retryAtNs = context.nanoClock().nanoTime();
@@ -70,7 +73,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
         }
         if (null != cluster)
         {
-            final int workCount = pollSession(nowNs);
+            final int workCount = pollSession(nowNs) + pollGuard(nowNs);
             return isProofOffered && null != cluster ? workCount + pollSuccessor(nowNs) : workCount;
         }
         if (null != asyncConnect)
@@ -85,6 +88,10 @@ final class ClusterSession implements ClusterTransport, EgressListener
         if (null == cluster)
         {
             return ExchangeClient.NOT_CONNECTED;
+        }
+        if (null != guard && guard.isHolding())
+        {
+            return null == guard.refusal() ? ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
         }
         final boolean isSigned = signer.hasKey();
         final DirectBuffer message =
@@ -140,6 +147,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
     public void close()
     {
         isClosed = true;
+        stopGuard();
         abandonConnect();
         CloseHelper.quietCloseAll(cluster, connection);
         cluster = null;
@@ -177,7 +185,38 @@ final class ClusterSession implements ClusterTransport, EgressListener
     {
         // AeronCluster treats the new leader as connected only after a successful send, so send a keep-alive now.
         keepAliveAtNs = context.nanoClock().nanoTime();
+        onLeader(leaderMemberId);
+    }
+
+    /** The guard comes first, because the receiver starts to resend. */
+    private void onLeader(final int leaderMemberId)
+    {
+        if (null != guard)
+        {
+            guard.onLeader(leaderMemberId, context.nanoClock().nanoTime());
+        }
         receiver.onConnected(leaderMemberId);
+    }
+
+    private int pollGuard(final long nowNs)
+    {
+        if (null == guard || null == cluster)
+        {
+            return 0;
+        }
+        if (guard.isStale())
+        {
+            onLeader(cluster.leaderMemberId());
+        }
+        return guard.poll(connection, nowNs);
+    }
+
+    private void stopGuard()
+    {
+        if (null != guard)
+        {
+            guard.stop();
+        }
     }
 
     private int beginConnect(final long nowNs)
@@ -237,7 +276,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
         lastFailure = null;
         backoffNs = MIN_BACKOFF_NS;
         keepAliveAtNs = nowNs + context.keepAliveIntervalNs();
-        receiver.onConnected(cluster.leaderMemberId());
+        onLeader(cluster.leaderMemberId());
         return 1;
     }
 
@@ -333,7 +372,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
         keepAliveAtNs = nowNs;
         if (0 != receiver.inFlight())
         {
-            receiver.onConnected(cluster.leaderMemberId());
+            onLeader(cluster.leaderMemberId());
         }
         else
         {
@@ -358,6 +397,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
     private void onFailure(final long nowNs, final Exception ex)
     {
         final boolean wasOpen = null != cluster;
+        stopGuard();
         abandonConnect();
         CloseHelper.quietClose(cluster);
         cluster = null;

@@ -20,6 +20,7 @@ import io.lockstep.sbe.client.ReportQueryEncoder;
 import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
@@ -346,8 +347,21 @@ final class Conversation implements ClusterTransport.Receiver
     private boolean onExecutionReport(final DirectBuffer buffer, final int offset)
     {
         final long correlationId = executionReport.wrapAndApplyHeader(buffer, offset, header).correlationId();
+        if (ExecType.STATUS != executionReport.execType())
+        {
+            markReply(executionReport.eventSeq(), executionReport.clusterTimeNs());
+        }
         return ExecutionReportDecoder.correlationIdNullValue() == correlationId ||
             onAnswer(correlationId, Bool.TRUE == executionReport.lastOfCommand());
+    }
+
+    /** The mark must have a reply before the listener can pass it on. */
+    private void markReply(final long eventSeq, final long clusterTimeNs)
+    {
+        if (null != context.leaderGuard())
+        {
+            context.leaderGuard().mark().onReply(eventSeq, clusterTimeNs);
+        }
     }
 
     /** The listener gets the report at once, because an unknown outcome may follow it. */
@@ -371,6 +385,12 @@ final class Conversation implements ClusterTransport.Receiver
     private boolean onCommandResult(final DirectBuffer buffer, final int offset, final int length)
     {
         final long correlationId = commandResult.wrapAndApplyHeader(buffer, offset, header).correlationId();
+        if (RejectCode.NONE == commandResult.code())
+        {
+            // A duplicate may have the time of its first copy.
+            markReply(commandResult.eventSeq(),
+                Bool.TRUE == commandResult.duplicate() ? Long.MAX_VALUE : commandResult.clusterTimeNs());
+        }
         if (ReportQueryEncoder.TEMPLATE_ID == commandResult.refTemplateId())
         {
             router.onOther(CommandResultDecoder.TEMPLATE_ID, buffer, offset, length);

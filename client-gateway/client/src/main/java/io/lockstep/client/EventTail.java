@@ -440,6 +440,11 @@ public final class EventTail implements AutoCloseable
             return this;
         }
 
+        String archives()
+        {
+            return archives;
+        }
+
         /**
          * Sets the folder of the event archive, which has the events that the nodes have deleted. The default, null,
          * means that only the nodes are read.

@@ -235,6 +235,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         private final Map<Long, Long> followedAccounts = new LinkedHashMap<>();
         private final Map<Long, Long> historyIds = new LinkedHashMap<>();
         private Consumer<ForwardedReportQueryDecoder> reportServer;
+        private LeaderGuard leaderGuard;
         private long recoveryTimeoutNs = TimeUnit.SECONDS.toNanos(60);
         private String ingressEndpoints;
         private String ingressChannel = "aeron:udp?term-length=1m";
@@ -557,6 +558,21 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         Consumer<ForwardedReportQueryDecoder> reportServer()
         {
             return reportServer;
+        }
+
+        /**
+         * For a gateway or a bridge: has each leader checked before it gets a command. Commands are back pressured
+         * during the check, and get {@link #NOT_CONNECTED} after a refusal. The default, null, trusts any leader.
+         */
+        public Context leaderGuard(final LeaderGuard leaderGuard)
+        {
+            this.leaderGuard = leaderGuard;
+            return this;
+        }
+
+        LeaderGuard leaderGuard()
+        {
+            return leaderGuard;
         }
 
         /** Sets the epoch clock for request times, which the exchange compares with cluster time. */

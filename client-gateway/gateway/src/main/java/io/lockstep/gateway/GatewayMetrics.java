@@ -33,6 +33,8 @@ final class GatewayMetrics
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the gateway can serve requests.");
     private static final Metric CONNECTED =
         LIST.gauge("lockstep_gateway_connected", "1 while there is a session with the cluster's leader.");
+    private static final Metric UNCONFIRMED = LIST.gauge("lockstep_history_unconfirmed",
+        "1 while no command is sent, because the leader has not shown the events that this process has seen.");
     private static final Metric IN_FLIGHT =
         LIST.gauge("lockstep_gateway_in_flight", "Requests that wait for the cluster or the read model.");
     private static final Metric MAX_IN_FLIGHT = LIST.gauge(
@@ -95,6 +97,7 @@ final class GatewayMetrics
         final ClusterStatus status = agent.status();
         scrape.add(READY, null == status.notReady())
             .add(CONNECTED, status.isConnected())
+            .add(UNCONFIRMED, agent.isHistoryUnconfirmed())
             .add(IN_FLIGHT, status.inFlight())
             .add(MAX_IN_FLIGHT, configuration.maxInFlight())
             .add(COMMANDS, agent.commandDurations())

@@ -119,6 +119,29 @@ public final class TopicTailReader implements AutoCloseable
             new Checkpoint(eventSeq, RecordHeaders.get(last, RecordHeaders.POSITION), chainHash));
     }
 
+    /**
+     * Returns the positions before and after the last event of engine.outputs; the latter twice if the former is
+     * unknown. The list is empty if the topic does not end with an event, which the sink reports.
+     */
+    public List<SinkPosition> lastTwoPositions(final TopicPartition partition) throws Exception
+    {
+        try
+        {
+            final long end = exists(partition) ? endOffset(partition) : 0;
+            if (0 == end)
+            {
+                return List.of();
+            }
+            final SinkPosition last = position(partition, end);
+            final SinkPosition before = null == last(partition, end - 1) ? last : position(partition, end - 1);
+            return List.of(before.eventSeq() + 1 == last.eventSeq() ? before : last, last);
+        }
+        catch (final SinkHaltedException | IllegalArgumentException | IndexOutOfBoundsException ex)
+        {
+            return List.of();
+        }
+    }
+
     /** Returns the last record before {@code end}, or null if there is none. */
     ConsumerRecord<byte[], byte[]> last(final TopicPartition partition, final long end) throws Exception
     {

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.operations;
 
+import io.lockstep.client.LeaderGuard;
 import io.lockstep.settlement.kafka.KafkaClients;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.kafka.TopicProvisioner;
@@ -78,9 +79,20 @@ public final class BalanceOperationsConsumer implements AutoCloseable
         }
     }
 
+    /** Creates a consumer that trusts any leader. */
+    BalanceOperationsConsumer(
+        final SettlementConfiguration configuration,
+        final BooleanSupplier isStopped,
+        final Consumer<String> onWithheld,
+        final Consumer<FailPoint> failPoints) throws Exception
+    {
+        this(configuration, null, isStopped, onWithheld, failPoints);
+    }
+
     /**
      * Connects to the cluster and to Kafka.
      *
+     * @param guard checks each leader.
      * @param isStopped aborts waits when it returns true.
      * @param onWithheld gets the reason whenever the cluster withholds a result, for which {@link #poll} waits.
      * @param failPoints called at each fail point; may throw.
@@ -88,6 +100,7 @@ public final class BalanceOperationsConsumer implements AutoCloseable
      */
     public BalanceOperationsConsumer(
         final SettlementConfiguration configuration,
+        final LeaderGuard guard,
         final BooleanSupplier isStopped,
         final Consumer<String> onWithheld,
         final Consumer<FailPoint> failPoints) throws Exception
@@ -100,10 +113,11 @@ public final class BalanceOperationsConsumer implements AutoCloseable
             admin.describeTopics(topics.stream().map(configuration::kafkaTopic).toList()).allTopicNames().get();
             new TopicProvisioner(admin, configuration).requireFence(topics);
         }
-        cashier = new CashierClient(configuration, isStopped, onWithheld);
+        cashier = new CashierClient(configuration, guard, isStopped, onWithheld);
         KafkaConsumer<byte[], byte[]> member = null;
         try
         {
+            cashier.awaitLeader();
             member = new KafkaConsumer<>(KafkaClients.groupSettings(configuration, configuration.kafkaGroup()));
             answers = new AnswerWriter(configuration, member, this::onWait, failPoints);
         }

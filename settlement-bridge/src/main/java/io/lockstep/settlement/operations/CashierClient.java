@@ -2,6 +2,7 @@ package io.lockstep.settlement.operations;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeCommands;
+import io.lockstep.client.LeaderGuard;
 import io.lockstep.client.NoOpListener;
 import io.lockstep.projection.PayoutTexts;
 import io.lockstep.sbe.client.CommandResultDecoder;
@@ -36,6 +37,7 @@ final class CashierClient extends NoOpListener implements AutoCloseable
 
     private final BooleanSupplier isStopped;
     private final Consumer<String> onWithheld;
+    private final LeaderGuard guard;
     private final ExchangeClient client;
     private final Set<Long> busyUsers = new HashSet<>();
     private List<PendingOperation> batch = List.of();
@@ -44,13 +46,24 @@ final class CashierClient extends NoOpListener implements AutoCloseable
     private boolean isWithheld;
     private String failure;
 
+    CashierClient(
+        final SettlementConfiguration configuration, final BooleanSupplier isStopped, final Consumer<String> onWithheld)
+    {
+        this(configuration, null, isStopped, onWithheld);
+    }
+
     /**
+     * @param guard checks each leader; null to trust any.
      * @param isStopped aborts waits when it returns true.
      * @param onWithheld gets the reason whenever the cluster withholds a result.
      */
     CashierClient(
-        final SettlementConfiguration configuration, final BooleanSupplier isStopped, final Consumer<String> onWithheld)
+        final SettlementConfiguration configuration,
+        final LeaderGuard guard,
+        final BooleanSupplier isStopped,
+        final Consumer<String> onWithheld)
     {
+        this.guard = guard;
         this.onWithheld = onWithheld;
         this.isStopped = isStopped;
         this.client = ExchangeClient.connect(new ExchangeClient.Context()
@@ -59,13 +72,51 @@ final class CashierClient extends NoOpListener implements AutoCloseable
             .aeronDirectoryName(configuration.aeronDir())
             .keyFile(configuration.operationsKeyFile())
             .connectTimeoutNs(CONNECT_TIMEOUT_NS)
+            .leaderGuard(guard)
             .listener(this));
+    }
+
+    /** Waits until the guard has accepted the leader, so that a bridge which cannot work takes no partitions. */
+    void awaitLeader()
+    {
+        final long deadlineNs = System.nanoTime() + CONNECT_TIMEOUT_NS;
+        while (isChecking())
+        {
+            if (isStopped.getAsBoolean() || System.nanoTime() - deadlineNs > 0)
+            {
+                requireNoRefusal();
+                throw new IllegalStateException("the leader's history has not been checked yet");
+            }
+            if (0 == client.poll())
+            {
+                LockSupport.parkNanos(WITHHELD_IDLE_NS);
+            }
+        }
+    }
+
+    private boolean isChecking()
+    {
+        return null != guard && guard.isHolding();
+    }
+
+    private void requireNoRefusal()
+    {
+        if (null != guard && null != guard.refusal())
+        {
+            throw new IllegalStateException(guard.refusal());
+        }
     }
 
     /** Keeps the session alive while idle. */
     void poll()
     {
         client.poll();
+        requireNoRefusal();
+        if (client.isConnected())
+        {
+            // The caller polls too rarely for the steps of a check.
+            awaitLeader();
+        }
     }
 
     /**
@@ -86,6 +137,7 @@ final class CashierClient extends NoOpListener implements AutoCloseable
             {
                 LockSupport.parkNanos(isWithheld ? WITHHELD_IDLE_NS : IDLE_NS);
             }
+            requireNoRefusal();
             if (isStopped.getAsBoolean())
             {
                 failure = "the bridge is stopping";

@@ -20,6 +20,7 @@ import org.agrona.concurrent.NanoClock;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +43,8 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private static final int LINK_POLL_LIMIT = 256;
     /** How long a cancel or a halt waits under back pressure. Its recvWindow usually expires first. */
     private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    /** How long any command waits for the check of a new leader, which usually takes a fraction of that. */
+    private static final long CHECK_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ADMIN_ORDERING_KEY = Long.MIN_VALUE;
     private static final long HALT_ORDERING_KEY = Long.MIN_VALUE + 1;
     private static final long ALIVE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -266,7 +269,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     {
         final PendingRequest request =
             PendingRequest.of(caller, command, key, new CompletableFuture<>(), expiresAtUs, clock.nanoTime());
-        admit(request, isConnected, handOff);
+        admit(request, isConnected && null == link.refusal(), handOff);
         return request.result;
     }
 
@@ -319,6 +322,12 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         return commandDurations;
     }
 
+    /** Whether no command is sent, because the leader has not shown the events that this gateway has seen. */
+    public boolean isHistoryUnconfirmed()
+    {
+        return null != link.refusal();
+    }
+
     /** The estimated heap size of the read model. */
     public long modelBytes()
     {
@@ -346,6 +355,11 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         if (!isConnected)
         {
             return "no session with the cluster";
+        }
+        final String refusal = link.refusal();
+        if (null != refusal)
+        {
+            return refusal;
         }
         if (null != feed.fault())
         {
@@ -468,7 +482,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     {
         final Lane lane = request.caller.lane();
         final long timeoutNs = Lane.CANCEL == lane || Lane.HALT == lane ? URGENT_SEND_TIMEOUT_NS : sendTimeoutNs;
-        if (nowNs - request.submittedNs < timeoutNs)
+        if (nowNs - request.submittedNs < Math.max(timeoutNs, link.isCheckingLeader() ? CHECK_SEND_TIMEOUT_NS : 0))
         {
             return false;
         }
@@ -497,7 +511,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
             {
                 return giveUpIfOverdue(request, nowNs);
             }
-            finish(request, Outcome.of(Outcome.Kind.NOT_SENT, NO_ROOM));
+            finish(request, Outcome.of(Outcome.Kind.NOT_SENT, Objects.requireNonNullElse(link.refusal(), NO_ROOM)));
         }
         catch (final IllegalArgumentException ex)
         {

@@ -3,6 +3,8 @@ package io.lockstep.gateway.cluster;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.HistoryMark;
+import io.lockstep.client.LeaderGuard;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.security.ImportHistory;
 import io.lockstep.idle.WakeupGroup;
@@ -38,6 +40,7 @@ public final class ClusterConnection implements AutoCloseable
     private final AgentRunner runner;
     private final CountersReader counters;
     private final Supplier<EventTail.Context> tails;
+    private final HistoryMark mark;
     private boolean isClosed;
 
     /**
@@ -59,6 +62,10 @@ public final class ClusterConnection implements AutoCloseable
             settings.udp().configure(MediaDrivers.context(settings.aeronDirectory(), wakeups, errorHandler)));
         counters = new CountersReader(
             driver.context().countersMetaDataBuffer(), driver.context().countersValuesBuffer());
+        tails = () -> tailContext(settings, key, errorHandler);
+        mark = new HistoryMark(Path.of(settings.modelFile() + HistoryMark.GATEWAY_SUFFIX), LOGGER::warn);
+        agent.feed().markIn(mark);
+        final LeaderGuard guard = new LeaderGuard(mark, tails.get(), this::onRefusal);
         ExchangeClient client = null;
         EventFeed events = null;
         try
@@ -70,6 +77,7 @@ public final class ClusterConnection implements AutoCloseable
                 .key(key)
                 .listener(agent.listener())
                 .reportServer(reportServer)
+                .leaderGuard(guard)
                 .errorHandler(errorHandler)
                 .replyTimeoutNs(TimeUnit.MILLISECONDS.toNanos(settings.replyTimeoutMs()))
                 .connectTimeoutNs(0)
@@ -84,13 +92,6 @@ public final class ClusterConnection implements AutoCloseable
                 new SnapshotFetcher(settings.archives(), settings.egressHost(), driver.aeronDirectoryName(), key);
             final ModelLoader loader =
                 new ModelLoader(settings.modelFile(), snapshots::newest, ModelLoader.MAX_EVENTS_TO_READ);
-            tails = () -> new EventTail.Context()
-                .archives(settings.archives())
-                .eventArchive(settings.eventArchive())
-                .responseHost(settings.egressHost())
-                .aeronDirectoryName(aeronDirectoryName())
-                .key(key)
-                .errorHandler(errorHandler);
             events = new RestoringEventFeed(
                 agent.feed(), loader, new ModelSaver(settings.modelFile(), recorder), recorder,
                 (checkpoint, handler) -> new EventTailFeed(EventTail.launch(tails.get()
@@ -98,7 +99,7 @@ public final class ClusterConnection implements AutoCloseable
                     .handler(handler)
                     .leaderPresent(session::isConnected)
                     .preferredNode(agent::leaderId))));
-            agent.attach(new ExchangeClientLink(client), events);
+            agent.attach(new ExchangeClientLink(client, guard), events);
             final IdleStrategy waking = wakeups.newAgent((streamId) -> true).timeoutNs(agent::idleTimeoutNs);
             runner = new AgentRunner(
                 idleStrategy.apply(waking), (error) -> LOGGER.error("cluster agent failed", error), null, agent);
@@ -106,8 +107,33 @@ public final class ClusterConnection implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            CloseHelper.quietCloseAll(events, client, driver);
+            CloseHelper.quietCloseAll(events, client, mark, driver);
             throw ex;
+        }
+    }
+
+    private EventTail.Context tailContext(
+        final Settings settings, final PrincipalKey key, final ErrorHandler errorHandler)
+    {
+        return new EventTail.Context()
+            .archives(settings.archives())
+            .eventArchive(settings.eventArchive())
+            .responseHost(settings.egressHost())
+            .aeronDirectoryName(aeronDirectoryName())
+            .key(key)
+            .errorHandler(errorHandler);
+    }
+
+    private void onRefusal(final String refusal)
+    {
+        if (null == refusal)
+        {
+            LOGGER.info("the leader has the events that this gateway has seen; commands are sent again");
+        }
+        else
+        {
+            LOGGER.error("ALARM {}. If the nodes have lost data, run lockstep restore, also for this gateway. To " +
+                "accept the loss without corrections, stop the gateway and delete {}", refusal, mark.file());
         }
     }
 
@@ -180,6 +206,6 @@ public final class ClusterConnection implements AutoCloseable
     public void close()
     {
         endCounters();
-        CloseHelper.quietCloseAll(runner, driver);
+        CloseHelper.quietCloseAll(runner, mark, driver);
     }
 }

@@ -14,6 +14,18 @@ interface ClusterLink extends AutoCloseable
     /** Whether there is a session with a leader. */
     boolean isConnected();
 
+    /** Why the leader gets no command, although there may be a session; or null. Thread-safe. */
+    default String refusal()
+    {
+        return null;
+    }
+
+    /** Whether commands are back pressured until a new leader's history has been checked. */
+    default boolean isCheckingLeader()
+    {
+        return false;
+    }
+
     /**
      * Sends a command.
      *

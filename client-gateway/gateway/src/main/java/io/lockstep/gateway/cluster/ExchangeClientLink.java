@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.LeaderGuard;
 import io.lockstep.client.RequestKey;
 import io.lockstep.sbe.ReplyOptions;
 
@@ -11,10 +12,24 @@ final class ExchangeClientLink implements ClusterLink
     private static final long REVENUE_ACCOUNT_ID = 1;
 
     private final ExchangeClient client;
+    private final LeaderGuard guard;
 
-    ExchangeClientLink(final ExchangeClient client)
+    ExchangeClientLink(final ExchangeClient client, final LeaderGuard guard)
     {
         this.client = client;
+        this.guard = guard;
+    }
+
+    @Override
+    public String refusal()
+    {
+        return guard.refusal();
+    }
+
+    @Override
+    public boolean isCheckingLeader()
+    {
+        return guard.isHolding();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
+import io.lockstep.client.HistoryMark;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
@@ -26,6 +27,8 @@ final class ModelUpdater implements EventHandler
     private EventRecorder recorder = EventRecorder.NONE;
     private volatile boolean isObserved;
     private EventFeed feed;
+    /** Null for a model that serves nobody. */
+    private HistoryMark mark;
     /** The stream position and the chain hash before the last event. */
     private long before;
     private long beforeHash;
@@ -45,6 +48,11 @@ final class ModelUpdater implements EventHandler
     void attach(final EventFeed eventFeed)
     {
         feed = eventFeed;
+    }
+
+    void markIn(final HistoryMark historyMark)
+    {
+        mark = historyMark;
     }
 
     void observe(final ModelObserver modelObserver)
@@ -74,6 +82,10 @@ final class ModelUpdater implements EventHandler
         final long endPosition,
         final long chainHash)
     {
+        if (null != mark)
+        {
+            mark.onEvent(buffer, offset, seq, chainHash, after, afterHash);
+        }
         if (seq > model.eventSeq())
         {
             model.apply(buffer, offset);
@@ -179,6 +191,10 @@ final class ModelUpdater implements EventHandler
             if (isProbed && !hasCaughtUp && readEventSeq >= eventSeq && eventSeq >= begunEventSeq)
             {
                 hasCaughtUp = true;
+                if (null != mark)
+                {
+                    mark.beginAt(new Checkpoint(readEventSeq, after, afterHash));
+                }
                 LOGGER.info("read model has caught up at event {}", eventSeq);
             }
         }

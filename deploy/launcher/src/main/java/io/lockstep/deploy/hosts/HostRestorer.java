@@ -7,6 +7,7 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.deploy.restore.GatewayModelMover;
+import io.lockstep.deploy.restore.JournalFiles;
 import io.lockstep.deploy.restore.SetAsideFolder;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.restore.LogPoint;
@@ -218,7 +219,7 @@ public final class HostRestorer
             // Only the first bridge has the record, which pauses balance.operations while corrections are open.
             step(Role.BRIDGE, id, () ->
             {
-                setAside(Role.BRIDGE, id, (name) -> name.startsWith("generation-"));
+                setAside(Role.BRIDGE, id, JournalFiles::isOfHistory);
                 others.awaitOpen(id);
             });
         }

@@ -1,12 +1,14 @@
 package io.lockstep.deploy.restore;
 
+import io.lockstep.client.HistoryMark;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.Rule;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Sets a stopped gateway's model file aside, because it holds the lost history. */
+/** Sets a stopped gateway's model file and history mark aside, because they hold the lost history. */
 public final class GatewayModelMover
 {
     private static final String KEY = "model.file";
@@ -25,11 +27,18 @@ public final class GatewayModelMover
     /** Acts once for each restore. */
     public static void setAside(final Path model, final String restoreId, final Progress progress)
     {
-        final Path kept = model.resolveSibling(model.getFileName() + ".before-" + restoreId);
-        if (Files.exists(model) && !Files.exists(kept))
-        {
-            DurableFiles.move(model, kept);
-        }
+        final Path kept = move(model, restoreId);
+        move(Path.of(model + HistoryMark.GATEWAY_SUFFIX), restoreId);
         progress.say(Files.exists(kept) ? "the gateway's earlier model is in " + kept : "there is no " + model);
+    }
+
+    private static Path move(final Path file, final String restoreId)
+    {
+        final Path kept = file.resolveSibling(file.getFileName() + ".before-" + restoreId);
+        if (Files.exists(file) && !Files.exists(kept))
+        {
+            DurableFiles.move(file, kept);
+        }
+        return kept;
     }
 }

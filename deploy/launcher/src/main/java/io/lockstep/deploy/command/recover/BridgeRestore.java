@@ -2,6 +2,7 @@ package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.restore.JournalFiles;
 import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.deploy.restore.SetAsideFolder;
 import io.lockstep.restore.DurableFiles;
@@ -25,7 +26,6 @@ import java.util.List;
 final class BridgeRestore
 {
     private static final String JOURNAL_DIR = "journal.dir";
-    private static final String GENERATION = "generation-";
 
     private BridgeRestore()
     {
@@ -68,7 +68,7 @@ final class BridgeRestore
             require(LossCommand.run(bridge.file(), "realign"), "recorded from every store");
         }
         UncheckedIo.run(() -> keepToken(prepared.folder(), lossDir(bridge)));
-        old.fill((name) -> name.startsWith(GENERATION));
+        old.fill(JournalFiles::isOfHistory);
         if (!old.isEmpty())
         {
             progress.say("the earlier journal is in " + old.path());
@@ -92,7 +92,7 @@ final class BridgeRestore
 
     private static boolean hasJournal(final Path journalDir)
     {
-        final String[] generations = journalDir.toFile().list((dir, name) -> name.startsWith(GENERATION));
+        final String[] generations = journalDir.toFile().list((dir, name) -> JournalFiles.isGeneration(name));
         return null != generations && generations.length > 0;
     }
 

@@ -1,0 +1,203 @@
+package io.lockstep.client;
+
+import io.aeron.exceptions.AeronException;
+import org.agrona.CloseHelper;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Keeps a client from sending anything, resends included, to a leader that lacks what this process has seen. Such a
+ * leader has lost acknowledged commands, and would pay a withdrawal again.
+ * <p>
+ * For each new session or leader, the guard reads the last event of its {@link HistoryMark} from that leader's archive.
+ * It needs no command for that, so it works with nodes of any release. It keeps trying until the leader has the event.
+ * <p>
+ * A guard serves one client at a time, on that client's thread. Only {@link #refusal()} is thread-safe.
+ */
+public final class LeaderGuard
+{
+    /** A new leader may record its last events a moment after its election. */
+    private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final HistoryMark mark;
+    private final EventTail.Context archives;
+    private final Consumer<String> listener;
+    private final Deque<SeenHistory> unconfirmed = new ArrayDeque<>();
+    private Supplier<List<SeenHistory>> others = List::of;
+    private HistoryReplayer replayer;
+    private boolean isHolding = true;
+    private boolean hasNewClaims;
+    private int doubtCount;
+    private int leaderId;
+    private int attemptCount;
+    private long begunNs;
+    private long retryAtNs;
+    private long backoffNs;
+    private NodeFailureReason toldReason;
+    private volatile String refusal;
+
+    /**
+     * @param archives names the nodes' archives in the order of their ids, the response host, and a key that may read
+     *     events.
+     * @param listener gets each new {@link #refusal()}, and null when it ends.
+     */
+    public LeaderGuard(final HistoryMark mark, final EventTail.Context archives, final Consumer<String> listener)
+    {
+        this.mark = mark;
+        // Only the leader's own recording counts.
+        this.archives = archives.eventArchive(null);
+        this.listener = listener;
+    }
+
+    /** Returns why the leader gets no command; null if it does, or while a check takes its usual time. */
+    public String refusal()
+    {
+        return refusal;
+    }
+
+    /** Returns whether commands are held back, during a check or after a refusal. */
+    public boolean isHolding()
+    {
+        return isHolding;
+    }
+
+    /** Holds commands back until a leader has once confirmed these histories too. Each attempt asks for them anew. */
+    public void alsoRequire(final Supplier<List<SeenHistory>> histories)
+    {
+        others = histories;
+        hasNewClaims = true;
+        isHolding = true;
+    }
+
+    HistoryMark mark()
+    {
+        return mark;
+    }
+
+    /** Whether the current leader must be checked again. */
+    boolean isStale()
+    {
+        return hasNewClaims || doubtCount != mark.doubtCount();
+    }
+
+    void onLeader(final int leaderMemberId, final long nowNs)
+    {
+        stop();
+        leaderId = leaderMemberId;
+        hasNewClaims = false;
+        doubtCount = mark.doubtCount();
+        mark.isConfirmed(false);
+        begunNs = nowNs;
+        retryAtNs = nowNs;
+        backoffNs = MIN_BACKOFF_NS;
+    }
+
+    /** Ends the current attempt, and holds commands back. */
+    void stop()
+    {
+        isHolding = true;
+        unconfirmed.clear();
+        closeReplayer();
+    }
+
+    int poll(final AeronConnection connection, final long nowNs)
+    {
+        if (!isHolding || nowNs - retryAtNs < 0)
+        {
+            return 0;
+        }
+        if (unconfirmed.isEmpty())
+        {
+            unconfirmed.add(mark.seen());
+            unconfirmed.addAll(others.get());
+        }
+        final SeenHistory seen = unconfirmed.peek();
+        try
+        {
+            final int workCount = 0 == seen.lastEventSeq() ? 1 : replay(connection, seen, nowNs);
+            if (null == replayer || replayer.isFound())
+            {
+                onConfirmed();
+            }
+            return workCount;
+        }
+        catch (final NodeFailoverException ex)
+        {
+            onFailure(seen, ex.failureReason(), ex.getMessage(), nowNs);
+        }
+        catch (final AeronException | IllegalArgumentException | IllegalStateException ex)
+        {
+            onFailure(seen, NodeFailureReason.UNREACHABLE, ex.toString(), nowNs);
+        }
+        return 1;
+    }
+
+    private int replay(final AeronConnection connection, final SeenHistory seen, final long nowNs)
+    {
+        connection.onHandshake();
+        if (null == replayer)
+        {
+            final String[] endpoints = archives.archives().split(",");
+            // A list that omits the leader leaves only the other nodes to ask.
+            final String endpoint = endpoints[leaderId < endpoints.length ? leaderId : attemptCount % endpoints.length];
+            replayer = new HistoryReplayer(archives, connection.aeron(), archives.concludeKey(), endpoint, seen, nowNs);
+        }
+        return replayer.poll(nowNs);
+    }
+
+    private void onConfirmed()
+    {
+        closeReplayer();
+        unconfirmed.remove();
+        // The mark comes first in each attempt.
+        mark.isConfirmed(true);
+        if (unconfirmed.isEmpty())
+        {
+            isHolding = false;
+            others = List::of;
+            toldReason = null;
+            if (null != refusal)
+            {
+                refusal = null;
+                listener.accept(null);
+            }
+        }
+    }
+
+    private void onFailure(
+        final SeenHistory seen, final NodeFailureReason reason, final String detail, final long nowNs)
+    {
+        stop();
+        attemptCount++;
+        retryAtNs = nowNs + backoffNs;
+        backoffNs = Math.min(2 * backoffNs, MAX_BACKOFF_NS);
+        if (NodeFailureReason.BROKEN == reason || nowNs - begunNs >= GRACE_NS || null != refusal)
+        {
+            final String event = "event " + seen.lastEventSeq() + ", which this process has seen";
+            refusal = "no command is sent: the leader, node " + leaderId + ", " + switch (reason)
+            {
+                case BEHIND -> "lacks " + event;
+                case BROKEN, REJECTED -> "has another history than that of " + event;
+                default -> "cannot be asked for " + event;
+            } + " (" + detail + ")";
+            if (reason != toldReason)
+            {
+                toldReason = reason;
+                listener.accept(refusal);
+            }
+        }
+    }
+
+    private void closeReplayer()
+    {
+        CloseHelper.quietClose(replayer);
+        replayer = null;
+    }
+}
