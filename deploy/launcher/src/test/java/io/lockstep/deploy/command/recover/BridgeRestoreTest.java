@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.recover;
 
+import io.lockstep.client.HistoryMark;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.restore.ProcessProperties;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,9 +32,11 @@ class BridgeRestoreTest
             true, List.of(), new Progress(System.out));
         Files.createDirectories(journal.resolve("before-id.part"));
         Files.createDirectories(journal.resolve("generation-1"));
+        Files.createFile(journal.resolve(HistoryMark.BRIDGE_FILE));
 
         step.run();
         step.run();
+        assertFalse(Files.exists(journal.resolve(HistoryMark.BRIDGE_FILE)));
         assertTrue(Files.exists(journal.resolve("before-id/generation-1")));
 
         Files.createDirectories(journal.resolve("generation-1"));
