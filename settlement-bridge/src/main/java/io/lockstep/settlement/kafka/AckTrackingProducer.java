@@ -188,8 +188,8 @@ final class AckTrackingProducer
         // partition's last record.
         return new SinkHaltedException(metadata.topic() + " has lost acknowledged records, or was recreated: " +
             "partition " + metadata.partition() + " went back from offset " + expectedOffset + " to " +
-            metadata.offset() + "; rebuild it: settlement rebuild-topic " +
-            KafkaTopics.ALL.stream().filter(metadata.topic()::endsWith).findFirst().orElse(metadata.topic()));
+            metadata.offset() + "; " + KafkaTopics.rebuildAdvice(
+            KafkaTopics.ALL.stream().filter(metadata.topic()::endsWith).findFirst().orElse(metadata.topic())));
     }
 
     /** Blocks until every sent record is acknowledged. */

@@ -85,6 +85,10 @@ public final class KafkaSink implements EventSink
     private final ReferenceData referenceData = new ReferenceData();
     private final BalanceEventEncoder json = new BalanceEventEncoder();
     private final List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+    private final TopicHalts halts;
+    private final TopicTracker tracker;
+    private TopicWatcher watcher;
+    private boolean isTracking;
     private WriterLease lease;
     private byte[] chainIdText;
     private byte[] eventSeqText;
@@ -124,6 +128,8 @@ public final class KafkaSink implements EventSink
         outputs = new TopicPartition(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS), 0);
         referenceTopic = configuration.kafkaTopic(KafkaTopics.REFERENCE_DATA);
         balanceTopic = configuration.kafkaTopic(KafkaTopics.BALANCE_EVENTS);
+        halts = new TopicHalts(configuration.journalDir());
+        tracker = new TopicTracker(configuration, halts);
     }
 
     @Override
@@ -146,10 +152,10 @@ public final class KafkaSink implements EventSink
             lease = new WriterLease(new TopicPartition(configuration.kafkaTopic(KafkaTopics.WRITER), 0),
                 owner, InFlightMarker.open(configuration.journalDir()));
         }
-        try (Admin admin = KafkaClients.admin(configuration))
-        {
-            new TopicProvisioner(admin, configuration).ensure();
-        }
+        CloseHelper.quietClose(watcher);
+        watcher = new TopicWatcher(configuration);
+        new TopicProvisioner(watcher.admin(), configuration).ensure();
+        isTracking = false;
         tails = new TopicTailReader(configuration);
         sends = new AckTrackingProducer(new KafkaProducer<>(producerSettings(configuration)), status);
         return tryAcquireLease();
@@ -165,7 +171,14 @@ public final class KafkaSink implements EventSink
         {
             new TopicProvisioner(admin, configuration).delete(names);
         }
+        halts.remove(names);
         LOG.warn("topics deleted for a rebuild: {}", names);
+    }
+
+    @Override
+    public void resume()
+    {
+        halts.remove(KafkaTopics.ALL);
     }
 
     @Override
@@ -202,25 +215,42 @@ public final class KafkaSink implements EventSink
             throw reason;
         }
         otherWriter = lease.take(tails, sends.producer());
+        if (!isTracking || null == otherWriter)
+        {
+            tracker.update(watcher.begin(), watcher.admin(), null == otherWriter);
+            isTracking = true;
+            requireNoHalt();
+        }
         if (null != otherWriter)
         {
             held = tails.position(outputs, tails.endOffset(outputs));
             return held;
         }
         lease.awaitFence(this::onWait);
-        final Map<TopicPartition, Long> ends;
-        try (Admin admin = KafkaClients.admin(configuration))
-        {
-            ends = new EndOffsetResolver(admin, tails, lease.clock())
-                .await(TopicResumeState.partitions(configuration.kafkaTopic("")), this::onWait);
-        }
-        written = new TopicResumeState(configuration, tails, ends, referenceData);
+        final Map<TopicPartition, Long> ends = new EndOffsetResolver(watcher.admin(), tails, lease.clock())
+            .await(TopicResumeState.partitions(configuration.kafkaTopic("")), this::onWait);
+        written = new TopicResumeState(configuration, tails, ends, referenceData, tracker.refilledSeq());
         ends.forEach(sends::expect);
         endSeenNs = System.nanoTime();
         held = written.start();
+        trackRefill();
         tails.close();
         tails = null;
         return held;
+    }
+
+    private void requireNoHalt()
+    {
+        final String reason = halts.first();
+        if (null != reason)
+        {
+            throw new SinkHaltedException(reason);
+        }
+    }
+
+    private void trackRefill()
+    {
+        tracker.onComplete(held.eventSeq(), written.newest().eventSeq());
     }
 
     private void onWait(final String reason) throws Exception
@@ -268,9 +298,16 @@ public final class KafkaSink implements EventSink
             // No event of the batch caused this failure, but the runner would retry the events one by one to find a
             // cause. So report an ordinary failure now, and halt when the sink is reopened.
             halt = ex;
+            KafkaTopics.MADE_FROM_EVENTS.stream()
+                .filter((topic) -> ex.getMessage().endsWith(KafkaTopics.rebuildAdvice(topic)))
+                .forEach((topic) -> halts.add(topic, ex.getMessage()));
             throw new KafkaException(ex.getMessage(), ex);
         }
         held = SinkPosition.after(batch.get(batch.size() - 1));
+        if (batch.get(0).eventSeq() <= written.newest().eventSeq() && held.eventSeq() >= written.newest().eventSeq())
+        {
+            trackRefill();
+        }
     }
 
     private void writeChunks(final List<SettlementEvent> batch) throws Exception
@@ -357,6 +394,16 @@ public final class KafkaSink implements EventSink
             lease.renew();
             requireNotTruncated();
         }
+        final Map<String, TopicState> topics = watcher.poll();
+        if (null != topics)
+        {
+            tracker.update(topics, watcher.admin(), null == otherWriter);
+            if (null == otherWriter)
+            {
+                trackRefill();
+            }
+        }
+        requireNoHalt();
         return held;
     }
 
@@ -471,7 +518,8 @@ public final class KafkaSink implements EventSink
             }
             CloseHelper.quietClose(() -> sends.close(Duration.ZERO));
         }
-        CloseHelper.quietClose(tails);
+        CloseHelper.quietCloseAll(tails, watcher);
+        watcher = null;
         sends = null;
         tails = null;
         written = null;

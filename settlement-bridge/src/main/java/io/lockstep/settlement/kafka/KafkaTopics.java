@@ -42,6 +42,12 @@ public final class KafkaTopics
     {
     }
 
+    /** Returns the cure for one of the topics that are made from events. */
+    static String rebuildAdvice(final String topic)
+    {
+        return "rebuild it: settlement rebuild-topic " + topic;
+    }
+
     static int partitions(final String topic)
     {
         return BALANCE_EVENTS.equals(topic) || ANY_PARTITIONS.contains(topic) ? BALANCE_PARTITIONS : 1;

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -302,7 +303,7 @@ public final class TopicProvisioner
     }
 
     /** A new topic is unknown to some brokers for a moment. */
-    private static <T> T whenVisible(final Supplier<KafkaFuture<T>> request) throws Exception
+    static <T> T whenVisible(final Supplier<Future<T>> request) throws Exception
     {
         final long deadlineNs = System.nanoTime() + VISIBLE_WITHIN_NS;
         while (true)

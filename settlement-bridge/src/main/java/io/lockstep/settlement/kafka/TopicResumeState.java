@@ -39,17 +39,23 @@ final class TopicResumeState
     private final SinkPosition newest;
     private final long lastReferenceSeq;
     private final long[] lastLeg = new long[KafkaTopics.BALANCE_PARTITIONS];
+    /** The event of each partition's record at offset 0. It is read only for a refill from event 1, and else is 0. */
+    private final long[] firstLegSeq = new long[KafkaTopics.BALANCE_PARTITIONS];
+    private final long firstReferenceSeq;
+    private final SettlementConfiguration configuration;
     private final SinkPosition start;
     private long chainId;
 
     /**
      * @param ends the settled end offsets of all {@link #partitions}.
      * @param referenceData reloaded from reference.data.
+     * @param refilledSeq the event up to which an unfinished refill has come.
      */
     TopicResumeState(
         final SettlementConfiguration configuration, final TopicTailReader tails, final Map<TopicPartition, Long> ends,
-        final ReferenceData referenceData) throws Exception
+        final ReferenceData referenceData, final long refilledSeq) throws Exception
     {
+        this.configuration = configuration;
         this.tails = tails;
         outputs = new TopicPartition(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS), 0);
         final TopicPartition reference = new TopicPartition(configuration.kafkaTopic(KafkaTopics.REFERENCE_DATA), 0);
@@ -59,7 +65,7 @@ final class TopicResumeState
         {
             throw new SinkHaltedException(outputs.topic() + " ends with event " + newest.eventSeq() +
                 ", but only " + outputsEnd + " records were ever written to it: it lacks the first events; " +
-                "rebuild it: settlement rebuild-topic " + KafkaTopics.ENGINE_OUTPUTS);
+                KafkaTopics.rebuildAdvice(KafkaTopics.ENGINE_OUTPUTS));
         }
         chainId = newest.chainId();
         referenceData.clear();
@@ -73,7 +79,13 @@ final class TopicResumeState
             lastLeg[partition] = lastLeg(balances, ends.get(balances));
         }
         final boolean hadReference = ends.get(reference) > 0;
-        final long complete = hadReference && hadLegs ? completeUntil() : 0;
+        final long complete = hadReference && hadLegs ? Math.min(refilledSeq, completeUntil()) : 0;
+        firstReferenceSeq = 0 == complete ? firstEventSeq(reference, ends) : 0;
+        for (int partition = 0; 0 == complete && partition < lastLeg.length; partition++)
+        {
+            firstLegSeq[partition] = firstEventSeq(
+                new TopicPartition(configuration.kafkaTopic(KafkaTopics.BALANCE_EVENTS), partition), ends);
+        }
         // With new topics, the first batch's legs may be stored while engine.outputs is still empty. So use the chain
         // id that was read from the legs, too.
         start = complete == newest.eventSeq() ? new SinkPosition(chainId, newest.checkpoint()) :
@@ -91,6 +103,12 @@ final class TopicResumeState
         return KafkaTopics.MADE_FROM_EVENTS.stream()
             .flatMap((topic) -> IntStream.range(0, KafkaTopics.partitions(topic))
             .mapToObj((partition) -> new TopicPartition(topicPrefix + topic, partition))).toList();
+    }
+
+    private long firstEventSeq(final TopicPartition partition, final Map<TopicPartition, Long> ends) throws Exception
+    {
+        final ConsumerRecord<byte[], byte[]> first = tails.first(partition, ends.get(partition));
+        return null == first ? 0 : RecordHeaders.get(first, RecordHeaders.EVENT_SEQ);
     }
 
     private long lastLeg(final TopicPartition balances, final long end) throws Exception
@@ -168,11 +186,23 @@ final class TopicResumeState
 
     boolean hasReference(final long eventSeq)
     {
+        requireNotBefore(firstReferenceSeq, eventSeq, KafkaTopics.REFERENCE_DATA);
         return eventSeq <= lastReferenceSeq;
     }
 
     boolean hasLeg(final int partition, final long eventSeq, final int leg)
     {
+        requireNotBefore(firstLegSeq[partition], eventSeq, KafkaTopics.BALANCE_EVENTS);
         return legKey(eventSeq, leg) <= lastLeg[partition];
+    }
+
+    /** A record that reached a recreated topic hides the lack of all earlier ones, which cannot be put before it. */
+    private void requireNotBefore(final long firstSeq, final long eventSeq, final String topic)
+    {
+        if (eventSeq < firstSeq)
+        {
+            throw new SinkHaltedException(configuration.kafkaTopic(topic) + " begins with event " + firstSeq +
+                ", and lacks event " + eventSeq + "; " + KafkaTopics.rebuildAdvice(topic));
+        }
     }
 }

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 public final class TopicTailReader implements AutoCloseable
 {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
-    private static final String REBUILD = "rebuild it: settlement rebuild-topic " + KafkaTopics.ENGINE_OUTPUTS;
+    private static final String REBUILD = KafkaTopics.rebuildAdvice(KafkaTopics.ENGINE_OUTPUTS);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration LOG_END_TIMEOUT = Duration.ofSeconds(1);
     /**
@@ -158,6 +158,12 @@ public final class TopicTailReader implements AutoCloseable
             last = lastFrom(partition, end - distance, end);
         }
         return null == last ? lastFrom(partition, begin, end) : last;
+    }
+
+    /** Returns the record at offset 0, or null if there is none. */
+    ConsumerRecord<byte[], byte[]> first(final TopicPartition partition, final long end) throws Exception
+    {
+        return last(partition, Math.min(1, end));
     }
 
     private ConsumerRecord<byte[], byte[]> lastFrom(final TopicPartition partition, final long from, final long end)

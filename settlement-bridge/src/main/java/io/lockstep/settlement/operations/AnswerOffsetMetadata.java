@@ -16,11 +16,11 @@ record AnswerOffsetMetadata(long oldestMs, long newestMs, long nextOffset, int c
 {
     private static final Pattern TEXT = Pattern.compile("answering (\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,9})");
 
-    /** Returns null for other metadata, such as the empty metadata of a finished batch. */
+    /** Returns null for other metadata, such as that of a finished batch. */
     static AnswerOffsetMetadata parse(final String metadata)
     {
         final Matcher fields = TEXT.matcher(metadata);
-        return !fields.matches() ? null : new AnswerOffsetMetadata(Long.parseLong(fields.group(1)),
+        return !fields.lookingAt() ? null : new AnswerOffsetMetadata(Long.parseLong(fields.group(1)),
             Long.parseLong(fields.group(2)), Long.parseLong(fields.group(3)), Integer.parseInt(fields.group(4)));
     }
 

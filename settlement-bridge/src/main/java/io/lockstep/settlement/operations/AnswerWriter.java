@@ -34,6 +34,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes each answer to balance.operations.results exactly once, and then commits the consumer offset past the answered
@@ -64,6 +65,7 @@ final class AnswerWriter implements AutoCloseable
     private final BrokerClock clock = new BrokerClock();
     /** The partitions with answers at or beyond their committed offset. */
     private final Map<TopicPartition, Unfinished> unfinished = new HashMap<>();
+    private UnaryOperator<String> withIds = UnaryOperator.identity();
 
     /** An answer, and the record of balance.operations that it belongs to. */
     record Answer(ConsumerRecord<byte[], byte[]> source, byte[] key, byte[] value)
@@ -108,6 +110,18 @@ final class AnswerWriter implements AutoCloseable
             ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, DELIVERY_TIMEOUT_MS,
             ProducerConfig.MAX_BLOCK_MS_CONFIG, MAX_BLOCK_MS),
             new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    /** Has every commit name the topics. */
+    void commitWith(final OperationTopicIds ids)
+    {
+        withIds = ids::appendTo;
+    }
+
+    /** Whether the partition's committed offset carries an intent, which must not be overwritten. */
+    boolean isUnfinished(final TopicPartition partition)
+    {
+        return unfinished.containsKey(partition);
     }
 
     /** @param committed the partition's committed offset, or null. */
@@ -206,10 +220,21 @@ final class AnswerWriter implements AutoCloseable
             }
         }
         failPoints.accept(FailPoint.OPERATIONS_APPLIED);
-        group.commitSync(before);
+        commit(before);
         send(answers, timestampMs);
         failPoints.accept(FailPoint.ANSWERS_DURABLE);
-        group.commitSync(after);
+        commit(after);
+    }
+
+    void commit(final Map<TopicPartition, OffsetAndMetadata> offsets)
+    {
+        final Map<TopicPartition, OffsetAndMetadata> named = new HashMap<>();
+        offsets.forEach((partition, it) ->
+            named.put(partition, new OffsetAndMetadata(it.offset(), it.leaderEpoch(), withIds.apply(it.metadata()))));
+        if (!named.isEmpty())
+        {
+            group.commitSync(named);
+        }
     }
 
     private void send(final List<Answer> answers, final long timestampMs) throws Exception

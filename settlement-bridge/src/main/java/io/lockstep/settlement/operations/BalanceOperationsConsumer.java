@@ -12,10 +12,7 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,7 +21,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -49,7 +45,6 @@ public final class BalanceOperationsConsumer implements AutoCloseable
         ANSWERS_DURABLE
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(BalanceOperationsConsumer.class);
     /** A poll returns early when records arrive, so this only bounds the delay of keep-alives and of a stop. */
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration CLOSE = Duration.ofSeconds(2);
@@ -57,6 +52,8 @@ public final class BalanceOperationsConsumer implements AutoCloseable
     private static final int MAX_KEY_BYTES = 1_024;
 
     private final BooleanSupplier isStopped;
+    private final Admin admin;
+    private final OffsetGuard offsets;
     private final CashierClient cashier;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final AnswerWriter answers;
@@ -106,26 +103,29 @@ public final class BalanceOperationsConsumer implements AutoCloseable
         final Consumer<FailPoint> failPoints) throws Exception
     {
         this.isStopped = isStopped;
-        try (Admin admin = KafkaClients.admin(configuration))
+        admin = KafkaClients.admin(configuration);
+        CashierClient client = null;
+        KafkaConsumer<byte[], byte[]> member = null;
+        AnswerWriter writer = null;
+        try
         {
             final List<String> topics =
                 List.of(KafkaTopics.BALANCE_OPERATIONS, KafkaTopics.BALANCE_RESULTS, KafkaTopics.WRITER);
             admin.describeTopics(topics.stream().map(configuration::kafkaTopic).toList()).allTopicNames().get();
             new TopicProvisioner(admin, configuration).requireFence(topics);
-        }
-        cashier = new CashierClient(configuration, guard, isStopped, onWithheld);
-        KafkaConsumer<byte[], byte[]> member = null;
-        try
-        {
-            cashier.awaitLeader();
+            client = new CashierClient(configuration, guard, isStopped, onWithheld);
+            client.awaitLeader();
             member = new KafkaConsumer<>(KafkaClients.groupSettings(configuration, configuration.kafkaGroup()));
-            answers = new AnswerWriter(configuration, member, this::onWait, failPoints);
+            writer = new AnswerWriter(configuration, member, this::onWait, failPoints);
+            offsets = new OffsetGuard(configuration, admin, member, writer);
         }
-        catch (final RuntimeException ex)
+        catch (final Exception ex)
         {
-            CloseHelper.quietCloseAll(member, cashier);
+            CloseHelper.quietCloseAll(writer, member, client, this::closeAdmin);
             throw ex;
         }
+        cashier = client;
+        answers = writer;
         consumer = member;
         consumer.subscribe(List.of(configuration.kafkaTopic(KafkaTopics.BALANCE_OPERATIONS)), new Partitions());
     }
@@ -163,6 +163,7 @@ public final class BalanceOperationsConsumer implements AutoCloseable
         cashier.poll();
         final ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
         counts.waiting(records.count() + lag());
+        offsets.onPolled(records);
         if (records.isEmpty())
         {
             if (isWorking)
@@ -225,6 +226,12 @@ public final class BalanceOperationsConsumer implements AutoCloseable
         answers.close();
         CloseHelper.quietClose(() -> consumer.close(CloseOptions.timeout(CLOSE)));
         cashier.close();
+        closeAdmin();
+    }
+
+    private void closeAdmin()
+    {
+        admin.close(Duration.ZERO);
     }
 
     private final class Partitions implements ConsumerRebalanceListener
@@ -232,25 +239,9 @@ public final class BalanceOperationsConsumer implements AutoCloseable
         @Override
         public void onPartitionsAssigned(final Collection<TopicPartition> partitions)
         {
-            final Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(Set.copyOf(partitions));
-            partitions.forEach((partition) -> answers.onAssigned(partition, committed.get(partition)));
+            offsets.onAssigned(partitions);
             unproven.addAll(partitions);
             hasJoined = true;
-            warnOfLoss(committed);
-        }
-
-        private void warnOfLoss(final Map<TopicPartition, OffsetAndMetadata> committed)
-        {
-            final Map<TopicPartition, Long> begins = consumer.beginningOffsets(committed.keySet());
-            committed.forEach((partition, position) ->
-            {
-                if (null != position && position.offset() < begins.get(partition))
-                {
-                    LOG.error("ALARM {}: Kafka has deleted records {} to {} before they were read, and " +
-                        "they get no answer (kafka.retention.balances.ms)",
-                        partition, position.offset(), begins.get(partition) - 1);
-                }
-            });
         }
 
         @Override

@@ -121,6 +121,11 @@ public interface EventSink extends AutoCloseable
      */
     void wipe(String what) throws Exception;
 
+    /** Forgets the causes of a halt that the sink keeps until an operator resumes it. */
+    default void resume()
+    {
+    }
+
     /** Closes the connections; the sink may be reopened. Never blocks for long and never throws. */
     @Override
     void close();

@@ -247,6 +247,11 @@ public final class SinkRunner extends StoppableLoop
         commandsReadNs = System.nanoTime();
         if (null != commands.read(SinkCommands.Command.RESUME))
         {
+            // The end of a pause says nothing about a loss that the operator has not been told of.
+            if (Stage.HALTED == stage)
+            {
+                sink.resume();
+            }
             commands.done(SinkCommands.Command.PAUSE);
             commands.done(SinkCommands.Command.RESUME);
             restart("resumes");

@@ -11,7 +11,9 @@ import io.lockstep.settlement.source.SettlementEvent;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -521,6 +523,117 @@ class KafkaSinkTest
         writeFrom(sink, sink.open(), events.size());
         sink.close();
         assertExactlyOnce();
+    }
+
+    /** A restart must not end the halt, although the record that revealed the loss now hides it. */
+    @Test
+    void shouldStayHaltedAcrossARestartWhenARecordHasReachedARecreatedTopic(@TempDir final Path journal)
+        throws Exception
+    {
+        try (KafkaSink sink = sinkWith(journal))
+        {
+            writeFrom(sink, sink.open(), 500);
+            makeAnew(named(KafkaTopics.BALANCE_EVENTS));
+            assertThrows(KafkaException.class, () -> writeFrom(sink, SinkPosition.after(events.get(499)), 700));
+        }
+        try (KafkaSink sink = sinkWith(journal))
+        {
+            final Exception failure = assertThrows(Exception.class, () -> writeFrom(sink, sink.open(), 700));
+            assertTrue(failure.getMessage().endsWith("rebuild-topic balance.events"), failure.getMessage());
+        }
+    }
+
+    /** Kafka deletes no records of a compacted topic. */
+    @ParameterizedTest
+    @ValueSource(strings = {KafkaTopics.ENGINE_OUTPUTS, KafkaTopics.BALANCE_EVENTS})
+    void shouldHaltUntilATopicWithDeletedRecordsIsRebuilt(final String topic, @TempDir final Path journal)
+        throws Exception
+    {
+        try (KafkaSink sink = sinkWith(journal); Admin admin = KafkaClients.admin(configuration()))
+        {
+            writeFrom(sink, sink.open(), events.size());
+            admin.deleteRecords(Map.of(new TopicPartition(named(topic), 0), RecordsToDelete.beforeOffset(1)))
+                .all().get();
+            assertTrue(awaitFailure(sink).endsWith("rebuild-topic " + topic));
+        }
+        final KafkaSink sink = sinkWith(journal);
+        assertThrows(SinkHaltedException.class, sink::open);
+        sink.close();
+        sink.wipe(topic);
+        writeFrom(sink, sink.open(), events.size());
+        sink.close();
+        assertExactlyOnce();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delete, reference.data", "recreate, balance.events", "recreate, settlement.writer",
+        "widen, balance.events"})
+    void shouldNoticeAChangedTopicWhileIdle(final String change, final String topic, @TempDir final Path journal)
+        throws Exception
+    {
+        try (KafkaSink sink = sinkWith(journal); Admin admin = KafkaClients.admin(configuration()))
+        {
+            writeFrom(sink, sink.open(), events.size());
+            switch (change)
+            {
+                case "delete" -> admin.deleteTopics(Set.of(named(topic))).all().get();
+                case "recreate" -> makeAnew(named(topic));
+                default -> admin.createPartitions(Map.of(named(topic), NewPartitions.increaseTo(5))).all().get();
+            }
+            awaitFailure(sink);
+        }
+        try (KafkaSink sink = sinkWith(journal))
+        {
+            if ("widen".equals(change))
+            {
+                assertTrue(assertThrows(SinkHaltedException.class, sink::open).getMessage().contains("resume kafka"));
+                return;
+            }
+            writeFrom(sink, sink.open(), events.size());
+        }
+        assertExactlyOnce();
+    }
+
+    @Test
+    void shouldFinishARefillOfTheReferenceDataAfterARestart(@TempDir final Path journal) throws Exception
+    {
+        final KafkaSink first = sinkWith(journal);
+        writeFrom(first, first.open(), events.size());
+        first.close();
+        first.wipe(KafkaTopics.REFERENCE_DATA);
+        writeFrom(first, first.open(), 2);
+        first.close();
+
+        try (KafkaSink second = sinkWith(journal))
+        {
+            final SinkPosition position = second.open();
+            assertTrue(position.eventSeq() <= 2, position::toString);
+            writeFrom(second, position, events.size());
+        }
+        assertExactlyOnce();
+    }
+
+    private KafkaSink sinkWith(final Path journal)
+    {
+        return new KafkaSink(
+            TestConfiguration.with("kafka.bootstrap", kafka.bootstrap(), "journal.dir", journal.toString()),
+            status, "test");
+    }
+
+    private static String awaitFailure(final KafkaSink sink)
+    {
+        return await().atMost(25, TimeUnit.SECONDS).pollInSameThread().until(() ->
+        {
+            try
+            {
+                sink.check();
+                return "";
+            }
+            catch (final Exception ex)
+            {
+                return ex.toString();
+            }
+        }, (failure) -> !failure.isEmpty());
     }
 
     /** As after an unclean election: the producer's next record takes the place of lost ones. */

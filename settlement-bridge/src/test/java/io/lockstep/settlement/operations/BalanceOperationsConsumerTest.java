@@ -18,7 +18,9 @@ import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -53,6 +55,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -73,6 +77,7 @@ class BalanceOperationsConsumerTest
     private static final long FIRST_USER = 100;
     private static final int PARTITIONS = 2;
     private static final String TOPIC = "balance.operations";
+    private static final String RESULTS = "balance.operations.results";
 
     @TempDir
     private static Path directory;
@@ -102,6 +107,7 @@ class BalanceOperationsConsumerTest
             "kafka.key.file", Files.writeString(directory.resolve("kafka.key"), "bridge:secret").toString(),
             "kafka.tls", "on",
             "kafka.tls.ca.file", certificate.pemFile().toString(),
+            "journal.dir", Files.createDirectory(directory.resolve("journal")).toString(),
             "cluster.ingress", exchange.cluster().ingressEndpoints(),
             "aeron.dir", exchange.cluster().clientAeronDirectoryName(),
             "operations.key.file", exchange.cluster().keyFile(TestPrincipals.CASHIER).toString());
@@ -138,6 +144,8 @@ class BalanceOperationsConsumerTest
     void close() throws Exception
     {
         CloseHelper.quietCloseAll(operations, results);
+        Files.deleteIfExists(haltFile(TOPIC));
+        Files.deleteIfExists(haltFile(RESULTS));
         try (Admin admin = Admin.create(KafkaClients.settings(configuration)))
         {
             admin.deleteTopics(List.of("balance.operations", "balance.operations.results")).all().get();
@@ -340,6 +348,112 @@ class BalanceOperationsConsumerTest
         assertEquals(5, exchange.available(9, 1));
         assertTrue(largestAnswerBytes < 2_048, "an answer of " + largestAnswerBytes + " bytes");
         assertVerifyAcceptsTheAnswers();
+    }
+
+    /** The broker forgets a deleted topic's offsets, but a member that is slow to notice commits them again. */
+    @ParameterizedTest
+    @CsvSource({"60, true", "61, false"})
+    void shouldAnswerEveryRecordOfARecreatedTopic(final long userId, final boolean isRunning) throws Exception
+    {
+        exchange.createAccount(userId);
+        deposit(userId, "old", 10);
+        awaitAnswers(10);
+        final Map<TopicPartition, OffsetAndMetadata> offsets =
+            ask((admin) -> admin.listConsumerGroupOffsets(configuration.kafkaGroup()).partitionsToOffsetAndMetadata());
+        if (!isRunning)
+        {
+            stopConsumer();
+        }
+
+        recreate(TOPIC, PARTITIONS);
+        if (!isRunning)
+        {
+            ask((admin) -> admin.alterConsumerGroupOffsets(configuration.kafkaGroup(), offsets).all());
+        }
+        answers.clear();
+        deposit(userId, "new", 30);
+
+        awaitAnswers(30);
+        assertEquals(40, exchange.available(userId, 1));
+        assertFalse(Files.exists(haltFile(TOPIC)));
+    }
+
+    @Test
+    void shouldResumeAtAReleasedOffsetAndReadFurtherPartitions() throws Exception
+    {
+        send(0, "answered by the release");
+        ask((admin) -> admin.alterConsumerGroupOffsets(
+            configuration.kafkaGroup(), Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(1))).all());
+        send(0, "rubbish");
+        awaitAnswers(1);
+
+        ask((admin) -> admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(PARTITIONS + 1))).all());
+        send(PARTITIONS, "rubbish");
+
+        awaitAnswers(2);
+        assertEquals(Set.of("0@1", PARTITIONS + "@0"), answers.keySet());
+    }
+
+    @Test
+    void shouldHaveTheSinkHaltForDeletedRequestsAndResults() throws Exception
+    {
+        send(0, "rubbish");
+        awaitAnswers(1);
+        stopConsumer();
+        send(0, "never read");
+        ask((admin) -> admin.deleteRecords(
+            Map.of(new TopicPartition(TOPIC, 0), RecordsToDelete.beforeOffset(2))).all());
+        assertTrue(awaitHalt(TOPIC).contains("records 1 to 1 before they were read"));
+
+        recreate(RESULTS, 1);
+        assertTrue(awaitHalt(RESULTS).endsWith("settlement resume kafka"));
+    }
+
+    private static Path haltFile(final String topic)
+    {
+        return configuration.journalDir().resolve("kafka-halt-" + topic);
+    }
+
+    private String awaitHalt(final String topic) throws Exception
+    {
+        Await.until(() -> "a halt for " + topic + "; " + failure, () ->
+        {
+            work();
+            return Files.exists(haltFile(topic));
+        });
+        return Files.readString(haltFile(topic));
+    }
+
+    private void stopConsumer()
+    {
+        operations.close();
+        operations = null;
+    }
+
+    private static void deposit(final long userId, final String prefix, final int count) throws Exception
+    {
+        for (int i = 0; i < count; i++)
+        {
+            send(0, operation("TransferIn", prefix + i, userId, 1, 1));
+        }
+    }
+
+    private static void recreate(final String topic, final int partitions) throws Exception
+    {
+        ask((admin) -> admin.deleteTopics(List.of(topic)).all());
+        try (Admin admin = KafkaClients.admin(configuration))
+        {
+            admin.createTopics(List.of(new NewTopic(topic, partitions, (short)1))).all().get();
+            new TopicProvisioner(admin, configuration).ensure();
+        }
+    }
+
+    private static <T> T ask(final Function<Admin, Future<T>> request) throws Exception
+    {
+        try (Admin admin = KafkaClients.admin(configuration))
+        {
+            return request.apply(admin).get();
+        }
     }
 
     @Test

@@ -17,6 +17,6 @@ public final class JournalFiles
     /** Whether a restore sets the entry aside, because it describes the lost history. */
     public static boolean isOfHistory(final String name)
     {
-        return isGeneration(name) || HistoryMark.BRIDGE_FILE.equals(name);
+        return isGeneration(name) || HistoryMark.BRIDGE_FILE.equals(name) || "kafka-topics.properties".equals(name);
     }
 }

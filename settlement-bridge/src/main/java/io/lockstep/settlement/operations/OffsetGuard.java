@@ -1,0 +1,211 @@
+package io.lockstep.settlement.operations;
+
+import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.kafka.TopicHalts;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import org.agrona.LangUtil;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps the consumer of balance.operations from passing over a record. Kafka's client knows a topic by its name, so it
+ * would keep its offsets in a recreated one. It also moves past deleted records in silence. Single-threaded.
+ */
+final class OffsetGuard
+{
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetGuard.class);
+    private static final long IDLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Admin admin;
+    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final AnswerWriter answers;
+    private final TopicHalts halts;
+    private final String operationsTopic;
+    private final String resultsTopic;
+    private final Layout layout;
+    /** The first offset that this consumer has not read, by partition. */
+    private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
+    private long checkedNs = System.nanoTime();
+
+    private record Layout(OperationTopicIds ids, int partitionCount)
+    {
+    }
+
+    OffsetGuard(
+        final SettlementConfiguration configuration,
+        final Admin admin,
+        final KafkaConsumer<byte[], byte[]> consumer,
+        final AnswerWriter answers)
+    {
+        this.admin = admin;
+        this.consumer = consumer;
+        this.answers = answers;
+        halts = new TopicHalts(configuration.journalDir());
+        operationsTopic = configuration.kafkaTopic(KafkaTopics.BALANCE_OPERATIONS);
+        resultsTopic = configuration.kafkaTopic(KafkaTopics.BALANCE_RESULTS);
+        layout = readLayout();
+        answers.commitWith(layout.ids());
+    }
+
+    private Layout readLayout()
+    {
+        Map<String, TopicDescription> topics = Map.of();
+        try
+        {
+            topics = admin.describeTopics(List.of(operationsTopic, resultsTopic)).allTopicNames().get();
+        }
+        catch (final ExecutionException | InterruptedException ex)
+        {
+            LangUtil.rethrowUnchecked(ex);
+        }
+        final TopicDescription operations = topics.get(operationsTopic);
+        return new Layout(
+            new OperationTopicIds(operations.topicId().toString(), topics.get(resultsTopic).topicId().toString()),
+            operations.partitions().size());
+    }
+
+    /** The client would find further partitions only after minutes. A new one finds them at once. */
+    private void requireSameLayout()
+    {
+        if (!layout.equals(readLayout()))
+        {
+            throw new IllegalStateException(operationsTopic + " or its results were recreated, or got more partitions");
+        }
+        checkedNs = System.nanoTime();
+    }
+
+    /** Positions the consumer and the answers, and commits each offset that does not name these topics yet. */
+    void onAssigned(final Collection<TopicPartition> partitions)
+    {
+        requireSameLayout();
+        final Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(Set.copyOf(partitions));
+        final Map<TopicPartition, Long> begins = consumer.beginningOffsets(partitions);
+        final Map<TopicPartition, OffsetAndMetadata> changed = new HashMap<>();
+        for (final TopicPartition partition : partitions)
+        {
+            final OffsetAndMetadata stored = committed.get(partition);
+            final OffsetAndMetadata start = start(partition, stored, begins.get(partition));
+            if (start != stored)
+            {
+                consumer.seek(partition, start);
+            }
+            if (!layout.ids().equals(OperationTopicIds.parse(start.metadata())))
+            {
+                changed.put(partition, start);
+            }
+            nextOffsets.put(partition, start.offset());
+            answers.onAssigned(partition, start);
+        }
+        answers.commit(changed);
+    }
+
+    private OffsetAndMetadata start(final TopicPartition partition, final OffsetAndMetadata stored, final long begin)
+    {
+        if (null == stored)
+        {
+            return new OffsetAndMetadata(begin);
+        }
+        final OperationTopicIds ids = OperationTopicIds.parse(stored.metadata());
+        if (null != ids && !ids.results().equals(layout.ids().results()) && stored.offset() > 0)
+        {
+            halt(KafkaTopics.BALANCE_RESULTS, resultsTopic + " was deleted with its results");
+        }
+        if (null != ids && !ids.operations().equals(layout.ids().operations()))
+        {
+            LOG.warn("ALARM {} was recreated, and is read from its start. Records of the old topic from offset {} " +
+                "on, if it had any, get no answer", partition, stored.offset());
+            return new OffsetAndMetadata(begin);
+        }
+        if (stored.offset() >= begin)
+        {
+            return stored;
+        }
+        if (null == ids)
+        {
+            // An earlier release left its offset before a transaction's marker, which is no request.
+            LOG.error("ALARM {}", deletion(partition, stored.offset(), begin));
+        }
+        else
+        {
+            halt(KafkaTopics.BALANCE_OPERATIONS, deletion(partition, stored.offset(), begin));
+        }
+        final AnswerOffsetMetadata intent = AnswerOffsetMetadata.parse(stored.metadata());
+        return new OffsetAndMetadata(begin, null == intent ? "" : intent.metadata());
+    }
+
+    /**
+     * Call this after each poll, and before its records are used.
+     *
+     * @throws IllegalStateException if the consumer must be replaced.
+     */
+    void onPolled(final ConsumerRecords<byte[], byte[]> records)
+    {
+        if (records.isEmpty() && System.nanoTime() - checkedNs < IDLE_INTERVAL_NS)
+        {
+            return;
+        }
+        requireSameLayout();
+        final Map<TopicPartition, OffsetAndMetadata> passed = new HashMap<>();
+        for (final TopicPartition partition : consumer.assignment())
+        {
+            final List<ConsumerRecord<byte[], byte[]>> its = records.records(partition);
+            final long next = nextOffsets.get(partition);
+            final long reached = its.isEmpty() ? position(partition, next) : its.get(0).offset();
+            // Transactions leave gaps too.
+            final long begin = reached > next ? consumer.beginningOffsets(List.of(partition)).get(partition) : 0;
+            if (begin > next)
+            {
+                halt(KafkaTopics.BALANCE_OPERATIONS, deletion(partition, next, begin));
+            }
+            if (reached > next && its.isEmpty() && !answers.isUnfinished(partition))
+            {
+                // Otherwise the gap would look like lost requests once it has expired.
+                passed.put(partition, new OffsetAndMetadata(reached));
+            }
+            nextOffsets.put(partition, its.isEmpty() ? reached : records.nextOffsets().get(partition).offset());
+        }
+        answers.commit(passed);
+    }
+
+    private long position(final TopicPartition partition, final long ifUnknown)
+    {
+        try
+        {
+            return consumer.position(partition, Duration.ZERO);
+        }
+        catch (final TimeoutException ex)
+        {
+            return ifUnknown;
+        }
+    }
+
+    private static String deletion(final TopicPartition partition, final long from, final long begin)
+    {
+        return partition + ": Kafka has deleted records " + from + " to " + (begin - 1) +
+            " before they were read, and they get no answer (kafka.retention.balances.ms)";
+    }
+
+    /** Later requests are still answered. The Kafka sink halts in their place, because an operator can resume it. */
+    private void halt(final String topic, final String loss)
+    {
+        LOG.error("ALARM {}", loss);
+        halts.add(topic, loss + "; " + TopicHalts.resendAdvice());
+    }
+}
