@@ -1,5 +1,6 @@
 package io.lockstep.settlement.cql;
 
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
@@ -43,6 +44,11 @@ public final class CqlSchema
      * the tables dies, the lock expires after this time.
      */
     private static final long DROPPING_TTL_SECONDS = 4 * CqlSessions.DDL_TIMEOUT.toSeconds();
+
+    /** The tables of events that the first release had. */
+    private static final List<Table> FIRST_TABLES = List.of(Table.ASSETS, Table.INSTRUMENTS, Table.ACCOUNTS, Table.FEES,
+        Table.SETTLED_TRADES, Table.USER_TRADES, Table.BALANCE_LEDGER, Table.BALANCES, Table.ORDER_HISTORY,
+        Table.ORDERS);
 
     private CqlSchema()
     {
@@ -91,6 +97,7 @@ public final class CqlSchema
             }
             requireOwn(versions.getOrDefault(CqlSink.MAIN, VERSION), keyspace);
             RetentionValidator.require(session, versionTable, configuration);
+            requireFirstTables(session, configuration);
             complete(session, changes, keyspace, tables(configuration));
             purgeWithoutRepair(changes, configuration);
             if (!versions.containsKey(CqlSink.MAIN))
@@ -102,6 +109,28 @@ public final class CqlSchema
         {
             throw new SinkHaltedException(ex.getMessage());
         }
+    }
+
+    /** A store of an earlier release has no {@link Witness}, but no upgrade adds these tables to one with events. */
+    private static void requireFirstTables(final CqlSession session, final SettlementConfiguration configuration)
+    {
+        final Set<String> present = presentTables(session, configuration.cqlKeyspace());
+        for (final Table table : FIRST_TABLES)
+        {
+            if (!present.contains(table.cqlName()) && !configuration.cqlOmittedGroups().contains(table.group()) &&
+                0 != StoreProgress.furthest(session, configuration.cqlKeyspace()).eventSeq())
+            {
+                throw TableWatcher.lossOf(table.cqlName());
+            }
+        }
+    }
+
+    private static Set<String> presentTables(final CqlSession session, final String keyspace)
+    {
+        return PagedRowReader.all(session, SimpleStatement.newInstance(
+            "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ?", keyspace)
+            .setIdempotent(true).setConsistencyLevel(ConsistencyLevel.ONE))
+            .stream().map((row) -> row.getString(0)).collect(Collectors.toSet());
     }
 
     /** ScyllaDB may keep expired rows until a repair. The bridge deletes none, so a purge can resurrect none. */
@@ -230,7 +259,7 @@ public final class CqlSchema
         return versions;
     }
 
-    private static void putVersion(
+    static void putVersion(
         final CqlSession session, final String keyspace, final String id, final long ttlSeconds)
     {
         session.execute(SimpleStatement.newInstance("INSERT INTO " + keyspace + '.' + VERSION_TABLE +
@@ -266,13 +295,15 @@ public final class CqlSchema
         }
     }
 
-    /** Returns false if the tables are missing, or are being dropped or created. */
+    /** Returns false if a table is missing, or the tables are being dropped or created. */
     static boolean exists(final CqlSession session, final SettlementConfiguration configuration)
     {
         try
         {
             final Map<String, Integer> versions = versions(session, configuration.cqlKeyspace());
-            return versions.containsKey(CqlSink.MAIN) && !versions.containsKey(DROPPING);
+            return versions.containsKey(CqlSink.MAIN) && !versions.containsKey(DROPPING) &&
+                presentTables(session, configuration.cqlKeyspace())
+                .containsAll(tables(configuration).stream().map(TableDefinition::name).toList());
         }
         catch (final QueryValidationException ex)
         {

@@ -79,6 +79,7 @@ public final class CqlSink implements EventSink
     private EventBacklog backlog;
     private BacklogWriter writer;
     private NodeWatcher nodes;
+    private TableWatcher tables;
     private String otherWriter;
     private boolean hasChain;
     private SyncedPositionTracker synced;
@@ -206,6 +207,9 @@ public final class CqlSink implements EventSink
 
     private void startWriter(final StoreProgress progress)
     {
+        tables = new TableWatcher(new WitnessStore(session, configuration, range));
+        tables.open(held.eventSeq(), progress.furthestSeq());
+        statements.watchWith(tables);
         final RowReader store = new CqlRowReader(session, configuration.cqlKeyspace());
         backlog = new EventBacklog(
             MAX_BACKLOG_BYTES / range.count(), configuration.batchMaxEvents(),
@@ -318,6 +322,7 @@ public final class CqlSink implements EventSink
                 hasChain = true;
             }
             final SettlementEvent last = batch.get(batch.size() - 1);
+            tables.onSending(last.eventSeq());
             statements.send(trades.map(batch), RowBatch.timeOfLast(batch), Instant.now(), runner::send);
             runner.await();
             appended = SinkPosition.after(last);
@@ -362,6 +367,7 @@ public final class CqlSink implements EventSink
             "INSERT INTO " + configuration.cqlKeyspace() + ".skipped_events (id, event_seq, reason, skipped_at) " +
             "VALUES (?, ?, ?, ?)", MAIN, event.eventSeq(), reason, Instant.now()).setIdempotent(true));
         runner.run(backlogRows.skip(event.eventSeq()));
+        tables.onSkipped(event.eventSeq());
         writeProgress(range.rowId(TRADES), position);
         writeProgress(range.rowId(MAIN), position);
         status.trades(event.eventSeq());
@@ -411,6 +417,10 @@ public final class CqlSink implements EventSink
             {
                 writeProgress(range.rowId(SYNCED), synced.position());
                 backlogRows.onSynced(synced.position().eventSeq());
+            }
+            if (now.changeCount() == repairedChangeCount)
+            {
+                tables.poll(acknowledged.eventSeq(), now.changeCount());
             }
             if (!range.isAll() && 1 == range.number())
             {
@@ -493,6 +503,20 @@ public final class CqlSink implements EventSink
     {
         CloseHelper.closeAll(writer, rewriter);
         writer = null;
+        if (null != tables)
+        {
+            tables.close(held.eventSeq(), this::requireSteadyWriter);
+            tables = null;
+        }
+    }
+
+    private void requireSteadyWriter()
+    {
+        fence.renew();
+        if (nodes.current().changeCount() != repairedChangeCount)
+        {
+            throw new IllegalStateException("a node of the CQL store left or returned");
+        }
     }
 
     @Override

@@ -109,7 +109,8 @@ public final class KeyspaceProvisioner
 
     /**
      * The bridge creates schema_version first and drops it last. Without it, a table of the same name as one of the
-     * bridge's is another program's, and must be neither altered nor dropped.
+     * bridge's is another program's, and must be neither altered nor dropped. If only schema_version was dropped,
+     * settlement_progress still tells whose the tables are.
      *
      * @throws SinkHaltedException when there is such a table.
      */
@@ -117,8 +118,11 @@ public final class KeyspaceProvisioner
     {
         final Map<String, Set<String>> columns = changes.columns(changes.liveNodes().get(0), keyspace);
         final List<String> namesakes = bridgeTables(columns.keySet());
-        if (!namesakes.isEmpty() &&
-            !Set.of("id", "version").equals(columns.get(CqlSchema.VERSION_TABLE)))
+        final boolean isOwn = columns.containsKey(CqlSchema.VERSION_TABLE) ?
+            Set.of("id", "version").equals(columns.get(CqlSchema.VERSION_TABLE)) :
+            columns.getOrDefault(Table.SETTLEMENT_PROGRESS.cqlName(), Set.of())
+            .containsAll(Table.SETTLEMENT_PROGRESS.columns());
+        if (!namesakes.isEmpty() && !isOwn)
         {
             throw new SinkHaltedException("keyspace " + keyspace + " has the tables " + namesakes + ", which no " +
                 "bridge has created: set another cql.keyspace");

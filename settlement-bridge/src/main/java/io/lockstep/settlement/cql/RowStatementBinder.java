@@ -30,6 +30,7 @@ final class RowStatementBinder
     private final Map<Table, InsertCache> inserts = new EnumMap<>(Table.class);
     private final Map<RecordKind, Long> retentionSeconds = new EnumMap<>(RecordKind.class);
     private final Map<RecordKind, Integer> secondsLeft = new EnumMap<>(RecordKind.class);
+    private TableWatcher watcher;
 
     interface Target
     {
@@ -66,6 +67,7 @@ final class RowStatementBinder
     private RowStatementBinder(final RowStatementBinder other)
     {
         packer = other.packer;
+        watcher = other.watcher;
         inserts.putAll(other.inserts);
         retentionSeconds.putAll(other.retentionSeconds);
     }
@@ -74,6 +76,12 @@ final class RowStatementBinder
     RowStatementBinder copy()
     {
         return new RowStatementBinder(this);
+    }
+
+    /** Shows the watcher the rows that this binder and its later copies send. */
+    void watchWith(final TableWatcher tableWatcher)
+    {
+        watcher = tableWatcher;
     }
 
     /**
@@ -85,6 +93,10 @@ final class RowStatementBinder
     {
         final long ageSeconds = Math.max(0, Duration.between(lastEvent, now).toSeconds());
         retentionSeconds.forEach((kind, seconds) -> secondsLeft.put(kind, (int)Math.max(0, seconds - ageSeconds)));
+        if (null != watcher)
+        {
+            watcher.onRows(rows, ageSeconds);
+        }
         packer.pack(
             secondsLeft.containsValue(0) ? rows.stream().filter(this::isAlive).toList() : rows,
             (request) -> target.send(statement(request)));

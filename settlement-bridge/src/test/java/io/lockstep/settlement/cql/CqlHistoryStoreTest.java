@@ -681,6 +681,7 @@ class CqlHistoryStoreTest
             {
                 change(session, "DROP TABLE " + keyspace + '.' + table);
             }
+            ReleasedStore.forgetWitnesses(session, keyspace);
         }
         write(configuration, half, half, events.size());
         final long lastTradeId = MODEL.book(1).trades(1).get(0).tradeId();

@@ -12,6 +12,7 @@ import io.lockstep.settlement.OwnServers;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.settlement.source.SettlementEvent;
@@ -526,6 +527,75 @@ class CqlSinkTest
         }
     }
 
+    /** One keyspace meets each loss, because creating the tables takes seconds. Rewriting all events repairs it. */
+    @Test
+    void shouldHaltWhenATableHasLostItsRows() throws Exception
+    {
+        final SettlementConfiguration configuration = configuration("lost");
+        final CqlSink sink = new CqlSink(configuration, status, "test");
+        try (CqlSession session = CqlSessions.open(configuration))
+        {
+            final Consumer<String> run = (statement) ->
+                session.execute(SimpleStatement.newInstance(statement).setTimeout(CqlSessions.DDL_TIMEOUT));
+            sink.open();
+            write(sink, 0, 500);
+            run.accept("TRUNCATE lost.settled_trades");
+            write(sink, 500, 1_000);
+            awaitFailure(sink);
+            assertHalts(sink, "settled_trades");
+
+            refill(sink, run);
+            sink.close();
+            run.accept("DROP TABLE lost.market_trades");
+            assertHalts(sink, "market_trades");
+            assertHalts(sink, "market_trades");
+
+            refill(sink, run);
+            run.accept("DROP TABLE lost.schema_version");
+            awaitFailure(sink);
+            sink.close();
+            assertEquals(1_000, sink.open().eventSeq(), "no row of an event is lost");
+
+            run.accept("TRUNCATE lost.history_progress");
+            awaitFailure(sink);
+            assertHalts(sink, "history_progress");
+
+            refill(sink, run);
+            sink.close();
+            ReleasedStore.forgetWitnesses(session, "lost");
+            run.accept("DROP TABLE lost.balances");
+            assertHalts(sink, "balances");
+
+            sink.wipe("");
+            assertEquals(0, sink.open().eventSeq());
+        }
+        finally
+        {
+            sink.close();
+        }
+    }
+
+    private void refill(final CqlSink sink, final Consumer<String> run) throws InterruptedException
+    {
+        run.accept("TRUNCATE lost.settlement_progress");
+        assertEquals(0, sink.open().eventSeq());
+        write(sink, 0, 1_000);
+    }
+
+    private static void awaitFailure(final CqlSink sink)
+    {
+        await().atMost(30, TimeUnit.SECONDS).pollInSameThread()
+            .untilAsserted(() -> assertThrows(IllegalStateException.class, sink::check));
+    }
+
+    private static void assertHalts(final CqlSink sink, final String table)
+    {
+        sink.close();
+        final String reason = assertThrows(SinkHaltedException.class, sink::open).getMessage();
+        assertTrue(reason.startsWith("table " + table + " has lost") && reason.endsWith("rebuild-db"), reason);
+        sink.close();
+    }
+
     /** The first half was written by a release that did not know these tables. */
     @Test
     void shouldFillNewTablesOfAnOldStore() throws Exception
@@ -544,6 +614,7 @@ class CqlSinkTest
                 session.execute(SimpleStatement.newInstance("DROP TABLE " + configuration.cqlKeyspace() + "." + table)
                     .setTimeout(CqlSessions.DDL_TIMEOUT));
             }
+            ReleasedStore.forgetWitnesses(session, configuration.cqlKeyspace());
             session.execute("DELETE FROM " + configuration.cqlKeyspace() + ".history_progress USING TIMESTAMP " +
                 (RowMapper.MUTABLE_BASE_MICROS + 2_001) + " WHERE id = 'sums'");
         }

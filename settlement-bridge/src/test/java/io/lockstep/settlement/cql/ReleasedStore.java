@@ -1,5 +1,6 @@
 package io.lockstep.settlement.cql;
 
+import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.source.SettlementEvent;
@@ -53,5 +54,14 @@ final class ReleasedStore
                 ") VALUES (" + "?, ".repeat(columns.size() - 1) + "?) USING TIMESTAMP " + row.timestampMicros(),
                 columns.stream().map(row::get).toArray()));
         }
+    }
+
+    /** Makes a store of this bridge look like one of a release that noted no witnesses. */
+    static void forgetWitnesses(final CqlSession session, final String keyspace)
+    {
+        final String table = keyspace + ".schema_version";
+        PagedRowReader.all(session, SimpleStatement.newInstance("SELECT id FROM " + table)).stream()
+            .map((row) -> row.getString(0)).filter((id) -> id.startsWith("witness"))
+            .forEach((id) -> session.execute("DELETE FROM " + table + " WHERE id = ?", id));
     }
 }
