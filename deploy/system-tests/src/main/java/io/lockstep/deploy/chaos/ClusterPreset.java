@@ -77,10 +77,8 @@ final class ClusterPreset extends Preset
                 exchange.keepClasses(Set.of(Instance.NODE));
             }
         };
-        // A background snapshot has the lowest priority, and can take longer than a whole short run.
-        final String settings = (hasQuickStarts ? "warm.up.ms=0\n" : "") +
-            (hasQuickStarts && options.isShort() ? "snapshot.mode=pause\n" : "");
-        final Topology topology = new LocalTopology(instance, exchange, reasonNotIsolated, settings, startNodes);
+        final Topology topology =
+            new LocalTopology(instance, exchange, reasonNotIsolated, nodeSettings(hasQuickStarts), startNodes);
         if (!isControl)
         {
             return serial(topology, new OrderWorkload(topology, progress, false), plan, rounds(plan, topology),
@@ -89,5 +87,26 @@ final class ClusterPreset extends Preset
         final PowerCutControl control = new PowerCutControl(topology, journal, progress, startNodes);
         return new Scenario(topology, Facility.POWER, control,
             Collections.nCopies(options.isShort() ? 1 : CONTROL_POWER_CUTS, () -> control), List.of(), "");
+    }
+
+    private String nodeSettings(final boolean hasQuickStarts)
+    {
+        final StringBuilder settings = new StringBuilder();
+        // Each disk fault waits for a whole pass. An earlier release would reject the key.
+        if (plan.numbers().keySet().stream().anyMatch(DiskFaultExecutor::executes) &&
+            null == ((ChaosOptions.Cluster)options.preset()).nodesFrom())
+        {
+            settings.append("scrub.mb.per.second=1000\n");
+        }
+        if (hasQuickStarts)
+        {
+            settings.append("warm.up.ms=0\n");
+        }
+        // A background snapshot has the lowest priority, and can take longer than a whole short run.
+        if (hasQuickStarts && options.isShort())
+        {
+            settings.append("snapshot.mode=pause\n");
+        }
+        return settings.toString();
     }
 }
