@@ -39,6 +39,8 @@ class ReleasedDataTest
 {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final List<Release> RELEASES = new ArrayList<>();
+    /** A standby's copy and a backup, which only go on from their snapshots. */
+    private static final List<Release> COPIES = new ArrayList<>();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ServiceFixture service = new ServiceFixture();
@@ -75,11 +77,25 @@ class ReleasedDataTest
             .resolve("run").resolve("data").resolve("node0");
         RELEASES.add(new Release("e7cff65d", ReleasedNode.of(node, 7),
             44_269, 15_011_488, "14309148779688583780", "17874985063197283784"));
+
+        final Path site = ReleasedNode.unpack("f9d01ff7/instance.tar.xz", dir.resolve("format4"));
+        RELEASES.add(new Release("f9d01ff7", ReleasedNode.of(site.resolve("run/data/node0"), 3, 2, 0, 7),
+            100_339, 16_193_888, "8999262811354754445", "494362597072868542"));
+        COPIES.add(new Release("f9d01ff7, standby",
+            ReleasedNode.of(site.resolve("run/data/standby/replica"), 3, 2, 16_193_888, 0),
+            100_339, 16_193_888, "8999262811354754445", null));
+        COPIES.add(new Release("f9d01ff7, backup", ReleasedNode.of(site.resolve("backup"), 3, 2, 0, 0),
+            100_296, 16_220_320, "9704307925027632739", null));
     }
 
     static List<Release> releases()
     {
         return RELEASES;
+    }
+
+    static List<Release> copies()
+    {
+        return COPIES;
     }
 
     @ParameterizedTest
@@ -103,7 +119,7 @@ class ReleasedDataTest
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
+    @MethodSource({"releases", "copies"})
     void shouldGoOnFromTheSnapshot(final Release release)
     {
         final SnapshotLoader loader = new SnapshotLoader(service.core, service.events, service.verdicts);
@@ -223,6 +239,11 @@ class ReleasedDataTest
     {
         return (ClientSession)Proxy.newProxyInstance(
             ClientSession.class.getClassLoader(), new Class<?>[]{ClientSession.class},
-            (proxy, method, args) -> "id".equals(method.getName()) ? id : encodedPrincipal);
+            (proxy, method, args) -> switch (method.getName())
+            {
+                case "id" -> id;
+                case "responseChannel" -> "aeron:udp?endpoint=127.0.0.1:0";
+                default -> encodedPrincipal;
+            });
     }
 }

@@ -43,19 +43,27 @@ record ReleasedNode(List<Frame> events, List<Frame> log, List<Frame> snapshot)
 
     static ReleasedNode of(final Path dataDir, final int snapshotRecordingId) throws IOException
     {
-        final Path archive = dataDir.resolve("archive");
-        return new ReleasedNode(read(archive.resolve("0-0.rec")), read(archive.resolve("1-0.rec")),
-            read(archive.resolve(snapshotRecordingId + "-0.rec")));
+        return of(dataDir, 0, 1, 0, snapshotRecordingId);
     }
 
-    private static List<Frame> read(final Path recording) throws IOException
+    /** A copy of a node's data has other recording ids, and its log may begin at the snapshot. */
+    static ReleasedNode of(
+        final Path dataDir, final int eventsId, final int logId, final int logStartPosition, final int snapshotId)
+        throws IOException
+    {
+        final Path archive = dataDir.resolve("archive");
+        return new ReleasedNode(read(archive.resolve(eventsId + "-0.rec"), 0),
+            read(archive.resolve(logId + "-0.rec"), logStartPosition), read(archive.resolve(snapshotId + "-0.rec"), 0));
+    }
+
+    private static List<Frame> read(final Path recording, final int startPosition) throws IOException
     {
         try (FileChannel channel = FileChannel.open(recording, StandardOpenOption.READ))
         {
             final UnsafeBuffer segment =
                 new UnsafeBuffer(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()));
             final List<Frame> frames = new ArrayList<>();
-            int offset = 0;
+            int offset = startPosition;
             while (offset < segment.capacity())
             {
                 final int frameLength = segment.getInt(offset, ByteOrder.LITTLE_ENDIAN);

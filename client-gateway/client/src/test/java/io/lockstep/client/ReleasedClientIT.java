@@ -1,6 +1,7 @@
 package io.lockstep.client;
 
 import io.lockstep.client.sample.FirstTrade;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
@@ -48,6 +49,21 @@ class ReleasedClientIT
         }
     }
 
+    /** From 0.7.0 on, a release also has its codecs and its runtime here. */
+    private static List<Path> jarsBeside(final Path client) throws IOException
+    {
+        try (Stream<Path> files = Files.list(client.toAbsolutePath().getParent()))
+        {
+            return files.filter((file) -> file.toString().endsWith(".jar")).toList();
+        }
+    }
+
+    static List<Path> releasedCodecs() throws IOException
+    {
+        return releasedClients().stream().map((client) -> client.resolveSibling("sbe-schemas.jar"))
+            .filter(Files::exists).toList();
+    }
+
     private static Path jarOf(final Class<?> type) throws URISyntaxException
     {
         return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -64,11 +80,23 @@ class ReleasedClientIT
     @MethodSource("releasedClients")
     void shouldKeepEveryPublicClassAndMethod(final Path released) throws URISyntaxException
     {
+        assertCompatible(released, jarOf(ExchangeClient.class));
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasedCodecs")
+    void shouldKeepEveryCodec(final Path released) throws URISyntaxException
+    {
+        assertCompatible(released, jarOf(FeatureLevel.class));
+    }
+
+    private static void assertCompatible(final Path released, final Path today) throws URISyntaxException
+    {
         final JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getClassPathEntries().addAll(libraries());
         final List<JApiClass> classes = new JarArchiveComparator(options).compare(
             new JApiCmpArchive(released.toFile(), "released"),
-            new JApiCmpArchive(jarOf(ExchangeClient.class).toFile(), "today"));
+            new JApiCmpArchive(today.toFile(), "today"));
         assertTrue(classes.size() > 15, "classes compared: " + classes.size());
 
         final String breaks = classes.stream()
@@ -98,7 +126,8 @@ class ReleasedClientIT
             trading.deposit(1001, TestTrading.USDT, 100_000 * TestTrading.ONE, "for-buyer");
             final List<String> command = List.of(
                 Program.java(), "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
-                "-cp", released.toAbsolutePath() + File.pathSeparator + String.join(File.pathSeparator, libraries()),
+                "-cp", Stream.concat(jarsBeside(released).stream().map(Path::toString), libraries().stream())
+                .collect(Collectors.joining(File.pathSeparator)),
                 FirstTrade.class.getName(), "--ingress", cluster.ingressEndpoints(),
                 "--key-file", cluster.keyFile(TestPrincipals.TRADER_1001).toString(),
                 "--price", "5000000", "--move-to", "5000100", "--quantity", "10000");

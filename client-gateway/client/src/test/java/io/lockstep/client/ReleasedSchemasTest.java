@@ -161,18 +161,19 @@ class ReleasedSchemasTest
     }
 
     /** A composite, or the one entry of a group, which can be asked for only once. */
-    private static Object part(final Map<String, Object> parts, final Object decoder, final String name)
+    private static Object part(final Map<String, Object> parts, final Object decoder, final String path)
         throws ReflectiveOperationException
     {
-        Object part = parts.get(name);
+        Object part = parts.get(path);
         if (null == part)
         {
-            part = get(decoder, name);
+            final int dot = path.lastIndexOf('.');
+            part = get(dot < 0 ? decoder : part(parts, decoder, path.substring(0, dot)), path.substring(dot + 1));
             if (part instanceof Iterator<?> entries)
             {
                 part = entries.next();
             }
-            parts.put(name, part);
+            parts.put(path, part);
         }
         return part;
     }

@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 /**
  * Runs the order projection, the feed and the audit trail, which gateway and bridge are built on. It is loaded with the
- * jars of release 0.6.0. Returns the audited changes, and the size of the books after each command.
+ * jars of a release. Returns the audited changes, and the size of the books after each command.
  */
 public final class ProjectionConsumer implements Function<List<byte[]>, List<Object>>
 {

@@ -37,6 +37,7 @@ class ReleasedConsumersTest
 {
     private static final String RELEASE_0_5 = "089c10d9";
     private static final String RELEASE_0_6 = "e7cff65d";
+    private static final String RELEASE_0_7 = "f9d01ff7";
     private static final int LAST_LEVEL_FOR_0_5 = 5;
     private static final int COMMANDS = 6_000;
     private static final List<OracleStream> LATEST = List.of(
@@ -67,26 +68,55 @@ class ReleasedConsumersTest
     }
 
     @Test
-    void shouldGiveTheLastReleaseTheModelsBalancesAtTheLatestLevelEvenIfEveryEventIsExtended() throws Exception
+    void shouldGiveTheReleasesTheModelsBalancesAtTheLatestLevelEvenIfEveryEventIsExtended() throws Exception
     {
         for (final OracleStream stream : LATEST)
         {
             final Object projected = projectWithoutAppendedFields(stream.events());
+            final Object projectedWithFields = new ProjectionConsumer().apply(stream.events());
             for (final List<byte[]> events : List.of(stream.events(), FutureEvents.extended(stream.events())))
             {
                 assertEquals(stream.balances(), run(RELEASE_0_6, StreamConsumer.class, events));
                 assertEquals(projected, run(RELEASE_0_6, ProjectionConsumer.class, events));
+                assertEquals(stream.balances(), run(RELEASE_0_7, StreamConsumer.class, events));
             }
+            assertEquals(projectedWithFields, run(RELEASE_0_7, ProjectionConsumer.class, stream.events()));
         }
     }
 
     @Test
-    void shouldTakeTheLastReleaseThroughSiteChangesAndTheNewApprovals() throws Exception
+    void shouldTakeTheReleasesThroughSiteChangesAndTheNewApprovals() throws Exception
     {
         final List<byte[]> events = RestoredStream.create().events();
 
         assertEquals(new StreamConsumer().apply(events), run(RELEASE_0_6, StreamConsumer.class, events));
         assertEquals(projectWithoutAppendedFields(events), run(RELEASE_0_6, ProjectionConsumer.class, events));
+        assertEquals(new StreamConsumer().apply(events), run(RELEASE_0_7, StreamConsumer.class, events));
+    }
+
+    /** Through the ingress, which records them. A released audit trail keeps each such event, without a change. */
+    @ParameterizedTest
+    @ValueSource(strings = {RELEASE_0_6, RELEASE_0_7})
+    void shouldTakeAReleaseThroughTheSettingsOfLevel9(final String release) throws Exception
+    {
+        final List<byte[]> events = events(new RandomExchange(1, COMMANDS / 4, 0, FeatureLevel.LATEST));
+        assertTrue(events.stream().map((event) -> new EventView().wrap(new UnsafeBuffer(event), 0))
+            .anyMatch((view) -> EventType.COMMAND_ATTRIBUTED == view.type() && view.attribution().maxQuantity() > 0));
+
+        assertEquals(new StreamConsumer().apply(events), run(release, StreamConsumer.class, events));
+        assertEquals(
+            books(new ProjectionConsumer().apply(events)), books(run(release, ProjectionConsumer.class, events)));
+    }
+
+    private static List<?> books(final Object projected)
+    {
+        return ((List<?>)projected).stream().filter(List.class::isInstance).toList();
+    }
+
+    private static List<byte[]> events(final RandomExchange exchange)
+    {
+        return LongStream.rangeClosed(1, exchange.eventCount())
+            .mapToObj((eventSeq) -> exchange.event(eventSeq).byteArray()).toList();
     }
 
     /** Without siteChange, a feed begins a session at each change of a site that is being restored. */
@@ -103,9 +133,7 @@ class ReleasedConsumersTest
     @ValueSource(ints = {4, LAST_LEVEL_FOR_0_5, LAST_LEVEL_FOR_0_5 + 1})
     void shouldServeTheReleaseBeforeUpToItsLastLevel(final int featureLevel) throws Exception
     {
-        final RandomExchange exchange = new RandomExchange(1, COMMANDS / 2, 0, featureLevel, FeatureLevel.LATEST);
-        final List<byte[]> events = LongStream.rangeClosed(1, exchange.eventCount())
-            .mapToObj((eventSeq) -> exchange.event(eventSeq).byteArray()).toList();
+        final List<byte[]> events = events(new RandomExchange(1, COMMANDS / 2, 0, featureLevel, FeatureLevel.LATEST));
         assertTrue(events.size() > COMMANDS / 4, "events: " + events.size());
 
         if (featureLevel <= LAST_LEVEL_FOR_0_5)

@@ -29,7 +29,7 @@ class ReleasedModelFileTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"089c10d9", "e7cff65d"})
+    @ValueSource(strings = {"089c10d9", "e7cff65d", "f9d01ff7"})
     void shouldOpenAsTheModelOfItsEvents(final String release) throws IOException
     {
         final ReadModel expected = new ReadModel();

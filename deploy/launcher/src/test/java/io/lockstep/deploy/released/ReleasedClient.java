@@ -31,6 +31,7 @@ final class ReleasedClient
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
     private static final long NOT_NOW = -1001;
+    private static final long UNKNOWN_OUTCOME = -1007;
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Instance instance;
@@ -82,7 +83,8 @@ final class ReleasedClient
     }
 
     /**
-     * Asks again while the gateway or its store catches up.
+     * Asks again while the gateway or its store catches up. While an outcome is unknown, as it is until the standby has
+     * acknowledged a withdrawal, it resends the same bytes.
      *
      * @param who names a key file; null sends no key.
      * @param signs "query" or "route"; null sends no signature.
@@ -91,11 +93,16 @@ final class ReleasedClient
         throws Exception
     {
         final long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+        HttpRequest.Builder request = request(who, signs, method, path, query);
         while (true)
         {
-            final HttpApi.Reply reply = send(request(who, signs, method, path, query)
-                .method(method, HttpRequest.BodyPublishers.noBody()));
-            if (503 != reply.code() || NOT_NOW != Json.number(reply.json().get("code")))
+            final HttpApi.Reply reply = send(request.method(method, HttpRequest.BodyPublishers.noBody()));
+            final long code = 503 == reply.code() ? Json.number(reply.json().get("code")) : 0;
+            if (NOT_NOW == code)
+            {
+                request = request(who, signs, method, path, query);
+            }
+            else if (UNKNOWN_OUTCOME != code)
             {
                 return reply;
             }
