@@ -7,7 +7,7 @@
        that this Cassandra release was made with. So its own pins stand here, and only here. -->
   <groupId>io.lockstep</groupId>
   <artifactId>deploy-cassandra</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Lockstep :: Deploy :: Cassandra server</name>
   <description>No code: the classpath of a real CQL store, kept away from the classpaths of our own processes</description>

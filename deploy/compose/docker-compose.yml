@@ -2,7 +2,7 @@
 name: lockstep
 
 x-process: &process
-  image: lockstep:0.7.0
+  image: lockstep:0.8.0
   user: "${LOCKSTEP_UID:-1000}:${LOCKSTEP_GID:-1000}"
   restart: unless-stopped
   stop_grace_period: 30s

@@ -3,7 +3,7 @@
 
 # Must be in a registry that the cluster can pull from. During an upgrade, each process can override
 # it with their own "image", see README.md.
-image: lockstep:0.7.0
+image: lockstep:0.8.0
 # The Secret with the keys, see README.md.
 keys: lockstep-keys
 # An existing ReadWriteMany claim for the event archive, see docs/operating/archive.md. Empty: no archive.

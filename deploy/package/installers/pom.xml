@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.lockstep</groupId><artifactId>deploy</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.lockstep</groupId><artifactId>deploy</artifactId><version>0.8.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>installers</artifactId>
   <name>Lockstep :: Deploy :: Installers</name>
   <description>The package as .deb and as container image, without Kafka and Cassandra. Built with -Ppackages</description>
@@ -11,7 +11,7 @@
     <unpacked>${project.basedir}/../target/lockstep-${project.version}</unpacked>
     <!-- Any image with bash and Java 17: a name with a registry, or tar:///path/of/an/image.tar -->
     <image.base>eclipse-temurin:17-jre-jammy</image.base>
-    <image.name>lockstep:0.7.0</image.name>
+    <image.name>lockstep:0.8.0</image.name>
     <!-- true: no image. -->
     <jib.skip>false</jib.skip>
   </properties>

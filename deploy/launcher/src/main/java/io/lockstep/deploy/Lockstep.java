@@ -59,7 +59,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Entry point of {@code deploy/lockstep COMMAND}. Exit codes: 0 success, 1 failure, 2 usage error. */
-@Command(name = "lockstep", version = "lockstep 0.7.0")
+@Command(name = "lockstep", version = "lockstep 0.8.0")
 public final class Lockstep extends BaseCommand implements Runnable
 {
     /** A plain file, because deploy/lockstep also prints it in a checkout that has never been built. */

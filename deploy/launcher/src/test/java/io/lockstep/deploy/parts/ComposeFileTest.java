@@ -233,7 +233,7 @@ class ComposeFileTest
                 builds.merge(String.valueOf(service.get("image")), 1, Integer::sum);
             }
         }
-        assertEquals(Map.of("lockstep:0.7.0", 1), builds);
+        assertEquals(Map.of("lockstep:0.8.0", 1), builds);
     }
 
     /** ScyllaDB keeps 1.5 GiB of the limit for the system; a little more is for what lives outside its --memory. */
