@@ -59,8 +59,8 @@ public record UdpSettings(ReplyPorts replyPorts, int datagramBytes, Set<Integer>
                 ReplyPorts.STANDARD + ", which the processes of a host share. On loopback, ephemeral ports are used");
             pauseLimit = keys.add(PAUSE_LIMIT, Rule.number(DEFAULT_PAUSE_LIMIT_MS, MAX_PAUSE_LIMIT_MS, "milliseconds"),
                 Long.toString(DEFAULT_PAUSE_LIMIT_MS),
-                "Aeron's liveness timeout inside this process; a pause that comes within a second of it, as of a " +
-                "virtual machine, ends a node and makes other servers reconnect");
+                "Aeron's liveness timeout inside this process; set it a few seconds above the longest pause that " +
+                "the process must survive, such as a virtual machine's");
         }
 
         public UdpSettings of(final SettingValues values)
