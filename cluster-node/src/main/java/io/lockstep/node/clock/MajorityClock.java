@@ -180,6 +180,11 @@ public final class MajorityClock implements ClusterClock
             isStandingBack = false;
             return ClockVerdict.AGREED == verdict;
         }
+        if (ClockVerdict.UNCHECKED != verdict && null == context.recordingLog().findLastTerm())
+        {
+            // Without a log, nothing tells which clock is too slow, and no service waits.
+            return false;
+        }
         if (!isStandingBack)
         {
             isStandingBack = true;

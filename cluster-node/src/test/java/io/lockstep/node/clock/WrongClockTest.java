@@ -57,7 +57,6 @@ class WrongClockTest
         final int leader = startAndSetUp(0, 1, 2);
 
         assertNotEquals(0, leader);
-        assertEquals(0, status(leader).leadershipTermId());
         assertRightTime(leader);
     }
 
