@@ -2,6 +2,7 @@ package io.lockstep.node.integrity;
 
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.util.UncheckedIo;
+import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
@@ -36,6 +37,7 @@ public final class Watermark implements AutoCloseable
     private static final int FIRST_PEER = 4;
 
     private final long[] values = new long[LENGTH / SLOT_LENGTH];
+    private final Object mappingLock = new Object();
     private boolean isIntact = true;
     private MappedByteBuffer mapped;
     private UnsafeBuffer buffer;
@@ -182,21 +184,41 @@ public final class Watermark implements AutoCloseable
     /** Fsyncs the file. Updates do not wait for that. */
     void force()
     {
-        synchronized (this)
+        synchronized (mappingLock)
         {
-            if (!isDirty)
+            if (null != mapped && takeDirty())
             {
-                return;
+                mapped.force();
             }
-            isDirty = false;
         }
-        mapped.force();
     }
 
-    /** The mapping stays until it is garbage-collected, because an agent that is shutting down may still write. */
+    private synchronized boolean takeDirty()
+    {
+        final boolean wasDirty = isDirty;
+        isDirty = false;
+        return wasDirty;
+    }
+
+    /** An agent that is shutting down may still report. That no longer reaches the file. */
     @Override
     public void close()
     {
-        force();
+        synchronized (mappingLock)
+        {
+            synchronized (this)
+            {
+                buffer = new UnsafeBuffer(new byte[LENGTH]);
+            }
+            try
+            {
+                force();
+            }
+            finally
+            {
+                BufferUtil.free(mapped);
+                mapped = null;
+            }
+        }
     }
 }
