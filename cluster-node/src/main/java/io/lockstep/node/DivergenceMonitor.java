@@ -166,8 +166,9 @@ final class DivergenceMonitor extends StoppableLoop
         catch (final FileNotFoundException ex)
         {
             hasAnyPeerAnswered = true;
-            // Release 0.7.0 has only the other page. A node that waits to start has neither.
-            if (!PeerHttpClient.get(configuration.members().get(id), "/chain?after=" + status.eventSeq()).isEmpty())
+            // A node that waits to start has no status either. That of an earlier release lacks this field.
+            final String page = PeerHttpClient.get(configuration.members().get(id), "/status");
+            if (!page.isEmpty() && !page.contains("\"catchingUp\""))
             {
                 quorum.onIncomparable(id);
             }
