@@ -186,8 +186,8 @@ class WrongClockTest
         cluster.leaderTimeout(Duration.ofMinutes(1));
         final int leader = startAndSetUp(0, 1, 2);
         awaitTickAt(leader, Duration.ZERO);
-        cluster.kill((leader + 1) % 3);
-        cluster.kill((leader + 2) % 3);
+        cluster.stop((leader + 1) % 3);
+        cluster.stop((leader + 2) % 3);
         IntStream.range(0, 50).forEach((i) -> client.send(new UnsafeBuffer(new byte[MESSAGE_BYTES]), MESSAGE_BYTES));
         cluster.kill(leader);
         client.close();
