@@ -183,6 +183,12 @@ public final class TestClient implements AutoCloseable, EgressListener
         return answers(correlationId);
     }
 
+    /** Forgets the replies that have arrived, so that a long run does not fill the heap. */
+    public void discardReplies()
+    {
+        replies.clear();
+    }
+
     /** Receives replies and keeps the session alive. */
     public void poll()
     {

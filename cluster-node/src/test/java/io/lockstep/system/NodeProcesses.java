@@ -1,0 +1,125 @@
+package io.lockstep.system;
+
+import io.lockstep.node.ExchangeNode;
+import io.lockstep.node.NodeConfiguration;
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestCluster;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Writer;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Runs the nodes of a {@link TestCluster} as processes, of this build or of a release. */
+final class NodeProcesses implements AutoCloseable
+{
+    /** Folders and jars of this build. */
+    private static final Pattern OWN_CLASSES = Pattern.compile("[/\\\\]target[/\\\\]");
+
+    private final Map<Integer, Process> nodes = new HashMap<>();
+    private final Map<Integer, Integer> httpPorts = new HashMap<>();
+    private final Path dir;
+
+    /** @param dir receives the configurations and the logs. */
+    NodeProcesses(final Path dir)
+    {
+        this.dir = dir;
+    }
+
+    /** The product's classes come from these jars or folders, and those of its libraries from today's class path. */
+    static String classPathWith(final Path... classes)
+    {
+        Stream.of(classes).forEach((entry) -> assertTrue(Files.exists(entry), entry + " exists"));
+        return Stream.concat(
+            Stream.of(classes).map((entry) -> entry.toAbsolutePath().toString()),
+            Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter((entry) -> !OWN_CLASSES.matcher(entry).find()))
+            .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    void start(final TestCluster cluster, final int nodeId, final String classPath) throws IOException
+    {
+        final Properties properties = cluster.properties(nodeId);
+        // The first release does not know these keys.
+        properties.remove("datagram.bytes");
+        properties.remove("leader.timeout.ms");
+        httpPorts.put(nodeId, NodeConfiguration.of(properties).httpPort());
+        final Path file = dir.resolve("node" + nodeId + ".properties");
+        try (Writer writer = Files.newBufferedWriter(file))
+        {
+            properties.store(writer, null);
+        }
+        final Process node = new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
+            "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
+            "-XX:+UseSerialGC", "-Xmx256m", "-cp", classPath, ExchangeNode.class.getName(), file.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(dir.resolve("node" + nodeId + ".log").toFile())).start();
+        nodes.put(nodeId, node);
+    }
+
+    String read(final int nodeId, final String path)
+    {
+        try (InputStream body =
+            URI.create("http://127.0.0.1:" + httpPorts.get(nodeId) + path).toURL().openStream())
+        {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        catch (final IOException ex)
+        {
+            return "";
+        }
+    }
+
+    void awaitReady(final int nodeId)
+    {
+        Await.until(() -> "node " + nodeId + " is ready: " + log(nodeId), () ->
+        {
+            assertTrue(nodes.get(nodeId).isAlive(), () -> "node " + nodeId + " runs: " + log(nodeId));
+            return !read(nodeId, "/readyz").isEmpty();
+        });
+    }
+
+    private String log(final int nodeId)
+    {
+        try
+        {
+            return Files.readString(dir.resolve("node" + nodeId + ".log"));
+        }
+        catch (final IOException ex)
+        {
+            return ex.toString();
+        }
+    }
+
+    void stop(final int nodeId)
+    {
+        nodes.get(nodeId).destroy();
+        nodes.get(nodeId).onExit().join();
+    }
+
+    void kill(final int nodeId)
+    {
+        nodes.get(nodeId).destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void close()
+    {
+        nodes.keySet().forEach(this::kill);
+    }
+}
