@@ -2,7 +2,7 @@ package io.lockstep.deploy.chaos;
 
 import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.topology.Endpoints;
-import io.lockstep.deploy.checker.Markets;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.json.Json;

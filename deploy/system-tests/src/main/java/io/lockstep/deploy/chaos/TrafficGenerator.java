@@ -7,7 +7,7 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.client.TransferRequest;
 import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.topology.Endpoints;
-import io.lockstep.deploy.checker.Markets;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;

@@ -2,6 +2,7 @@ package io.lockstep.deploy.checker;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.deploy.chaos.topology.Endpoints;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.tools.ApiKey;

@@ -4,6 +4,7 @@ import io.lockstep.deploy.chaos.fault.ChaosFault;
 import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.Endpoints;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.process.Await;

@@ -1,9 +1,11 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.json.Json;
 import io.lockstep.sbe.common.OrderStatus;
 

@@ -3,6 +3,7 @@ package io.lockstep.deploy.checker;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.NoOpListener;
 import io.lockstep.deploy.chaos.topology.Endpoints;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;

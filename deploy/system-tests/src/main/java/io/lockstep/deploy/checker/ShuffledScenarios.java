@@ -1,5 +1,6 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.OrderType;

@@ -1,5 +1,7 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.chaos.topology.Markets;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

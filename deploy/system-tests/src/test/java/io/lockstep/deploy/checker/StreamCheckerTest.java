@@ -1,12 +1,14 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.Side;
-import java.util.Collections;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+
+import java.util.Collections;
 
 class StreamCheckerTest
 {

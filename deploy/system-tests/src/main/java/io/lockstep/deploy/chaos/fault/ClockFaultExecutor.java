@@ -1,9 +1,9 @@
 package io.lockstep.deploy.chaos.fault;
 
 import io.lockstep.client.NoOpListener;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.chaos.topology.TestClocks;
 import io.lockstep.deploy.chaos.topology.Topology;
-import io.lockstep.deploy.checker.Markets;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.StatusPageClient;

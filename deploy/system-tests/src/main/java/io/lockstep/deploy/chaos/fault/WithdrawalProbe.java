@@ -1,8 +1,8 @@
 package io.lockstep.deploy.chaos.fault;
 
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.chaos.topology.Topology;
-import io.lockstep.deploy.checker.Markets;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.tools.BlockingClient;

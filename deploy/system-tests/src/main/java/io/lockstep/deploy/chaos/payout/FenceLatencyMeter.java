@@ -2,7 +2,7 @@ package io.lockstep.deploy.chaos.payout;
 
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.OrderRequest;
-import io.lockstep.deploy.checker.Markets;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;

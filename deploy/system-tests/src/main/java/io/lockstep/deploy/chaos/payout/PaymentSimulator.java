@@ -1,6 +1,6 @@
 package io.lockstep.deploy.chaos.payout;
 
-import io.lockstep.deploy.checker.Markets;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;

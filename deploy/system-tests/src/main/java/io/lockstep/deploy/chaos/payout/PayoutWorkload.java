@@ -5,7 +5,7 @@ import io.lockstep.deploy.chaos.fault.RecoveryMonitor;
 import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.Endpoints;
-import io.lockstep.deploy.checker.Markets;
+import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;

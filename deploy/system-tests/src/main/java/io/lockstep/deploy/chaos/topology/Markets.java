@@ -1,7 +1,6 @@
-package io.lockstep.deploy.checker;
+package io.lockstep.deploy.chaos.topology;
 
 import io.lockstep.client.InstrumentRequest;
-import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.tools.ApiKey;
@@ -23,19 +22,20 @@ public record Markets(int round)
     public static final int BASE = 1;
     public static final int QUOTE = 2;
     /** An asset that accounts hold only briefly, to provoke INSUFFICIENT_BALANCE. */
-    static final int SCARCE = 3;
-    static final int CLIENTS = 36;
+    public static final int SCARCE = 3;
+    public static final int CLIENTS = 36;
 
     private static final List<String> ASSET_CODES = List.of("BASE", "QUOTE", "SCARCE");
     private static final int MARKETS = CLIENTS + 2;
     private static final long HIGHEST = 1_000_000;
+    private static final long KEY_TIMEOUT_MS = 60_000;
 
     public static String assetCode(final int assetId)
     {
         return ASSET_CODES.get(assetId - 1);
     }
 
-    static int assetId(final Object code)
+    public static int assetId(final Object code)
     {
         return ASSET_CODES.indexOf(code) + 1;
     }
@@ -57,13 +57,13 @@ public record Markets(int round)
     }
 
     /** The instrument of the scarce asset, which has no buyer. */
-    int scarce()
+    public int scarce()
     {
         return shared() + 1;
     }
 
     /** The instrument that only this client uses, so that it can arrange the book. */
-    int own(final int client)
+    public int own(final int client)
     {
         return scarce() + 1 + client;
     }
@@ -80,7 +80,7 @@ public record Markets(int round)
         query.addAll(hasBinanceRule ? List.of("clientOrderIdRule", "BINANCE") : List.of());
         final AtomicReference<GatewayJsonClient.Reply> reply = new AtomicReference<>();
         // Retry: the gateway's read model may not contain the account yet.
-        Await.require(Transport.TIMEOUT_MS, () -> 200 == reply.updateAndGet(
+        Await.require(KEY_TIMEOUT_MS, () -> 200 == reply.updateAndGet(
             (last) -> api.signed(admin, "POST", "/api/v1/admin/api-keys", query.toArray(String[]::new))).code(),
             () -> "no API key for account " + accountId + ": " + reply.get());
         return new ApiKey(reply.get().json().get("apiKey").toString(), reply.get().json().get("secret").toString());
