@@ -95,6 +95,8 @@ class ArchiveAccessTest
                 () -> Collections.nCopies(MAX_READERS + 1, follow).forEach(Runnable::run)).errorCode());
 
             assertTrue(read(node, Recording.list(node).get(0)).contains("BTC"));
+            // So must the check of a leader's history.
+            reader.stopReplay(reader.startReplay(events, 0, Long.MAX_VALUE, channel, EventStream.CHECK_STREAM_ID));
 
             assertEquals(ArchiveException.MAX_REPLAYS, assertThrows(ArchiveException.class, follow::run).errorCode());
         }

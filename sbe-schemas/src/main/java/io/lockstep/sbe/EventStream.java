@@ -11,6 +11,8 @@ public final class EventStream
 {
     /** Aeron stream id of the recording, on every node. */
     public static final int STREAM_ID = 500;
+    /** The stream of the short replay in which a sender checks a new leader. Nodes keep places for those. */
+    public static final int CHECK_STREAM_ID = 502;
     /** Alias in the recorded channel's URI, by which a consumer finds the recording. */
     public static final String ALIAS = "lockstep-events";
     /** Length of an Aeron term in bytes. */

@@ -36,6 +36,7 @@ final class ArchiveReplayer implements AutoCloseable
 
     private final EventTail.Context context;
     private final Aeron aeron;
+    private final int replayStreamId;
     private long startPosition;
     private Step step = Step.CONNECT;
     private long stepDeadlineNs;
@@ -66,8 +67,10 @@ final class ArchiveReplayer implements AutoCloseable
         final PrincipalKey key,
         final String controlEndpoint,
         final long startPosition,
+        final int replayStreamId,
         final long nowNs)
     {
+        this.replayStreamId = replayStreamId;
         this.context = context;
         this.aeron = aeron;
         this.startPosition = startPosition;
@@ -348,7 +351,7 @@ final class ArchiveReplayer implements AutoCloseable
         {
             // With rejoin=false, a lost image ends the stream instead of resuming after a gap.
             subscriptionId = aeron.asyncAddSubscription(
-                "aeron:udp?endpoint=" + context.responseHost() + ":0|rejoin=false", EventStream.STREAM_ID);
+                "aeron:udp?endpoint=" + context.responseHost() + ":0|rejoin=false", replayStreamId);
         }
         if (null == subscription)
         {
@@ -369,7 +372,7 @@ final class ArchiveReplayer implements AutoCloseable
             final long correlationId = aeron.nextCorrelationId();
             if (archive.archiveProxy().replay(
                 recordingId, startPosition, AeronArchive.REPLAY_ALL_AND_FOLLOW,
-                subscription.tryResolveChannelEndpointPort(), EventStream.STREAM_ID, correlationId,
+                subscription.tryResolveChannelEndpointPort(), replayStreamId, correlationId,
                 archive.controlSessionId()))
             {
                 requestId = correlationId;

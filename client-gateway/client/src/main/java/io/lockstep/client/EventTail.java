@@ -5,6 +5,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
+import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.sbe.archive.EventFile;
 import io.lockstep.util.Threads;
@@ -238,7 +239,8 @@ public final class EventTail implements AutoCloseable
 
     private int attempt(final Aeron aeron, final long nowNs)
     {
-        node = new ArchiveReplayer(context, aeron, key, selector.currentEndpoint(), verifier.position(), nowNs);
+        node = new ArchiveReplayer(
+            context, aeron, key, selector.currentEndpoint(), verifier.position(), EventStream.STREAM_ID, nowNs);
         return 1;
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.aeron.Aeron;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.lockstep.sbe.EventStream;
 import org.agrona.DirectBuffer;
 
 /** One attempt to find a {@link SeenHistory} in a node's recording of events. It never blocks. Not thread-safe. */
@@ -30,7 +31,8 @@ final class HistoryReplayer implements AutoCloseable
         // Only the next event can confirm a checkpoint whose own event is not read again.
         targetEventSeq = Math.max(seen.lastEventSeq(), seen.from().eventSeq() + 1);
         verifier = new ChainVerifier(seen.from(), 0);
-        node = new ArchiveReplayer(context, aeron, key, endpoint, verifier.position(), nowNs);
+        node = new ArchiveReplayer(
+            context, aeron, key, endpoint, verifier.position(), EventStream.CHECK_STREAM_ID, nowNs);
     }
 
     boolean isFound()

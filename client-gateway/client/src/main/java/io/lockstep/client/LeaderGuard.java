@@ -184,7 +184,8 @@ public final class LeaderGuard
             refusal = "no command is sent: the leader, node " + leaderId + ", " + switch (reason)
             {
                 case BEHIND -> "lacks " + event;
-                case BROKEN, REJECTED -> "has another history than that of " + event;
+                case BROKEN -> "has another history than that of " + event;
+                case REJECTED -> "has another history, or no free replay, for " + event;
                 default -> "cannot be asked for " + event;
             } + " (" + detail + ")";
             if (reason != toldReason)
