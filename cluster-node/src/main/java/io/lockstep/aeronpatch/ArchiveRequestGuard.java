@@ -37,7 +37,7 @@ import java.util.function.Predicate;
  * for proof of sender.</li>
  * <li>A reader stops only its own replays.</li>
  * <li>Readers cannot use up the replays, because elections, catch-ups and snapshots need them too.</li>
- * <li>A node truncates only what its {@link TruncationPolicy} permits.</li>
+ * <li>A node truncates, and replays of its log, only what its {@link Policies} permit.</li>
  * </ul>
  */
 public final class ArchiveRequestGuard implements AuthorisationService
@@ -45,32 +45,38 @@ public final class ArchiveRequestGuard implements AuthorisationService
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int SNAPSHOT_STREAM_ID = ClusteredServiceContainer.Configuration.snapshotStreamId();
     private static final int RESERVED_REPLAYS = 8;
+    /** Gateways and bridges send nothing to a new leader before they have checked its history. */
+    private static final int RESERVED_CHECKS = 4;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AuthorisationService byAction;
     private final Predicate<byte[]> isNode;
     private final Path archiveDir;
-    private final TruncationPolicy truncation;
+    private final Policies policies;
     private Object conductor;
     private FragmentHandler adapter;
     private Archive.Context context;
     private int maxReplays;
     private boolean areArgumentsAllowed;
 
-    /** Decides whether a node may truncate one of its recordings. */
-    public interface TruncationPolicy
+    /** Decides on a request of a node, by the recording and the position that it names. */
+    public interface PositionPolicy
     {
-        TruncationPolicy ANY = (recordingId, position) -> true;
-
         boolean permits(long recordingId, long position);
+    }
+
+    /** The policies for a truncation, and for a replay of the log. */
+    public record Policies(PositionPolicy truncation, PositionPolicy logReplay)
+    {
+        public static final Policies NONE = new Policies((id, position) -> true, (id, position) -> true);
     }
 
     /** @param isNode tests an encoded principal. All others are readers. */
     public ArchiveRequestGuard(
         final AuthorisationService byAction, final Predicate<byte[]> isNode, final Path archiveDir,
-        final TruncationPolicy truncation)
+        final Policies policies)
     {
-        this.truncation = truncation;
+        this.policies = policies;
         this.byAction = byAction;
         this.isNode = isNode;
         this.archiveDir = archiveDir;
@@ -140,13 +146,25 @@ public final class ArchiveRequestGuard implements AuthorisationService
         final Object session = Reflection.read(info, "controlSession");
         if (isNode.test((byte[])Reflection.read(session, "encodedPrincipal")))
         {
-            context.maxConcurrentReplays(maxReplays + RESERVED_REPLAYS);
-            final TruncateRecordingRequestDecoder asked =
-                new TruncateRecordingRequestDecoder().wrap(request, BODY, 0, 0);
-            return TruncateRecordingRequestDecoder.TEMPLATE_ID != header.templateId() ||
-                truncation.permits(asked.recordingId(), asked.position());
+            context.maxConcurrentReplays(maxReplays + RESERVED_CHECKS + RESERVED_REPLAYS);
+            return checkNode(request);
         }
         return checkReader(request, session);
+    }
+
+    private boolean checkNode(final UnsafeBuffer request) throws ReflectiveOperationException
+    {
+        // Both requests begin with the same fields.
+        final ReplayRequestDecoder asked = new ReplayRequestDecoder().wrap(request, BODY, 0, 0);
+        return switch (header.templateId())
+        {
+            case TruncateRecordingRequestDecoder.TEMPLATE_ID ->
+                policies.truncation().permits(asked.recordingId(), asked.position());
+            case ReplayRequestDecoder.TEMPLATE_ID ->
+                !isOfStream(summaryOf(asked.recordingId()), StoredRecording.LOG_STREAM_ID) ||
+                policies.logReplay().permits(asked.recordingId(), asked.position());
+            default -> true;
+        };
     }
 
     private boolean checkReader(final UnsafeBuffer request, final Object session) throws ReflectiveOperationException
@@ -170,6 +188,12 @@ public final class ArchiveRequestGuard implements AuthorisationService
 
     private boolean checkReplay(final UnsafeBuffer request, final long recordingId) throws ReflectiveOperationException
     {
+        if (ReplayRequestDecoder.TEMPLATE_ID == header.templateId() &&
+            EventStream.CHECK_STREAM_ID == new ReplayRequestDecoder().wrap(request, BODY, 0, 0).replayStreamId())
+        {
+            context.maxConcurrentReplays(maxReplays + RESERVED_CHECKS);
+        }
+
         final Object summary = summaryOf(recordingId);
         if (!isOfStream(summary, SNAPSHOT_STREAM_ID))
         {

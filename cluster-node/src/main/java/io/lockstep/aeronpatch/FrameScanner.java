@@ -182,13 +182,16 @@ public final class FrameScanner
             RecordedFrames.alignedLength(window, frame) <= files.termLength() - termOffset;
     }
 
-    /** Padding fills a term. Events of an earlier release may also end with padding in place of an unfinished one. */
+    /**
+     * Padding fills a term. In the events it also stands for those whose loss was accepted, and at the end for one that
+     * an earlier release left unfinished. It has no checksum, so the next header must confirm its length.
+     */
     private boolean isPadding(final long position, final int length, final int alignedLength)
     {
         final long end = position + alignedLength;
         final boolean fillsTerm = length == alignedLength && 0 == end % files.termLength();
-        return (fillsTerm || recording.isEvents() && end == recording.stopPosition()) &&
-            isZero(position + HEADER_LENGTH, end);
+        return isZero(position + HEADER_LENGTH, end) && (fillsTerm || recording.isEvents() &&
+            (end == recording.stopPosition() || hasSoundHeader(end, load(end, HEADER_LENGTH))));
     }
 
     /** Without a seal, the payload's checksum proves only the aligned length. */

@@ -6,6 +6,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.restore.FrameSeal;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -76,6 +77,18 @@ public final class RecordedFrames
     private static int flags(final DirectBuffer buffer, final int frame)
     {
         return buffer.getByte(frame + DataHeaderFlyweight.FLAGS_FIELD_OFFSET) & 0xFF;
+    }
+
+    /** Returns a padding frame that fills a range within one term. */
+    public static byte[] padding(final StoredRecording recording, final long from, final long to)
+    {
+        final int termLength = recording.files().termLength();
+        final byte[] frame = new byte[(int)(to - from)];
+        new DataHeaderFlyweight(new UnsafeBuffer(frame))
+            .termOffset((int)(from % termLength)).termId(recording.initialTermId() + (int)(from / termLength))
+            .streamId(recording.streamId()).version(DataHeaderFlyweight.CURRENT_VERSION).flags((short)WHOLE)
+            .headerType(DataHeaderFlyweight.HDR_TYPE_PAD).frameLength(frame.length);
+        return frame;
     }
 
     /** Makes the checks that need nothing but the header. */

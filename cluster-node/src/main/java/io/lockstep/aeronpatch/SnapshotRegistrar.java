@@ -42,7 +42,7 @@ public final class SnapshotRegistrar
         recordingLog.force(consensusModule.fileSyncLevel());
     }
 
-    /** Marks the latest snapshot as invalid, if it is the one at this log position. */
+    /** Marks a snapshot as invalid, beginning with the consensus module's entry, which made it valid. */
     public void invalidate(final long logPosition)
     {
         final RecordingLog recordingLog = consensusModule.recordingLog();
@@ -50,11 +50,13 @@ public final class SnapshotRegistrar
         {
             executor.run(() ->
             {
-                final RecordingLog.Entry latest =
-                    recordingLog.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
-                if (null != latest && logPosition == latest.logPosition)
+                for (int i = recordingLog.entries().size() - 1; i >= 0; i--)
                 {
-                    recordingLog.invalidateLatestSnapshot();
+                    final RecordingLog.Entry entry = recordingLog.entries().get(i);
+                    if (RecordingLog.ENTRY_TYPE_SNAPSHOT == entry.type && logPosition == entry.logPosition)
+                    {
+                        invalidateEntry(recordingLog, i);
+                    }
                 }
             });
             recordingLog.force(consensusModule.fileSyncLevel());
@@ -62,6 +64,21 @@ public final class SnapshotRegistrar
         catch (final InterruptedException ex)
         {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void invalidateEntry(final RecordingLog recordingLog, final int index)
+    {
+        try
+        {
+            if (recordingLog.entries().get(index).isValid)
+            {
+                Reflection.method(RecordingLog.class, "invalidateEntry", int.class).invoke(recordingLog, index);
+            }
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw Reflection.unreachable(ex);
         }
     }
 

@@ -5,6 +5,7 @@ import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.restore.FrameSeal;
+import io.lockstep.sbe.EventStream;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.LangUtil;
@@ -84,11 +85,10 @@ public final class VerifyingReplayBuffer extends UnsafeBuffer
             RecordedFrames.isZero(this, frame + RecordedFrames.HEADER_LENGTH, (int)end) && endsTerm(frame);
     }
 
-    /** Events of an earlier release may also end with padding in place of an unfinished event. */
+    /** Only the events can have padding elsewhere, see {@link FrameScanner}. */
     private boolean endsTerm(final int frame)
     {
-        final int length = RecordedFrames.alignedLength(this, frame);
-        return BitUtil.isPowerOfTwo(RecordedFrames.termOffset(this, frame) + length) ||
-            frame + length == byteBuffer().limit();
+        return EventStream.STREAM_ID == RecordedFrames.streamId(this, frame) ||
+            BitUtil.isPowerOfTwo(RecordedFrames.termOffset(this, frame) + RecordedFrames.alignedLength(this, frame));
     }
 }

@@ -157,7 +157,7 @@ final class DataGate
         {
             return peersWithLog.isEmpty() && !marker.isOfLoss() ?
                 "has no data, and start.creates.cluster is false. Mount its disk, or run: lockstep restore BACKUP" :
-                "has no data, but the cluster has a log. " + advice();
+                "has no data, but the cluster has a log. Mount its disk, if that is missing. " + advice();
         }
         setAside();
         marker.markLoss("the node had no data");
@@ -190,7 +190,7 @@ final class DataGate
 
     private String advice()
     {
-        final String restore = "run lockstep restore with the newest of: an intact node's data.dir, a backup" +
+        final String restore = "stop all nodes, and run lockstep restore with a backup, an intact node's data.dir" +
             (finding.logEnd() > 0 && State.INTACT != finding.state() ?
             ", or " + dataDir + " --before " + BackupVerifier.pointOfDamage(finding) : "");
         return 1 == configuration.members().size() ? "There is no other node, so " + restore :

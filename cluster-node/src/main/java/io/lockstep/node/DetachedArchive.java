@@ -31,7 +31,7 @@ public final class DetachedArchive implements AutoCloseable
         mediaDriver = MediaDriver.launch(contexts.mediaDriver());
         try
         {
-            archive = contexts.launchArchive(ArchiveRequestGuard.TruncationPolicy.ANY);
+            archive = contexts.launchArchive(ArchiveRequestGuard.Policies.NONE);
         }
         catch (final RuntimeException ex)
         {

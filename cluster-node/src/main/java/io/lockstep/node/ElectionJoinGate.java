@@ -3,6 +3,7 @@ package io.lockstep.node;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
+import org.slf4j.event.Level;
 
 import java.util.Collections;
 import java.util.List;
@@ -101,7 +102,8 @@ final class ElectionJoinGate
                 if (!current.equals(reason.getAndSet(current)) || System.nanoTime() - reportNs >= REPORT_INTERVAL_NS)
                 {
                     reportNs = System.nanoTime();
-                    NodeLog.LOG.info("node {} {}; {} of its peers answer", configuration.nodeId(), current,
+                    NodeLog.LOG.atLevel(null == obstacle ? Level.INFO : Level.WARN).log(
+                        "node {} {}; {} of its peers answer", configuration.nodeId(), current,
                         others.size() - Collections.frequency(others, ""));
                 }
                 LockSupport.parkNanos(POLL_INTERVAL_NS);

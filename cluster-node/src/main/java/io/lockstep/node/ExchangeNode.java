@@ -146,7 +146,7 @@ public final class ExchangeNode implements AutoCloseable
                 new LatestSnapshotTracker(contexts.clusterDir(), counters::snapshotCount);
             statusPages = new NodeStatusPages(configuration, status, counters, snapshots, contexts.clusterDir(),
                 divergenceMonitor, integrity, this::unprovenReason, archiveStatus);
-            archive = contexts.launchArchive(integrity.truncationGuard());
+            archive = contexts.launchArchive(integrity.archivePolicies());
             eventDisk = contexts.eventDisk(archive);
             hasStartedEmpty = !RecordingLogFile.exists(contexts.clusterDir());
             rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);

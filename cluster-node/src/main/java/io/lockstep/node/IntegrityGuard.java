@@ -1,6 +1,8 @@
 package io.lockstep.node;
 
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.Cluster;
+import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.ConsensusThreadExecutor;
 import io.lockstep.aeronpatch.ErrorClassifier;
 import io.lockstep.aeronpatch.LogProgressReporter;
@@ -9,6 +11,7 @@ import io.lockstep.aeronpatch.VoteSuppressor;
 import io.lockstep.net.StatusServer;
 import io.lockstep.node.integrity.CatchUpMarker;
 import io.lockstep.node.integrity.IntegrityStatus;
+import io.lockstep.node.integrity.ReplayGuard;
 import io.lockstep.node.integrity.Scrubber;
 import io.lockstep.node.integrity.SegmentRepairer;
 import io.lockstep.node.integrity.StorageMonitor;
@@ -18,6 +21,7 @@ import io.lockstep.node.storage.SnapshotTrigger;
 import io.lockstep.service.events.EventFsyncWorker;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
@@ -33,6 +37,7 @@ final class IntegrityGuard implements SegmentRepairer.Owner, AutoCloseable
     private final Runnable onFailure;
     private StorageMonitor monitor;
     private SnapshotRegistrar registrar;
+    private AtomicCounter role;
     private volatile LongSupplier syncedEventPosition = () -> 0;
     private volatile VoteSuppressor votes;
     private volatile boolean isCatchingUp;
@@ -77,7 +82,13 @@ final class IntegrityGuard implements SegmentRepairer.Owner, AutoCloseable
         };
     }
 
-    TruncationGuard truncationGuard()
+    ArchiveRequestGuard.Policies archivePolicies()
+    {
+        return new ArchiveRequestGuard.Policies(truncationGuard()::permits,
+            new ReplayGuard(configuration.dataDir(), watermark, scrubber::suspect)::permits);
+    }
+
+    private TruncationGuard truncationGuard()
     {
         return new TruncationGuard(configuration.dataDir(), watermark, (reason) ->
         {
@@ -102,6 +113,7 @@ final class IntegrityGuard implements SegmentRepairer.Owner, AutoCloseable
             votes = new VoteSuppressor(consensusModule, tasks, !marker.isOfLoss());
         }
         registrar = new SnapshotRegistrar(consensusModule.context(), tasks);
+        role = consensusModule.context().clusterNodeRoleCounter();
         syncedEventPosition = disk::durablePosition;
         monitor = new StorageMonitor(configuration.dataDir(), watermark, syncedEventPosition, this::onFatalDamage);
         monitor.start();
@@ -164,9 +176,19 @@ final class IntegrityGuard implements SegmentRepairer.Owner, AutoCloseable
     }
 
     @Override
-    public void invalidateSnapshot(final long logPosition)
+    public void invalidateSnapshot(final long logPosition, final boolean isNewest)
     {
         monitor.changeMetadata(() -> registrar.invalidate(logPosition));
+    }
+
+    /** A background snapshot starts from the previous one. Only a leader can have all nodes take one from memory. */
+    @Override
+    public void onOnlySnapshotDamaged(final String description)
+    {
+        if (Cluster.Role.LEADER.code() != role.get())
+        {
+            onFatalDamage(description + ", which is the only one");
+        }
     }
 
     @Override

@@ -194,14 +194,14 @@ final class NodeContexts implements StorageContext
     /** The archive of a copy, which no leader asks to truncate. */
     Archive.Context archive()
     {
-        return archive(ArchiveRequestGuard.TruncationPolicy.ANY);
+        return archive(ArchiveRequestGuard.Policies.NONE);
     }
 
-    Archive.Context archive(final ArchiveRequestGuard.TruncationPolicy truncation)
+    Archive.Context archive(final ArchiveRequestGuard.Policies policies)
     {
         final Archive.Context context = VerifyingReplayBuffer.install(new Archive.Context(), isDedicated());
         final ArchiveRequestGuard guard = new ArchiveRequestGuard(
-            ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath(), truncation);
+            ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath(), policies);
         final Supplier<IdleStrategy> idleStrategy =
             () -> configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context));
         return context
@@ -237,9 +237,9 @@ final class NodeContexts implements StorageContext
             .errorHandler(errorHandler);
     }
 
-    Archive launchArchive(final ArchiveRequestGuard.TruncationPolicy truncation)
+    Archive launchArchive(final ArchiveRequestGuard.Policies policies)
     {
-        final Archive archive = Archive.launch(archive(truncation));
+        final Archive archive = Archive.launch(archive(policies));
         DriverTimeoutExtender.extend(archive.context().aeron());
         return archive;
     }

@@ -3,6 +3,7 @@ package io.lockstep.node;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.node.integrity.SetAsideStore;
 import io.lockstep.node.integrity.TruncationGuard;
@@ -87,15 +88,17 @@ class UncommittedLogTruncatorTest
             {
             });
         final MediaDriver mediaDriver = MediaDriver.launch(contexts.mediaDriver());
-        final Archive archive = contexts.launchArchive(
-            new TruncationGuard(configuration.dataDir(), Watermark.open(configuration.dataDir()), Assertions::fail));
+        final Watermark watermark = Watermark.open(configuration.dataDir());
+        final Archive archive = contexts.launchArchive(new ArchiveRequestGuard.Policies(
+            new TruncationGuard(configuration.dataDir(), watermark, Assertions::fail)::permits,
+            (id, position) -> true));
         try (AeronArchive client = contexts.connectArchive())
         {
             return UncommittedLogTruncator.truncate(contexts.clusterDir(), client, contexts.peerTerms());
         }
         finally
         {
-            CloseHelper.quietCloseAll(archive, mediaDriver);
+            CloseHelper.quietCloseAll(archive, mediaDriver, watermark);
         }
     }
 }

@@ -10,6 +10,7 @@ import io.lockstep.aeronpatch.VoteFile;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.node.BackupPreparer;
 import io.lockstep.node.ExchangeNode;
+import io.lockstep.node.NodeBackup;
 import io.lockstep.node.SnapshotMode;
 import io.lockstep.node.integrity.Finding;
 import io.lockstep.node.integrity.IntegrityStatus;
@@ -300,6 +301,14 @@ class StorageRepairTest
             scrub(cluster, 0);
             deposit(new TestTrading(cluster.connect(TestPrincipals.GATEWAY)), "afterwards");
             assertFalse(cluster.node(0).hasFailed());
+            assertEquals(0, cluster.node(0).integrity().damageCount());
+
+            final Path later = dataDir.resolveSibling("later-backup");
+            NodeBackup.run(cluster.node(0).configuration(), later);
+            final IntegrityStatus ofBackup = new IntegrityStatus();
+            assertEquals(Finding.State.INTACT, new StorageRepairer(later, List.of(), ofBackup).repair().state());
+            assertEquals(0, ofBackup.damageCount());
+            assertNotNull(find(later, EventStream.STREAM_ID, "afterwards"));
         }
     }
 

@@ -33,6 +33,8 @@ final class FrameRepairer
 {
     /** A link of this name in the data directory leads to a backup or a standby's copy, which is a source too. */
     static final String EXTRA_SOURCE = "repair-from";
+    /** Divides a term, and is no longer than the padding that a replay can publish. */
+    private static final int MAX_PADDING_LENGTH = 1024 * 1024;
 
     private final Path dataDir;
     private final List<FrameSource> sources;
@@ -188,6 +190,19 @@ final class FrameRepairer
             silent.add(source);
         }
         return answer;
+    }
+
+    /** Gives up a range of events. A backup or a rebuild can copy padding, and a reader still finds the gap. */
+    void pad(final Damage damage)
+    {
+        for (long position = damage.from(); position < damage.to();)
+        {
+            final long end = Math.min(damage.to(), (position | MAX_PADDING_LENGTH - 1) + 1);
+            overwrite(damage.recording(), position, RecordedFrames.padding(damage.recording(), position, end));
+            position = end;
+        }
+        status.onIntact(damage.segmentName());
+        status.onRepair(damage.describe() + " are given up, as the operator has asked");
     }
 
     private void overwrite(final StoredRecording recording, final long position, final byte[] frames)

@@ -38,8 +38,11 @@ public final class SegmentRepairer
         /** Takes or copies a snapshot, so that no recovery needs a damaged file. It need not wait for that. */
         void requestSnapshot();
 
-        /** Keeps the newest snapshot from being used, if that is still the one at this log position. */
-        void invalidateSnapshot(long logPosition);
+        /** Keeps a snapshot from being used. Another one, or the whole log, can stand in for it. */
+        void invalidateSnapshot(long logPosition, boolean isNewest);
+
+        /** Reports that no recovery is possible from the files until there is a new snapshot. */
+        void onOnlySnapshotDamaged(String description);
 
         /** Reports events that are damaged in every copy. The description names the ways out. */
         void onLostEvents(String description);
@@ -118,7 +121,7 @@ public final class SegmentRepairer
         }
         else
         {
-            replace(snapshotOf(recording, metadata), segmentName, metadata.recordingLog());
+            replace(snapshotOf(recording, metadata), segmentName, metadata);
         }
     }
 
@@ -146,7 +149,7 @@ public final class SegmentRepairer
         final long to = Math.min(end(recording), recording.files().endOfFile(base));
         final List<Damage> remaining = new FrameRepairer(dataDir, peers, status, terms, owner.committedPosition())
             .repair(recording, Math.max(base, recording.startPosition()), to, FrameScanner.FrameHandler.NONE)
-            .damage().stream().filter((it) -> recording.isLog() || !lostEvents.isAccepted(it)).toList();
+            .damage();
         if (remaining.isEmpty())
         {
             status.onIntact(recording.segmentName(base));
@@ -169,7 +172,7 @@ public final class SegmentRepairer
 
     /** No peer has the same snapshot, but the state that a new one is made from is intact. */
     private void replace(
-        final RecordingLogImage.Snapshot snapshot, final String segmentName, final RecordingLogImage recordingLog)
+        final RecordingLogImage.Snapshot snapshot, final String segmentName, final MetadataFiles metadata)
     {
         final String description = "the snapshot at log position " + snapshot.logPosition();
         if (!status.damagedFiles().contains(segmentName))
@@ -178,9 +181,17 @@ public final class SegmentRepairer
             nextSnapshotNs = System.nanoTime();
         }
         status.onDamage(segmentName, description + ", in " + StorageContext.ARCHIVE_FOLDER + "/" + segmentName);
-        if (snapshot.equals(recordingLog.snapshots().get(0)))
+
+        final List<RecordingLogImage.Snapshot> snapshots = metadata.recordingLog().snapshots();
+        final long logStart = metadata.catalog().find(metadata.recordingLog().logRecordingId()).startPosition();
+        if (0 == logStart || snapshots.stream().anyMatch((other) -> !other.equals(snapshot) &&
+            other.logPosition() >= logStart && null != metadata.catalog().find(other.service().recordingId())))
         {
-            owner.invalidateSnapshot(snapshot.logPosition());
+            owner.invalidateSnapshot(snapshot.logPosition(), snapshot.equals(snapshots.get(0)));
+        }
+        else
+        {
+            owner.onOnlySnapshotDamaged(description);
         }
         requestSnapshot();
     }

@@ -338,7 +338,7 @@ public final class StorageRepairer
     {
         final LostEventsFile file = new LostEventsFile(dataDir);
         final List<Damage> damage = new ArrayList<>(null == events ? List.of() : eventVerifier.oldDamage());
-        for (final long position : file.openPositions())
+        for (final long position : file.positions())
         {
             final List<Damage> remaining = metadata.catalog().recordings().stream()
                 .filter((it) -> it.isEvents() && it.startPosition() <= position)
@@ -351,10 +351,15 @@ public final class StorageRepairer
         }
 
         damage.stream().filter((it) -> isNode && it.isEverywhere()).forEach(file::add);
-        file.acceptIfAsked();
-        damage.stream().filter((it) -> !file.isAccepted(it))
-            .forEach((it) -> status.onDamage(it.segmentName(), it.describe()));
-        return damage.stream().filter(file::isOpen).findFirst().map(file::describe).orElse(null);
+        if (file.takeAcceptance())
+        {
+            final List<Damage> accepted = damage.stream().filter(file::has).distinct().toList();
+            accepted.forEach(newFrameRepairer()::pad);
+            accepted.forEach((it) -> file.remove(it.from()));
+            damage.removeAll(accepted);
+        }
+        damage.forEach((it) -> status.onDamage(it.segmentName(), it.describe()));
+        return damage.stream().filter(file::has).findFirst().map(file::describe).orElse(null);
     }
 
     private List<Damage> repairRestOfSegment(final StoredRecording recording, final long from)

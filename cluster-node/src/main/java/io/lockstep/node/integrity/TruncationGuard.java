@@ -1,6 +1,5 @@
 package io.lockstep.node.integrity;
 
-import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.DamagedFileException;
 import io.lockstep.aeronpatch.StoredRecording;
 
@@ -15,7 +14,6 @@ import java.util.function.Consumer;
  * @param onConflict receives the reason for a reject, after which the node must stop.
  */
 public record TruncationGuard(Path dataDir, Watermark watermark, Consumer<String> onConflict)
-    implements ArchiveRequestGuard.TruncationPolicy
 {
     public static String describeConflict(final Path dataDir, final long committedPosition)
     {
@@ -23,7 +21,6 @@ public record TruncationGuard(Path dataDir, Watermark watermark, Consumer<String
             committedPosition + ". It keeps them. Close the exchange, and then run: lockstep restore " + dataDir;
     }
 
-    @Override
     public boolean permits(final long recordingId, final long position)
     {
         try

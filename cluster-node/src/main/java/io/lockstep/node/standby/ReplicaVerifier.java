@@ -10,6 +10,7 @@ import io.lockstep.node.integrity.Scrubber;
 import io.lockstep.node.integrity.SegmentRepairer;
 import io.lockstep.node.integrity.StorageRepairer;
 
+import java.io.IOException;
 import java.util.List;
 
 /**
@@ -25,6 +26,7 @@ final class ReplicaVerifier implements SegmentRepairer.Owner, AutoCloseable
     private volatile long logPosition;
     private volatile long eventPosition;
     private volatile String damage;
+    private volatile boolean mustReopen;
 
     /** @throws DamagedFileException if the copy is damaged, and the nodes cannot repair it. */
     ReplicaVerifier(final NodeConfiguration member, final boolean isComplete, final IntegrityStatus status)
@@ -57,12 +59,16 @@ final class ReplicaVerifier implements SegmentRepairer.Owner, AutoCloseable
     }
 
     /** @throws DamagedFileException if the scrub has found what no node can repair. */
-    void onLogCopied(final long logEnd) throws DamagedFileException
+    void onLogCopied(final long logEnd) throws IOException
     {
         logPosition = logEnd;
         if (null != damage)
         {
             throw new DamagedFileException(damage);
+        }
+        if (mustReopen)
+        {
+            throw new IOException("its newest snapshot is damaged, so the older one takes over");
         }
     }
 
@@ -91,9 +97,16 @@ final class ReplicaVerifier implements SegmentRepairer.Owner, AutoCloseable
     }
 
     @Override
-    public void invalidateSnapshot(final long snapshotPosition)
+    public void invalidateSnapshot(final long snapshotPosition, final boolean isNewest)
     {
-        onFatalDamage("the snapshot at log position " + snapshotPosition);
+        // An older one is purged with the next snapshot.
+        mustReopen |= isNewest;
+    }
+
+    @Override
+    public void onOnlySnapshotDamaged(final String description)
+    {
+        onFatalDamage(description);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.lockstep.deploy.chaos.disk;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.lockstep.sbe.common.Side;
 import io.lockstep.node.integrity.Finding;
 import io.lockstep.node.integrity.FolderFrameSource;
 import io.lockstep.node.integrity.FrameSource;
@@ -13,6 +12,7 @@ import io.lockstep.node.integrity.StorageRepairer;
 import io.lockstep.node.integrity.Watermark;
 import io.lockstep.node.storage.SnapshotTrigger;
 import io.lockstep.restore.RestoreManifest;
+import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
@@ -44,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -335,9 +336,15 @@ class DamageSweepTest
         }
 
         @Override
-        public void invalidateSnapshot(final long logPosition)
+        public void invalidateSnapshot(final long logPosition, final boolean isNewest)
         {
-            throw new AssertionError("the start has verified the newest snapshot");
+            assertFalse(isNewest, "the start has verified the newest snapshot");
+        }
+
+        @Override
+        public void onOnlySnapshotDamaged(final String description)
+        {
+            throw new AssertionError("the node has its whole log: " + description);
         }
 
         @Override
