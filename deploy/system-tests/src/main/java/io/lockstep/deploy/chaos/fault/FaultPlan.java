@@ -43,10 +43,10 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         clock-ahead             8 0   0 0    0 0
         clock-corrected         8 0   0 0    0 0
         file-damaged            2 0   0 0    0 0
-        damage-peer-lags        7 0   0 0    0 0
+        damage-peer-lags        7 1   0 0    0 0
         damage-peer-absent      7 0   0 0    0 0
-        damage-on-all-nodes     5 0   0 0    0 0
-        damage-while-running    5 0   0 0    0 0
+        damage-on-all-nodes     5 1   0 0    0 0
+        damage-while-running    5 1   0 0    0 0
         log-type-flipped        1 0   0 0    0 0
         log-length-flipped      1 0   0 0    0 0
         old-event-flipped       1 0   0 0    0 0
