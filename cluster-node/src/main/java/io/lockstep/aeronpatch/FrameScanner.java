@@ -184,14 +184,14 @@ public final class FrameScanner
 
     /**
      * Padding fills a term. In the events it also stands for those whose loss was accepted, and at the end for one that
-     * an earlier release left unfinished. It has no checksum, so the next header must confirm its length.
+     * an earlier release left unfinished. It has no checksum, so what follows must confirm its length.
      */
     private boolean isPadding(final long position, final int length, final int alignedLength)
     {
         final long end = position + alignedLength;
         final boolean fillsTerm = length == alignedLength && 0 == end % files.termLength();
         return isZero(position + HEADER_LENGTH, end) && (fillsTerm || recording.isEvents() &&
-            (end == recording.stopPosition() || hasSoundHeader(end, load(end, HEADER_LENGTH))));
+            (end == recording.stopPosition() || end == readLimit || hasSoundHeader(end, load(end, HEADER_LENGTH))));
     }
 
     /** Without a seal, the payload's checksum proves only the aligned length. */
