@@ -59,6 +59,11 @@ final class ClosureHandler
         events.onClosureChanged(state.closure, idFloor, state.nextTradeId - 1);
         state.nextOrderId = Math.max(state.nextOrderId, idFloor);
         state.nextTradeId = Math.max(state.nextTradeId, idFloor);
+        if (ClosureReason.RESTORE == reason)
+        {
+            state.retention.onRestore(state.nowNs);
+            state.transfers.expire(state.retention.timeNs(state.nowNs));
+        }
         site.onClosureChanged();
         return outcome;
     }

@@ -33,6 +33,19 @@ final class RetentionClock
         }
     }
 
+    /**
+     * Lets the leaps count, unless the clocks were set back since. A restore leaps over time in which the lost history
+     * may have used an expired transfer id again, and the corrections must be able to repeat that.
+     */
+    void onRestore(final long nowNs)
+    {
+        if (timestampNs >= nowNs)
+        {
+            lagNs = 0;
+            leapEndNs = 0;
+        }
+    }
+
     /** It never decreases. */
     long timeNs(final long nowNs)
     {

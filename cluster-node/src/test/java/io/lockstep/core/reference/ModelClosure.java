@@ -14,6 +14,7 @@ final class ModelClosure
     ClosureReason reason = ClosureReason.NONE;
     /** Of the current command. */
     Sender sender = Sender.OPERATOR;
+    Runnable onRestore;
 
     ModelClosure(final ModelOrders orders, final ModelSite site, final ModelEvents events)
     {
@@ -39,6 +40,10 @@ final class ModelClosure
         events.add(FullEventText.closure(reason, idFloor, orders.nextTradeId - 1));
         orders.nextOrderId = Math.max(orders.nextOrderId, idFloor);
         orders.nextTradeId = Math.max(orders.nextTradeId, idFloor);
+        if (ClosureReason.RESTORE == asked)
+        {
+            onRestore.run();
+        }
         if (ClosureReason.OPERATOR == reason)
         {
             site.unlockKeys();

@@ -82,6 +82,7 @@ final class ModelMoney
     /** The leaps of the last seven days, which age nothing that is remembered. */
     long leapedNs;
     long leapEndNs;
+    private boolean isClockBehind;
     private long answers;
 
     ModelMoney(
@@ -104,8 +105,19 @@ final class ModelMoney
             leapEndNs = isLeap ? timeNs : 0;
         }
         nowNs = timeNs;
+        isClockBehind = leaderTimeNs < timeNs;
         ageAtNs = 0 == leapedNs ? nowNs : Math.max(nowNs - leapedNs, leaderTimeNs);
         declines.removeIf(decline -> !isRemembered(decline.timeNs));
+    }
+
+    void onRestore()
+    {
+        if (!isClockBehind)
+        {
+            leapedNs = 0;
+            leapEndNs = 0;
+            advanceTime(nowNs, nowNs);
+        }
     }
 
     void decline(final long accountId, final String transferId)

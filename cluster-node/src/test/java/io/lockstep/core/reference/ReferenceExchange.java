@@ -72,6 +72,7 @@ public final class ReferenceExchange
         approvals = new ModelApprovals(limits, catalog, keys, events);
         fees = new ModelFees(limits, catalog, events);
         money = new ModelMoney(limits, catalog, ledger, approvals, events);
+        closure.onRestore = money::onRestore;
         rates = new ModelRates(catalog, events);
         counts = new ModelOrderLimits(catalog, orders, events);
         final Settlement settlement = new Settlement(limits, ledger, orders, fees, rates, events);
