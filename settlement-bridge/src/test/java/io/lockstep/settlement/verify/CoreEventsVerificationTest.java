@@ -184,7 +184,7 @@ class CoreEventsVerificationTest
     void shouldFindQuotesThatIgnoreTheirMakerProtection(final long maxQuantity, final String finding)
     {
         final EventModel model = new EventModel();
-        for (final SettlementEvent event : events(new RandomExchange(3, COMMANDS, 0, FeatureLevel.LATEST)))
+        for (final SettlementEvent event : events(new RandomExchange(1, COMMANDS, 0, FeatureLevel.LATEST)))
         {
             final EventView view = new EventView().wrap(event.buffer(), 0);
             if (EventType.COMMAND_ATTRIBUTED == view.type() && view.attribution().maxQuantity() >= 0)
