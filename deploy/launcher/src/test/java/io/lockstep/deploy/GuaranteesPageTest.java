@@ -26,7 +26,7 @@ class GuaranteesPageTest
         final Path root = SourceTree.find().defaultInstanceDir().resolve("../../..").normalize();
         final List<Path> sources = new ArrayList<>();
         for (final String module : List.of("cluster-node", "client-gateway/client", "client-gateway/gateway",
-            "settlement-bridge"))
+            "settlement-bridge", "deploy/system-tests"))
         {
             try (Stream<Path> files = Files.walk(root.resolve(module).resolve("src/test/java")))
             {
