@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,11 +38,12 @@ class PackageCheck
     {
         try (Stream<Path> files = Files.list(TARGET))
         {
-            final List<Path> archives = files.filter((file) -> file.toString().endsWith(".tar.gz")).toList();
-            assertEquals(1, archives.size(), archives.toString());
-            name = archives.get(0).getFileName().toString().replace(".tar.gz", "");
+            // The build of an earlier version may have left its archive here.
+            final Path archive = files.filter((file) -> file.toString().endsWith(".tar.gz"))
+                .max(Comparator.comparingLong((file) -> file.toFile().lastModified())).orElseThrow();
+            name = archive.getFileName().toString().replace(".tar.gz", "");
             final Path folder = Files.createDirectories(dir.resolve("my exchange"));
-            run("tar", "xzf", archives.get(0).toString(), "-C", folder.toString());
+            run("tar", "xzf", archive.toString(), "-C", folder.toString());
             unpacked = folder.resolve(name);
         }
     }
