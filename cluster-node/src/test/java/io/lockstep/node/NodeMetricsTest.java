@@ -63,9 +63,10 @@ class NodeMetricsTest
             assertTrue(first.value("archive_recorder_total_write_bytes") > 0);
             assertTrue(Math.abs(first.value("lockstep_clock_offset_seconds")) < 60);
             assertTrue(first.value("lockstep_event_archive_lag_bytes") > 0);
-            // The first snapshot and the first whole minute have not come yet.
+            // The first snapshot, the first whole minute and the first repair have not come yet.
             assertEquals(
-                Set.of("lockstep_snapshot_age_seconds", "lockstep_compared_event_seq", "lockstep_compared_hash"),
+                Set.of("lockstep_snapshot_age_seconds", "lockstep_compared_event_seq", "lockstep_compared_hash",
+                    "lockstep_storage_repair_age_seconds"),
                 first.missing(NodeMetrics.LIST));
 
             cluster.stop(0);
