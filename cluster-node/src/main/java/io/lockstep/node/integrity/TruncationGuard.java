@@ -1,6 +1,7 @@
 package io.lockstep.node.integrity;
 
 import io.lockstep.aeronpatch.DamagedFileException;
+import io.lockstep.aeronpatch.FrameScanner;
 import io.lockstep.aeronpatch.StoredRecording;
 
 import java.io.UncheckedIOException;
@@ -26,8 +27,8 @@ public record TruncationGuard(Path dataDir, Watermark watermark, Consumer<String
         try
         {
             final StoredRecording recording = MetadataFiles.readCatalog(dataDir, null).find(recordingId);
-            // The archive itself rejects the request for an unknown or an active recording.
-            return null == recording || position >= recording.stopPosition() || permits(recording, position);
+            // The archive itself rejects the request for an unknown recording.
+            return null == recording || permits(recording, position);
         }
         catch (final DamagedFileException | UncheckedIOException ex)
         {
@@ -38,13 +39,20 @@ public record TruncationGuard(Path dataDir, Watermark watermark, Consumer<String
 
     private boolean permits(final StoredRecording recording, final long position)
     {
+        // An end that Aeron has filled in after a crash has no checksum, so the frames must tell it.
+        final long end = recording.isStopped() ? recording.stopPosition() :
+            new FrameScanner(recording).scan(position, Long.MAX_VALUE, FrameScanner.FrameHandler.NONE);
+        if (position >= end)
+        {
+            return true;
+        }
         if (recording.isLog() && position < watermark.committedPosition())
         {
             onConflict.accept(describeConflict(dataDir, watermark.committedPosition()));
             return false;
         }
 
-        new SetAsideStore(dataDir).keep(recording, position, recording.stopPosition());
+        new SetAsideStore(dataDir).keep(recording, position, end);
         if (recording.isLog() || recording.isEvents())
         {
             watermark.onTruncation(recording, position);
