@@ -12,11 +12,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.lang.reflect.Field;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import static io.lockstep.aeronpatch.Reflection.field;
 import static io.lockstep.aeronpatch.Reflection.read;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A follower gives up its leader while the log still flows, as it does when a network is slow and not dead. */
@@ -73,10 +75,16 @@ class AbandonedLeaderTest
             Await.until("the term is committed", () -> follower.status().logPosition() > 0);
             final Object service = ((AgentRunner)read(read(follower, "container"), "serviceAgentRunner")).agent();
 
-            field(service.getClass(), "logPosition").setLong(service, 1L << 40);
-            cluster.kill(leader);
+            final Field position = field(service.getClass(), "logPosition");
+            final CompletableFuture<Void> kill = CompletableFuture.runAsync(() -> cluster.kill(leader));
 
-            Await.until("the node fails, so that it is restarted", follower::hasFailed);
+            // Each entry that the old leader still commits sets the position right again.
+            Await.until("the node fails, so that it is restarted", () ->
+            {
+                assertDoesNotThrow(() -> position.setLong(service, 1L << 40));
+                return follower.hasFailed();
+            });
+            kill.join();
         }
     }
 
