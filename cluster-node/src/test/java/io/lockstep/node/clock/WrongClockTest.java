@@ -126,7 +126,7 @@ class WrongClockTest
         awaitTickAt(wrong, Duration.ZERO);
     }
 
-    /** Raft can elect only the wrong node, and nobody has a majority against it. */
+    /** Raft can elect only the wrong node, and no majority of clocks contradicts it. */
     @ParameterizedTest
     @ValueSource(strings = {"P365D", "-PT1H"})
     void shouldTakeTheSaferOfTwoClocks(final Duration offset)

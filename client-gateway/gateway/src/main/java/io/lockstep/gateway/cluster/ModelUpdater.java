@@ -27,7 +27,7 @@ final class ModelUpdater implements EventHandler
     private EventRecorder recorder = EventRecorder.NONE;
     private volatile boolean isObserved;
     private EventFeed feed;
-    /** Null for a model that serves nobody. */
+    /** Null for a model that serves no client. */
     private HistoryMark mark;
     /** The stream position and the chain hash before the last event. */
     private long before;
