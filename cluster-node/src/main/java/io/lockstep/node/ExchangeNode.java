@@ -177,7 +177,7 @@ public final class ExchangeNode implements AutoCloseable
     private void launchService(final NodeContexts contexts, final ClusteredService service)
     {
         hasChain = service instanceof DeferringService;
-        integrity.start(consensusModule, contexts.consensusTasks(), eventDisk);
+        integrity.start(consensusModule, contexts.consensusTasks(), eventDisk, clock);
         contexts.consensusTasks().runAfterEachCycle(new IngressValve(consensusModule, this::isChainConfirmed));
         container = contexts.launchContainer(service);
     }
@@ -273,7 +273,7 @@ public final class ExchangeNode implements AutoCloseable
     {
         final EventPurger events = new EventPurger(
             contexts.archiveDir(), contexts::connectArchive, status::unneededEventPosition,
-            configuration.upkeep().eventRetention());
+            configuration.upkeep().eventRetention(), clock::confirmedTime);
         final Path archiveDir = configuration.upkeep().eventArchive();
         if (null != archiveDir)
         {

@@ -9,6 +9,7 @@ import io.lockstep.aeronpatch.LogProgressReporter;
 import io.lockstep.aeronpatch.SnapshotRegistrar;
 import io.lockstep.aeronpatch.VoteSuppressor;
 import io.lockstep.net.StatusServer;
+import io.lockstep.node.clock.MajorityClock;
 import io.lockstep.node.integrity.CatchUpMarker;
 import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.integrity.ReplayGuard;
@@ -105,7 +106,11 @@ final class IntegrityGuard implements SegmentRepairer.Owner, AutoCloseable
     }
 
     /** Call it before the service container is launched, because the first election starts then. */
-    void start(final ConsensusModule consensusModule, final ConsensusThreadExecutor tasks, final EventFsyncWorker disk)
+    void start(
+        final ConsensusModule consensusModule,
+        final ConsensusThreadExecutor tasks,
+        final EventFsyncWorker disk,
+        final MajorityClock clock)
     {
         tasks.runAfterEachCycle(new LogProgressReporter(consensusModule, watermark::onLog));
         if (isCatchingUp)
@@ -115,7 +120,8 @@ final class IntegrityGuard implements SegmentRepairer.Owner, AutoCloseable
         registrar = new SnapshotRegistrar(consensusModule.context(), tasks);
         role = consensusModule.context().clusterNodeRoleCounter();
         syncedEventPosition = disk::durablePosition;
-        monitor = new StorageMonitor(configuration.dataDir(), watermark, syncedEventPosition, this::onFatalDamage);
+        monitor = new StorageMonitor(
+            configuration.dataDir(), watermark, syncedEventPosition, clock::confirmedTime, this::onFatalDamage);
         monitor.start();
         scrubber.start();
     }

@@ -9,6 +9,8 @@ import io.lockstep.aeronpatch.ConsensusThreadExecutor;
 import io.lockstep.aeronpatch.TimeoutShifter;
 import io.lockstep.clock.SlewedClock;
 
+import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -101,6 +103,15 @@ public final class MajorityClock implements ClusterClock
     public TimeUnit timeUnit()
     {
         return TimeUnit.NANOSECONDS;
+    }
+
+    /** The time by which files may be aged; empty unless a majority confirms this node's system clock. */
+    public Optional<Instant> confirmedTime()
+    {
+        final long timeNs = systemNs.getAsLong();
+        // The verdict may predate a step.
+        return ClockVerdict.AGREED == verdict && Math.abs(timeNs - time()) <= ClockArbiter.TOLERANCE_NS ?
+            Optional.of(Instant.EPOCH.plusNanos(timeNs)) : Optional.empty();
     }
 
     ClockVerdict verdict()

@@ -11,9 +11,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -33,21 +35,25 @@ public final class StorageMonitor extends StoppableLoop
     private final Path dataDir;
     private final Watermark watermark;
     private final LongSupplier syncedEventPosition;
+    private final Supplier<Optional<Instant>> clock;
     private final Consumer<String> onFatalDamage;
     private MetadataFiles copy;
     private List<Long> copiedVersion = List.of();
     private int failureCount;
 
+    /** @param clock supplies the time, unless it is in doubt. Nothing that was set aside expires then. */
     public StorageMonitor(
         final Path dataDir,
         final Watermark watermark,
         final LongSupplier syncedEventPosition,
+        final Supplier<Optional<Instant>> clock,
         final Consumer<String> onFatalDamage)
     {
         super("storage-monitor");
         this.dataDir = dataDir;
         this.watermark = watermark;
         this.syncedEventPosition = syncedEventPosition;
+        this.clock = clock;
         this.onFatalDamage = onFatalDamage;
         copy = MetadataFiles.readCopy(dataDir);
     }
@@ -61,7 +67,7 @@ public final class StorageMonitor extends StoppableLoop
             update(isFullCheck);
             if (isFullCheck)
             {
-                new SetAsideStore(dataDir).purge(Instant.now());
+                clock.get().ifPresent(new SetAsideStore(dataDir)::purge);
             }
             pause(INTERVAL_NS);
         }

@@ -8,9 +8,13 @@ import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -26,12 +30,14 @@ public final class EventPurger
 
     private static final Logger LOG = LoggerFactory.getLogger(EventPurger.class);
     private static final long LONGEST_PAUSE_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long MAX_AHEAD_MS = TimeUnit.HOURS.toMillis(1);
     private static final int CHECKS_PER_RETENTION = 24;
 
     private final File archiveDir;
     private final Supplier<AeronArchive> archiveConnector;
     private final LongSupplier unneededPosition;
     private final Duration retention;
+    private final Supplier<Optional<Instant>> clock;
     private long nextCheckNs = System.nanoTime();
 
     /** Has the last word on each deletion. */
@@ -45,17 +51,20 @@ public final class EventPurger
     /**
      * @param archiveConnector connects to the node's own archive.
      * @param unneededPosition supplies the stream position below which events may be deleted.
+     * @param clock supplies the time, unless it is in doubt. Nothing expires then.
      */
     public EventPurger(
         final File archiveDir,
         final Supplier<AeronArchive> archiveConnector,
         final LongSupplier unneededPosition,
-        final Duration retention)
+        final Duration retention,
+        final Supplier<Optional<Instant>> clock)
     {
         this.archiveDir = archiveDir;
         this.archiveConnector = archiveConnector;
         this.unneededPosition = unneededPosition;
         this.retention = retention;
+        this.clock = clock;
     }
 
     /** Deletes expired segments. Returns at once unless the next check is due. */
@@ -68,13 +77,15 @@ public final class EventPurger
     void purge(final Guard guard) throws IOException
     {
         final long position = unneededPosition.getAsLong();
-        if (FOR_EVER.equals(retention) || 0 == position || System.nanoTime() - nextCheckNs < 0)
+        final Optional<Instant> now = clock.get();
+        if (FOR_EVER.equals(retention) || 0 == position || now.isEmpty() || System.nanoTime() - nextCheckNs < 0)
         {
             return;
         }
         for (final RecordedRange range : ranges())
         {
-            purge(range, position, guard);
+            redate(range, now.get().toEpochMilli());
+            purge(range, position, now.get().toEpochMilli() - retention.toMillis(), guard);
         }
         nextCheckNs = System.nanoTime() + Math.min(LONGEST_PAUSE_NS, retention.toNanos() / CHECKS_PER_RETENTION);
     }
@@ -92,19 +103,33 @@ public final class EventPurger
         return archiveDir.toPath();
     }
 
-    private void purge(final RecordedRange range, final long position, final Guard guard) throws IOException
+    /** A file that a wrong clock has dated a year ahead would keep itself and all later ones for that year. */
+    private void redate(final RecordedRange range, final long nowMs) throws IOException
+    {
+        for (long at = range.segmentBase(range.startPosition()); at <= range.endPosition(); at += range.segmentLength())
+        {
+            final File file = file(range.recordingId(), at);
+            if (file.lastModified() > nowMs + MAX_AHEAD_MS)
+            {
+                Files.setLastModifiedTime(file.toPath(), FileTime.fromMillis(nowMs));
+            }
+        }
+    }
+
+    private void purge(final RecordedRange range, final long position, final long expiredMs, final Guard guard)
+        throws IOException
     {
         final long id = range.recordingId();
         final long first = range.segmentBase(range.startPosition());
         long kept = first;
-        while (kept + range.segmentLength() <= position && isOld(id, kept) &&
+        while (kept + range.segmentLength() <= position && file(id, kept).lastModified() <= expiredMs &&
             guard.release(range, kept, kept + range.segmentLength()))
         {
             kept += range.segmentLength();
         }
         // Such a recording has stopped, and a later one continues the stream.
-        final boolean isWhole = !range.isActive() && range.endPosition() <= position && isOld(id, kept) &&
-            guard.release(range, kept, range.endPosition());
+        final boolean isWhole = !range.isActive() && range.endPosition() <= position &&
+            file(id, kept).lastModified() <= expiredMs && guard.release(range, kept, range.endPosition());
         if (isWhole || kept > first)
         {
             try (AeronArchive archive = archiveConnector.get())
@@ -122,10 +147,9 @@ public final class EventPurger
         }
     }
 
-    /** Whether the segment file was last modified before the retention period began. Also true for a missing file. */
-    private boolean isOld(final long recordingId, final long position)
+    /** A missing file has the time 0, and so has expired. */
+    private File file(final long recordingId, final long position)
     {
-        final File file = new File(archiveDir, SegmentFiles.name(recordingId, position));
-        return file.lastModified() <= System.currentTimeMillis() - retention.toMillis();
+        return new File(archiveDir, SegmentFiles.name(recordingId, position));
     }
 }

@@ -32,8 +32,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -60,6 +63,7 @@ class EventPurgerTest
     private long chainHash;
     private final EventArchiveStatus status = new EventArchiveStatus();
     private long unneeded;
+    private Supplier<Optional<Instant>> clock = () -> Optional.of(Instant.now());
 
     @BeforeEach
     void record()
@@ -149,13 +153,14 @@ class EventPurgerTest
     {
         new EventPurger(
             folder.resolve("archive").toFile(), () -> AeronArchive.connect(client()), () -> unneededPosition,
-            retention).purge();
+            retention, clock).purge();
     }
 
     private EventArchiver archiver(final EventArchive store)
     {
         return new EventArchiver(store, new EventPurger(folder.resolve("archive").toFile(),
-            () -> AeronArchive.connect(client()), () -> unneeded, Duration.ZERO), () -> publication.position(), status);
+            () -> AeronArchive.connect(client()), () -> unneeded, Duration.ZERO, clock), () -> publication.position(),
+            status);
     }
 
     private EventArchive mountedStore() throws IOException
@@ -277,6 +282,33 @@ class EventPurgerTest
         purge(3L * FILE_LENGTH, RETENTION);
 
         assertEquals(FILE_LENGTH, archive.getStartPosition(recordingId));
+    }
+
+    @Test
+    void shouldKeepAllWhileTheClockIsInDoubt()
+    {
+        fill(2L * FILE_LENGTH);
+        clock = Optional::empty;
+
+        purge(2L * FILE_LENGTH, RETENTION);
+
+        assertEquals(0, archive.getStartPosition(recordingId));
+    }
+
+    @Test
+    void shouldKeepFilesThatAWrongClockHasDatedAheadForOneRetention()
+    {
+        fill(2L * FILE_LENGTH);
+        final long aheadMs = System.currentTimeMillis() + TimeUnit.DAYS.toMillis(365);
+        assertTrue(file(recordingId, 0).setLastModified(aheadMs));
+        assertTrue(file(recordingId, FILE_LENGTH).setLastModified(aheadMs));
+
+        purge(2L * FILE_LENGTH, RETENTION);
+        assertEquals(0, archive.getStartPosition(recordingId));
+
+        clock = () -> Optional.of(Instant.now().plus(RETENTION));
+        purge(2L * FILE_LENGTH, RETENTION);
+        assertEquals(2L * FILE_LENGTH, archive.getStartPosition(recordingId));
     }
 
     @Test
