@@ -16,9 +16,9 @@ import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.SnapshotRegistrar;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
-import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.node.clock.ClockMonitor;
+import io.lockstep.node.clock.ClockSettings;
 import io.lockstep.node.clock.MajorityClock;
 import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.security.Principals;
@@ -52,7 +52,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -111,7 +110,7 @@ public final class ExchangeNode implements AutoCloseable
 
     ExchangeNode(final NodeConfiguration configuration, final WakeupGroup wakeupGroup, final ServiceFactory service)
     {
-        this(configuration, wakeupGroup, service, SlewedClock::systemNs, null);
+        this(configuration, wakeupGroup, service, ClockSettings.DEFAULT, null);
     }
 
     /** @param verified the storage that has passed the {@link ElectionJoinGate}; null to verify it now. */
@@ -119,10 +118,10 @@ public final class ExchangeNode implements AutoCloseable
         final NodeConfiguration configuration,
         final WakeupGroup wakeupGroup,
         final ServiceFactory service,
-        final LongSupplier systemNs,
+        final ClockSettings clockSettings,
         final NodeStorage verified)
     {
-        clock = new MajorityClock(configuration.members().size(), systemNs, status.counters()::tickTimeNs);
+        clock = new MajorityClock(configuration.members().size(), clockSettings, status.counters()::tickTimeNs);
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
         final Principals principals = Principals.read(configuration.principalsFile()).with(status.issuedPrincipals());
@@ -200,7 +199,7 @@ public final class ExchangeNode implements AutoCloseable
     static ExchangeNode launch(final NodeConfiguration configuration, final NodeStorage verified)
     {
         return new ExchangeNode(
-            configuration, new WakeupGroup(), ExchangeClusteredService::new, SlewedClock::systemNs, verified);
+            configuration, new WakeupGroup(), ExchangeClusteredService::new, ClockSettings.DEFAULT, verified);
     }
 
     /**
@@ -213,10 +212,10 @@ public final class ExchangeNode implements AutoCloseable
         return new ExchangeNode(configuration, new WakeupGroup(), ExchangeClusteredService::new);
     }
 
-    /** Starts a node with a system clock of its own, in nanoseconds since the epoch. */
-    public static ExchangeNode launchWithClock(final NodeConfiguration configuration, final LongSupplier systemNs)
+    /** Starts a node with a system clock of its own. */
+    public static ExchangeNode launchWithClock(final NodeConfiguration configuration, final ClockSettings settings)
     {
-        return new ExchangeNode(configuration, new WakeupGroup(), ExchangeClusteredService::new, systemNs, null);
+        return new ExchangeNode(configuration, new WakeupGroup(), ExchangeClusteredService::new, settings, null);
     }
 
     /** Starts a node with a custom service. */

@@ -7,6 +7,7 @@ import io.lockstep.clock.SlewedClock;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.SnapshotMode;
+import io.lockstep.node.clock.ClockSettings;
 import io.lockstep.node.integrity.Watermark;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.sbe.proof.ProofSigner;
@@ -51,6 +52,7 @@ public final class TestCluster implements AutoCloseable
     private Map<String, String> moreKeys = Map.of();
     private String profile = "fast";
     private String leaderTimeoutMs = "1000";
+    private long clockHoldNs = ClockSettings.DEFAULT.minHoldNs();
 
     private TestCluster(final int nodeCount)
     {
@@ -150,8 +152,14 @@ public final class TestCluster implements AutoCloseable
      */
     public void start(final int nodeId)
     {
-        nodes[nodeId] = ExchangeNode.launchWithClock(
-            configuration(nodeId), () -> SlewedClock.systemNs() + clockOffsetsNs.get(nodeId));
+        nodes[nodeId] = ExchangeNode.launchWithClock(configuration(nodeId),
+            new ClockSettings(() -> SlewedClock.systemNs() + clockOffsetsNs.get(nodeId), clockHoldNs));
+    }
+
+    /** Has nodes that are started from now on follow a step of the majority's clocks at once. */
+    public void followClocksAtOnce()
+    {
+        clockHoldNs = 0;
     }
 
     /** Sets a node's system clock to the real time plus the offset. The node may be running. */

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
  * Otherwise the cluster clock keeps the time on which a majority last agreed. A node that has seen no majority takes
  * the earliest clock that is not behind the log, because cluster time can be put forward later, but never back.
  * <p>
+ * A step of the majority is followed only once it has lasted, because one time server can step all clocks and back.
+ * <p>
  * All times are offsets from the monotonic clock. Confined to one thread.
  */
 final class ClockArbiter
@@ -20,16 +22,26 @@ final class ClockArbiter
     static final long MAX_LEAP_NS = TimeUnit.DAYS.toNanos(6);
     /** Until then, a leap is taken for the first synchronisation of the system clocks. */
     static final long SETTLING_NS = TimeUnit.HOURS.toNanos(1);
+    /** A wrong forward step stops the timers for its length, so a settled clock waits for this fraction of it. */
+    private static final int HOLD_DIVISOR = 60;
+    private static final long NONE = Long.MIN_VALUE;
     /** A node prefers its own clock to a median this close, because it reads that one without network jitter. */
     private static final long JITTER_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final int quorum;
+    private final long minHoldNs;
     private boolean hasAgreed;
     private long targetNs;
+    /** The latest time that this node has followed. Cluster time has been there, so a return to it risks nothing. */
+    private long peakNs = NONE;
+    /** The time to which the majority has stepped, while that is not followed yet. */
+    private long heldNs = NONE;
+    private long heldSinceNs;
 
-    ClockArbiter(final int memberCount)
+    ClockArbiter(final int memberCount, final long minHoldNs)
     {
         quorum = memberCount / 2 + 1;
+        this.minHoldNs = minHoldNs;
     }
 
     /** The result of the last {@link #judge}. */
@@ -49,10 +61,11 @@ final class ClockArbiter
         final long ownNs = readingsNs[0];
         Arrays.sort(readingsNs, 0, count);
         final long medianNs = nearer(clockNs, readingsNs[(count - 1) / 2], readingsNs[count / 2]);
-        final boolean isLeap = hasAgreed && uptimeNs > SETTLING_NS && medianNs - clockNs > MAX_LEAP_NS;
-        if (countAgreeing(readingsNs, count, medianNs) >= quorum && !isLeap)
+        if (countAgreeing(readingsNs, count, medianNs) >= quorum && mayFollow(medianNs, clockNs, uptimeNs))
         {
             hasAgreed = true;
+            heldNs = NONE;
+            peakNs = Math.max(peakNs, medianNs);
             targetNs = Math.abs(ownNs - medianNs) <= JITTER_NS ? ownNs : medianNs;
             return agree(ownNs, medianNs) ? ClockVerdict.AGREED : ClockVerdict.OUTVOTED;
         }
@@ -72,6 +85,21 @@ final class ClockArbiter
             return ClockVerdict.AGREED;
         }
         return count >= quorum ? ClockVerdict.SAFEST : ClockVerdict.UNCHECKED;
+    }
+
+    private boolean mayFollow(final long medianNs, final long clockNs, final long uptimeNs)
+    {
+        if (!hasAgreed || medianNs >= clockNs - TOLERANCE_NS && medianNs <= Math.max(clockNs, peakNs) + TOLERANCE_NS)
+        {
+            return true;
+        }
+        if (NONE == heldNs || !agree(heldNs, medianNs))
+        {
+            heldNs = medianNs;
+            heldSinceNs = uptimeNs;
+        }
+        final long leapNs = heldSinceNs > SETTLING_NS ? medianNs - clockNs : 0;
+        return leapNs <= MAX_LEAP_NS && uptimeNs - heldSinceNs >= Math.max(minHoldNs, leapNs / HOLD_DIVISOR);
     }
 
     /** If all are behind the log, the latest is the best, and cannot move cluster time. */

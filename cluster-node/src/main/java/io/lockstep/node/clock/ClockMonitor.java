@@ -66,7 +66,7 @@ public final class ClockMonitor extends StoppableLoop
             case OUTVOTED -> LOG.error("the system clock is {} the majority's, and the limit is {}; this node does " +
                 "not lead until its clock is set", offset, length(ClockArbiter.TOLERANCE_NS));
             case SUSPECT -> LOG.error("the system clock is {} the cluster clock, which does not follow it: no " +
-                "majority agrees, or the step exceeds {}; check the clocks of all nodes",
+                "majority agrees, or the step is recent or exceeds {}; check the clocks of all nodes",
                 offset, length(ClockArbiter.MAX_LEAP_NS));
             case SAFEST -> LOG.error("the nodes' system clocks differ by more than {}, and no majority agrees; " +
                 "check the clocks of all nodes", length(ClockArbiter.TOLERANCE_NS));

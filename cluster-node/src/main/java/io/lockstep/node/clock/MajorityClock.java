@@ -49,18 +49,15 @@ public final class MajorityClock implements ClusterClock
     private boolean isStandingBack;
     private long standsBackSinceNs;
 
-    /**
-     * @param systemNs this node's system clock, which may step.
-     * @param logTimeNs supplies the timestamp of the last tick that this node has applied, or 0.
-     */
-    public MajorityClock(final int memberCount, final LongSupplier systemNs, final LongSupplier logTimeNs)
+    /** @param logTimeNs supplies the timestamp of the last tick that this node has applied, or 0. */
+    public MajorityClock(final int memberCount, final ClockSettings settings, final LongSupplier logTimeNs)
     {
-        this.systemNs = systemNs;
+        systemNs = settings.systemNs();
         this.logTimeNs = logTimeNs;
         targetOffsetNs = systemNs.getAsLong() - System.nanoTime();
         clock = new SlewedClock(() -> System.nanoTime() + targetOffsetNs, System::nanoTime);
         peers = new PeerClockTable(memberCount, targetOffsetNs, startedNs);
-        arbiter = new ClockArbiter(memberCount);
+        arbiter = new ClockArbiter(memberCount, settings.minHoldNs());
         readingsNs = new long[memberCount];
     }
 

@@ -23,7 +23,7 @@ class ClockArbiterTest
         one of two is a little ahead    | 3     | 1          | 4 0             | 0     | 0     | AGREED    | 0
         a peer is wrong                 | 3     | 1          | 0 86400 0       | 0     | 0     | AGREED    | 0
         two are wrong in different ways | 3     | 1          | 0 86400 -120    | 0     | 0     | AGREED    | 0
-        all have stepped                | 3     | 7200       | 0 0 0           | -3600 | -3600 | AGREED    | 0
+        all have stepped                | 3     | 60         | 0 0 0           | -3600 | -3600 | AGREED    | 0
         all were ahead                  | 3     | 7200       | 0 0 0           | 9999  | 9999  | AGREED    | 0
         all leap                        | 3     | 7200       | 600000 600000   | 0     | 0     | SUSPECT   | 0
         the others leap                 | 3     | 7200       | 0 600000 600000 | 0     | 0     | AGREED    | 0
@@ -39,13 +39,13 @@ class ClockArbiterTest
         the only peer has gone again    | 3     |            | 120             | 0     | 0     | SUSPECT   | 0
         no peer answers                 | 3     |            | 0               | 0     | -900  | UNCHECKED | 0
         two of five are no majority     | 5     | 1          | 120 120 0 0     | 0     | 0     | SUSPECT   | 0
-        one node steps                  | 1     | 7200       | 3600            | 0     | 0     | AGREED    | 3600
+        one node steps                  | 1     | 60         | 3600            | 0     | 0     | AGREED    | 3600
         """)
     void shouldChooseATime(
         final String name, final int nodes, final Long agreedSeconds, final String readings, final long clock,
         final long log, final ClockVerdict verdict, final long target)
     {
-        final ClockArbiter arbiter = new ClockArbiter(nodes);
+        final ClockArbiter arbiter = new ClockArbiter(nodes, 0);
         if (null != agreedSeconds)
         {
             arbiter.judge(new long[nodes], nodes, 0, 0, 0);
@@ -56,6 +56,36 @@ class ClockArbiterTest
         assertEquals(verdict, arbiter.judge(readingsNs, readingsNs.length, SECONDS.toNanos(clock), SECONDS.toNanos(log),
             null == agreedSeconds ? 0 : SECONDS.toNanos(agreedSeconds)));
         assertEquals(SECONDS.toNanos(target), arbiter.targetNs());
+    }
+
+    /** All three clocks show the same. A step is UPTIME=OFFSET in seconds, and all were right before. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # case                                | steps                                 | cluster clock
+        a small step                          | 9=4                                   | 4
+        a recent step forward                 | 9=3600 38=3600                        | 0
+        a lasting step forward                | 9=3600 39=3600                        | 3600
+        a recent step back                    | 9=-3600 38=-3600                      | 0
+        a lasting step back                   | 9000=-86400 9030=-86400               | -86400
+        two short steps                       | 9=3600 20=0 30=3600 59=3600           | 0
+        two different steps                   | 9=3600 30=7200 59=7200                | 0
+        the first synchronisation             | 9=999999999 39=999999999              | 999999999
+        a recent day on a settled clock       | 9000=86400 10439=86400                | 0
+        a lasting day on a settled clock      | 9000=86400 10440=86400                | 86400
+        a lasting week on a settled clock     | 9000=604800 999999=604800             | 0
+        the correction of a lasting step back | 9000=-864000 9030=-864000 9031=0      | 0
+        """)
+    void shouldFollowAStepOfTheMajorityOnceItHasLasted(final String name, final String steps, final long clock)
+    {
+        final ClockArbiter arbiter = new ClockArbiter(3, ClockSettings.DEFAULT.minHoldNs());
+        for (final String step : ("0=0 " + steps).split(" "))
+        {
+            final long offsetNs = SECONDS.toNanos(Long.parseLong(step.split("=")[1]));
+            arbiter.judge(new long[]{offsetNs, offsetNs, offsetNs}, 3, arbiter.targetNs(), arbiter.targetNs(),
+                SECONDS.toNanos(Long.parseLong(step.split("=")[0])));
+        }
+
+        assertEquals(SECONDS.toNanos(clock), arbiter.targetNs());
     }
 
     @Test

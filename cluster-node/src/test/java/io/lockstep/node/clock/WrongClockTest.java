@@ -98,6 +98,7 @@ class WrongClockTest
     void shouldFollowAStepOfAllClocksWithoutATimeout()
     {
         cluster.leaderTimeout(Duration.ofSeconds(10));
+        cluster.followClocksAtOnce();
         final int leader = startAndSetUp(0, 1, 2);
         final long sessionId = client.sessionId();
         final long termId = status(leader).leadershipTermId();
@@ -111,6 +112,18 @@ class WrongClockTest
         assertEquals(termId, status(leader).leadershipTermId());
         assertEquals(sessionId, client.sessionId());
         IntStream.range(0, 3).forEach((nodeId) -> assertEquals(0, status(nodeId).errorCount()));
+    }
+
+    @Test
+    void shouldLeaveNoTraceOfAShortStepOfAllClocks()
+    {
+        final int leader = startAndSetUp(0, 1, 2);
+
+        IntStream.range(0, 3).forEach((nodeId) -> cluster.setClock(nodeId, HOUR));
+        awaitTickAt(leader, Duration.ZERO);
+        IntStream.range(0, 3).forEach((nodeId) -> cluster.setClock(nodeId, Duration.ZERO));
+
+        assertRightTime(cluster.awaitReady());
     }
 
     @Test
@@ -146,6 +159,7 @@ class WrongClockTest
     {
         cluster.close();
         cluster = TestCluster.prepare(1);
+        cluster.followClocksAtOnce();
         startAndSetUp(0);
         assertEquals(RejectCode.NONE, trading.withdraw(1001, TestTrading.BTC, 5, "before"));
         cluster.stop(0);
