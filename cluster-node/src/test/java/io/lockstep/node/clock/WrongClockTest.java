@@ -2,6 +2,7 @@ package io.lockstep.node.clock;
 
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.clock.SlewedClock;
+import io.lockstep.node.integrity.Watermark;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.testing.Await;
@@ -200,14 +201,22 @@ class WrongClockTest
         cluster.leaderTimeout(Duration.ofMinutes(1));
         final int leader = startAndSetUp(0, 1, 2);
         awaitTickAt(leader, Duration.ZERO);
-        cluster.stop((leader + 1) % 3);
-        cluster.stop((leader + 2) % 3);
+        // Followers that stop cleanly disconnect the log, and the leader then appends nothing.
+        cluster.kill((leader + 1) % 3);
+        cluster.kill((leader + 2) % 3);
+        final long longerPosition = appendedPosition(leader) + MESSAGE_BYTES;
         IntStream.range(0, 50).forEach((i) -> client.send(new UnsafeBuffer(new byte[MESSAGE_BYTES]), MESSAGE_BYTES));
+        Await.until("the leader has appended them", () -> appendedPosition(leader) >= longerPosition);
         cluster.kill(leader);
         client.close();
         client = null;
         cluster.leaderTimeout(Duration.ofSeconds(1));
         return leader;
+    }
+
+    private long appendedPosition(final int nodeId)
+    {
+        return Watermark.read(cluster.dataDir(nodeId)).appendedPosition();
     }
 
     private void moveLeaderTo(final int nodeId) throws IOException
