@@ -1,5 +1,6 @@
 package io.lockstep.node;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -34,9 +35,16 @@ public final class PeerHttpClient
     /** @throws IOException if the node does not answer; a FileNotFoundException if it has no such page. */
     public static String require(final NodeConfiguration.Member member, final String path) throws IOException
     {
-        try (InputStream body = open(member, path, TIMEOUT_MS))
+        final HttpURLConnection connection = connect(member, path, TIMEOUT_MS);
+        try (InputStream body = connection.getInputStream())
         {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            final byte[] bytes = body.readAllBytes();
+            // The stream ends without an error if the node dies in the middle of its answer.
+            if (bytes.length < connection.getContentLengthLong())
+            {
+                throw new EOFException(path + " ends after " + bytes.length + " bytes");
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
         }
     }
 
@@ -44,11 +52,17 @@ public final class PeerHttpClient
     static InputStream open(final NodeConfiguration.Member member, final String path, final int readTimeoutMs)
         throws IOException
     {
+        return connect(member, path, readTimeoutMs).getInputStream();
+    }
+
+    private static HttpURLConnection connect(
+        final NodeConfiguration.Member member, final String path, final int readTimeoutMs) throws IOException
+    {
         final HttpURLConnection connection =
             (HttpURLConnection)URI.create("http://" + member.httpEndpoint() + path).toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MS);
         connection.setReadTimeout(readTimeoutMs);
-        return connection.getInputStream();
+        return connection;
     }
 
     /** Encodes a map for another node, one key and value per line. */
