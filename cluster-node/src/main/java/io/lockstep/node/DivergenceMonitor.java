@@ -7,9 +7,11 @@ import io.lockstep.util.StoppableLoop;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -34,6 +36,7 @@ final class DivergenceMonitor extends StoppableLoop
     private final Listener listener;
     /** Indexed by node id; null for this node and for peers that have not answered yet. */
     private final AtomicReferenceArray<Long> logPositions;
+    private final Set<Integer> peersOfThisHistory = new HashSet<>();
     private volatile long agreedEventSeq;
     private boolean isReported;
     private volatile boolean hasDiverged;
@@ -239,11 +242,17 @@ final class DivergenceMonitor extends StoppableLoop
         final String text = PeerHttpClient.get(configuration.members().get(id), "/chain?after=" + agreedEventSeq);
         if (text.isEmpty())
         {
+            peersOfThisHistory.remove(id);
             return Map.of();
         }
         final int endOfLine = text.indexOf('\n');
         logPositions.set(id, Long.valueOf(text.substring(0, endOfLine)));
-        listener.onPeerPosition(id, logPositions.get(id));
+        // A node that a restore has left out is ahead, and would be taken for rolled back after its own restore.
+        if (peersOfThisHistory.contains(id) || NodeStorage.hasSameHistory(configuration, id))
+        {
+            peersOfThisHistory.add(id);
+            listener.onPeerPosition(id, logPositions.get(id));
+        }
         return PeerHttpClient.numbers(text.substring(endOfLine + 1));
     }
 

@@ -81,6 +81,13 @@ public final class NodeStorage implements AutoCloseable
             .collect(Collectors.toMap(Long::valueOf, watermark::peerPosition)));
     }
 
+    /** Whether a peer has this node's restore id. False if it does not answer, or is of an earlier release. */
+    static boolean hasSameHistory(final NodeConfiguration configuration, final int peerId)
+    {
+        return PeerHttpClient.get(configuration.members().get(peerId), POSITIONS_PAGE)
+            .startsWith(RestoreGuard.id(configuration.dataDir()) + "\n");
+    }
+
     /** The highest log position at which a peer of the same history has seen this node; 0 if none answers. */
     long positionSeenByPeers()
     {
