@@ -1,5 +1,7 @@
 package io.lockstep.node;
 
+import io.lockstep.util.StoppableLoop;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.concurrent.ThreadFactory;
 final class AgentThreadTracker
 {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<StoppableLoop> guards = new CopyOnWriteArrayList<>();
     private final Map<String, String> kernelIds = new ConcurrentHashMap<>();
 
     ThreadFactory threadFactory(final String name)
@@ -27,6 +30,12 @@ final class AgentThreadTracker
             threads.add(thread);
             return thread;
         };
+    }
+
+    /** Tracks a loop without which the node would stay ready, but unchecked. */
+    void track(final StoppableLoop guard)
+    {
+        guards.add(guard);
     }
 
     private void run(final String name, final Runnable task)
@@ -75,6 +84,14 @@ final class AgentThreadTracker
             if (Thread.State.TERMINATED == thread.getState())
             {
                 return thread.getName();
+            }
+        }
+        for (final StoppableLoop guard : guards)
+        {
+            final Thread crashed = guard.crashedThread();
+            if (null != crashed)
+            {
+                return crashed.getName();
             }
         }
         return null;

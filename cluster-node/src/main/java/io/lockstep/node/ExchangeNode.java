@@ -48,6 +48,7 @@ import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -159,6 +160,8 @@ public final class ExchangeNode implements AutoCloseable
             divergenceMonitor.start();
             startPurging(contexts);
             watchLeader(contexts);
+            List.of(divergenceMonitor, clockMonitor).forEach(watch::track);
+            integrity.loops().forEach(watch::track);
             watchdog.start();
         }
         catch (final RuntimeException ex)

@@ -20,11 +20,13 @@ import io.lockstep.node.integrity.TruncationGuard;
 import io.lockstep.node.integrity.Watermark;
 import io.lockstep.node.storage.SnapshotTrigger;
 import io.lockstep.service.events.EventFsyncWorker;
+import io.lockstep.util.StoppableLoop;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /** Connects the checks of a running node's files with its archive, its consensus module and its peers. */
@@ -124,6 +126,12 @@ final class IntegrityGuard implements SegmentRepairer.Owner, AutoCloseable
             configuration.dataDir(), watermark, syncedEventPosition, clock::confirmedTime, this::onFatalDamage);
         monitor.start();
         scrubber.start();
+    }
+
+    /** The loops that {@link #start} has started. */
+    List<StoppableLoop> loops()
+    {
+        return List.of(monitor, scrubber);
     }
 
     /** Call it regularly. */

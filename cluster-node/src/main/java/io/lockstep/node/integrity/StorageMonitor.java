@@ -67,9 +67,21 @@ public final class StorageMonitor extends StoppableLoop
             update(isFullCheck);
             if (isFullCheck)
             {
-                clock.get().ifPresent(new SetAsideStore(dataDir)::purge);
+                purgeSetAside();
             }
             pause(INTERVAL_NS);
+        }
+    }
+
+    private void purgeSetAside()
+    {
+        try
+        {
+            clock.get().ifPresent(new SetAsideStore(dataDir)::purge);
+        }
+        catch (final UncheckedIOException ex)
+        {
+            LOG.warn("cannot purge {}: {}", SetAsideStore.FOLDER, ex.getMessage());
         }
     }
 

@@ -55,6 +55,12 @@ public abstract class StoppableLoop implements Runnable, AutoCloseable
         return thread.isAlive();
     }
 
+    /** The loop's thread if it has ended without being stopped; otherwise null. */
+    public final Thread crashedThread()
+    {
+        return Thread.State.TERMINATED == thread.getState() && !stopped ? thread : null;
+    }
+
     /** Sleeps for the duration, or until the loop is stopped. */
     protected final void pause(final long durationNs)
     {
