@@ -4,6 +4,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.aeronpatch.CatalogImage;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.aeronpatch.VoteFile;
@@ -15,6 +16,7 @@ import io.lockstep.node.SnapshotMode;
 import io.lockstep.node.integrity.Finding;
 import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.integrity.Scrubber;
+import io.lockstep.node.integrity.SegmentRepairer;
 import io.lockstep.node.integrity.SetAsideStore;
 import io.lockstep.node.integrity.StorageRepairer;
 import io.lockstep.node.integrity.TruncationGuard;
@@ -310,6 +312,69 @@ class StorageRepairTest
             assertEquals(0, ofBackup.damageCount());
             assertNotNull(find(later, EventStream.STREAM_ID, "afterwards"));
         }
+    }
+
+    @Test
+    void shouldRepairRestoredEventsFromTheBackupButNotFromAnotherExchange() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.prepare(1))
+        {
+            final Path dataDir = cluster.dataDir(0);
+            runUntilSnapshot(cluster);
+            final Path other = Files.move(dataDir, dataDir.resolveSibling("other"));
+            runUntilSnapshot(cluster);
+            final Path restored = dataDir.resolveSibling("restored");
+            BackupPreparer.prepare(dataDir, restored, (line) -> {});
+            // No frame precedes the first, so only the next one can tell the histories apart.
+            assertEquals(0, flip(restored, EventStream.STREAM_ID, "", PAYLOAD));
+
+            final Path link = Files.createSymbolicLink(restored.resolve("repair-from"), other);
+            final Finding refused = new StorageRepairer(restored, List.of(), new IntegrityStatus()).repair();
+            assertEquals(Finding.State.HISTORY_LOST, refused.state());
+            assertTrue(refused.description().contains("Nor has " + link), refused.description());
+
+            Files.delete(link);
+            Files.createSymbolicLink(link, dataDir);
+            assertEquals(
+                Finding.State.INTACT, new StorageRepairer(restored, List.of(), new IntegrityStatus()).repair().state());
+        }
+    }
+
+    @Test
+    void shouldListAllMissingEventSegmentsBeforeItStops() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.prepare(1))
+        {
+            runUntilSnapshot(cluster);
+            final Path dataDir = cluster.dataDir(0);
+            final Path archiveDir = dataDir.resolve(StorageContext.ARCHIVE_FOLDER);
+            final CatalogImage catalog =
+                new CatalogImage(archiveDir, Files.readAllBytes(archiveDir.resolve(CatalogImage.FILE)));
+            final StoredRecording events =
+                catalog.recordings().stream().filter(StoredRecording::isEvents).findAny().orElseThrow();
+            final long length = events.files().fileLength();
+            catalog.storeStopPosition(events.id(), 2 * length, 0);
+            Files.delete(events.files().file(0));
+            final List<Object> stops = new ArrayList<>();
+            final SegmentRepairer.Owner owner = (SegmentRepairer.Owner)Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[]{SegmentRepairer.Owner.class},
+                (proxy, method, arguments) -> null == arguments ? (Object)0L : (Object)stops.add(arguments[0]));
+
+            new SegmentRepairer(dataDir, List.of(), new IntegrityStatus(), owner).repair(events.segmentName(0));
+
+            assertEquals(1, stops.size());
+            assertEquals(List.of("0", "" + length), Files.readAllLines(dataDir.resolve("lost-events")));
+        }
+    }
+
+    private static void runUntilSnapshot(final TestCluster cluster)
+    {
+        cluster.snapshotMode(SnapshotMode.PAUSE);
+        cluster.start(0);
+        cluster.awaitReady();
+        setUp(cluster);
+        snapshot(cluster, 0);
+        cluster.stop(0);
     }
 
     @Test

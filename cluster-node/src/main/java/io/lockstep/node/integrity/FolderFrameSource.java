@@ -22,10 +22,18 @@ import java.util.function.Consumer;
  * the folder. Thread-safe.
  *
  * @param onDamage receives the name of a segment file in which a request has met damage.
+ * @param commonEventPosition up to where a folder from before the asker's restore has the asker's events.
  */
-public record FolderFrameSource(Path dataDir, Consumer<String> onDamage) implements FrameSource
+public record FolderFrameSource(Path dataDir, Consumer<String> onDamage, long commonEventPosition)
+    implements FrameSource
 {
     static final int MAX_LENGTH = 1024 * 1024;
+
+    /** A source only for askers with the folder's restore id. */
+    public FolderFrameSource(final Path dataDir, final Consumer<String> onDamage)
+    {
+        this(dataDir, onDamage, 0);
+    }
 
     @Override
     public String name()
@@ -47,14 +55,16 @@ public record FolderFrameSource(Path dataDir, Consumer<String> onDamage) impleme
         }
 
         final Optional<RestoreManifest> restore = RestoreManifest.read(dataDir);
-        final long end = request.restoreId().equals(restore.map(RestoreManifest::id).orElse("")) ? Long.MAX_VALUE : 0;
+        final boolean isSameRestore = request.restoreId().equals(restore.map(RestoreManifest::id).orElse(""));
         final Watermark watermark = Watermark.read(dataDir);
         Answer answer = Answer.of(Outcome.ABSENT);
         for (final StoredRecording recording : metadata.catalog().recordings())
         {
             final boolean isWanted = request.streamId() == recording.streamId() &&
                 (recording.isEvents() || recording.id() == metadata.recordingLog().logRecordingId());
-            final long limit = Math.min(end, limit(request, recording, metadata.recordingLog(), watermark));
+            final long end = limit(request, recording, metadata.recordingLog(), watermark);
+            final long commonEnd = recording.isEvents() ? commonEventPosition : 0;
+            final long limit = isSameRestore ? end : Math.min(end, commonEnd);
             if (isWanted && recording.startPosition() <= request.from() && request.from() < limit &&
                 Outcome.FOUND != answer.outcome())
             {

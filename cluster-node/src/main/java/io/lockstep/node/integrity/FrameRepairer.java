@@ -12,6 +12,7 @@ import io.lockstep.node.integrity.FrameSource.Outcome;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.util.UncheckedIo;
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.RandomAccessFile;
@@ -137,8 +138,14 @@ final class FrameRepairer
     private List<FrameSource> sources()
     {
         final Path extra = dataDir.resolve(EXTRA_SOURCE);
-        return !Files.isDirectory(extra) ? sources :
-            Stream.concat(sources.stream(), Stream.of(new FolderFrameSource(extra, (segment) -> {}))).toList();
+        if (!Files.isDirectory(extra))
+        {
+            return sources;
+        }
+        final long commonPosition = RestoreManifest.read(dataDir).map(RestoreManifest::lastCommonEventPosition)
+            .orElse(0L);
+        return Stream.concat(sources.stream(), Stream.of(new FolderFrameSource(extra, (segment) -> {}, commonPosition)))
+            .toList();
     }
 
     /** Returns frames that fit between the intact neighbours of the range, or null. */
@@ -159,7 +166,23 @@ final class FrameRepairer
             Aeron.NULL_VALUE == lastIntact ? null : ask(source, recording, lastIntact, lastIntact + 1);
         final boolean isOtherHistory = null != previous && Outcome.FOUND == previous.outcome() &&
             lastChecksum != RecordedFrames.checksum(new UnsafeBuffer(previous.frames()), 0);
-        return isOtherHistory ? null : answer.frames();
+        return isOtherHistory || !sources.contains(source) && contradictsNextEvent(source, recording, to) ?
+            null : answer.frames();
+    }
+
+    /** A folder that an operator links may be of any history. An event's chain hash vouches for all earlier events. */
+    private boolean contradictsNextEvent(final FrameSource source, final StoredRecording recording, final long position)
+    {
+        final MutableLong checksum = new MutableLong(Long.MIN_VALUE);
+        new FrameScanner(recording).scan(position, position + 1, (at, buffer, frame) -> checksum.set(
+            RecordedFrames.isPadding(buffer, frame) ? Long.MIN_VALUE : RecordedFrames.checksum(buffer, frame)));
+        if (!recording.isEvents() || Long.MIN_VALUE == checksum.get())
+        {
+            return false;
+        }
+        final Answer next = ask(source, recording, position, position + 1);
+        return Outcome.DAMAGED == next.outcome() || Outcome.FOUND == next.outcome() &&
+            checksum.get() != RecordedFrames.checksum(new UnsafeBuffer(next.frames()), 0);
     }
 
     private Answer ask(final FrameSource source, final StoredRecording recording, final long from, final long to)

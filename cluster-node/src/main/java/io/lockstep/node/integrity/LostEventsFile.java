@@ -33,9 +33,12 @@ final class LostEventsFile
     /** Names the range, and the ways out. */
     String describe(final Damage damage)
     {
-        return "no node has an intact copy of " + damage.describe() + ". If a backup or a standby's copy has them, " +
-            "run: ln -s FOLDER " + dataDir.resolve(FrameRepairer.EXTRA_SOURCE) + ". To go on without these events, " +
-            "run on each node that stops: touch " + dataDir.resolve(ACCEPT);
+        final Path link = dataDir.resolve(FrameRepairer.EXTRA_SOURCE);
+        return "no node has an intact copy of " + damage.describe() +
+            (positions.size() > 1 ? ", one of " + positions.size() + " ranges in " + dataDir.resolve(FILE) : "") +
+            (Files.isSymbolicLink(link) || Files.exists(link) ? ". Nor has " + link + ", so remove that link" : "") +
+            ". If a backup or a standby's copy has them, run: ln -s FOLDER " + link + ". To go on without these " +
+            "events, run on each node that stops: touch " + dataDir.resolve(ACCEPT);
     }
 
     List<Long> positions()

@@ -1,7 +1,6 @@
 package io.lockstep.node.integrity;
 
 import io.lockstep.aeronpatch.FrameScanner;
-import io.lockstep.aeronpatch.SegmentFiles;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.util.StoppableLoop;
@@ -101,7 +100,7 @@ public final class Scrubber extends StoppableLoop
     @Override
     public void run()
     {
-        attempt(this::suspectMissingSegments);
+        attempt(() -> suspects.addAll(repairer.missingSegments()));
         while (!isStopped())
         {
             attempt(this::step);
@@ -119,22 +118,6 @@ public final class Scrubber extends StoppableLoop
             // The metadata may be in the middle of an update. If it is damaged, the StorageMonitor stops the node.
             LOG.warn("the scrub has failed, and goes on: {}", ex.toString());
             pause(IDLE_NS);
-        }
-    }
-
-    private void suspectMissingSegments() throws IOException
-    {
-        final SegmentIndex index = new SegmentIndex(MetadataFiles.archiveDir(dataDir));
-        for (final StoredRecording recording : repairer.recordings())
-        {
-            final SegmentFiles files = recording.files();
-            for (long at = recording.startPosition(); at < repairer.end(recording); at = files.endOfFile(at))
-            {
-                if (!index.bases(recording.id()).contains(files.beginOfFile(at)))
-                {
-                    suspects.add(recording.segmentName(at));
-                }
-            }
         }
     }
 

@@ -3,10 +3,12 @@ package io.lockstep.node.integrity;
 import io.lockstep.aeronpatch.DamagedFileException;
 import io.lockstep.aeronpatch.FrameScanner;
 import io.lockstep.aeronpatch.RecordingLogImage;
+import io.lockstep.aeronpatch.SegmentFiles;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.node.storage.StorageContext;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -22,6 +24,7 @@ public final class SegmentRepairer
     private final IntegrityStatus status;
     private final Owner owner;
     private long nextSnapshotNs = System.nanoTime();
+    private Damage firstLost;
 
     /** The process that writes the recordings. */
     public interface Owner
@@ -91,8 +94,42 @@ public final class SegmentRepairer
         return recording.isEvents() && !recording.isStopped() ? owner.eventPosition() : recording.stopPosition();
     }
 
+    /** The names of the needed segment files that do not exist. */
+    List<String> missingSegments() throws DamagedFileException
+    {
+        final SegmentIndex index = new SegmentIndex(MetadataFiles.archiveDir(dataDir));
+        final List<String> missing = new ArrayList<>();
+        for (final StoredRecording recording : recordings())
+        {
+            final SegmentFiles files = recording.files();
+            for (long at = recording.startPosition(); at < end(recording); at = files.endOfFile(at))
+            {
+                if (!index.bases(recording.id()).contains(files.beginOfFile(at)))
+                {
+                    missing.add(recording.segmentName(at));
+                }
+            }
+        }
+        return missing;
+    }
+
     /** Does nothing for a name that is not that of a needed segment. */
     public void repair(final String segmentName) throws DamagedFileException
+    {
+        firstLost = null;
+        repairSegment(segmentName);
+        if (null != firstLost)
+        {
+            // The operator's acceptance covers only listed ranges, and each further stop would be an outage.
+            for (final String missing : missingSegments())
+            {
+                repairSegment(missing);
+            }
+            owner.onLostEvents(new LostEventsFile(dataDir).describe(firstLost));
+        }
+    }
+
+    private void repairSegment(final String segmentName) throws DamagedFileException
     {
         final Matcher name = SegmentIndex.NAME.matcher(segmentName);
         if (!name.matches())
@@ -145,7 +182,6 @@ public final class SegmentRepairer
 
     private void refill(final StoredRecording recording, final long base, final RecordingLogImage terms)
     {
-        final LostEventsFile lostEvents = new LostEventsFile(dataDir);
         final long to = Math.min(end(recording), recording.files().endOfFile(base));
         final List<Damage> remaining = new FrameRepairer(dataDir, peers, status, terms, owner.committedPosition())
             .repair(recording, Math.max(base, recording.startPosition()), to, FrameScanner.FrameHandler.NONE)
@@ -165,9 +201,11 @@ public final class SegmentRepairer
             }
             return;
         }
-        final List<Damage> lost = remaining.stream().filter(Damage::isEverywhere).toList();
-        lost.forEach(lostEvents::add);
-        lost.stream().findFirst().map(lostEvents::describe).ifPresent(owner::onLostEvents);
+        for (final Damage lost : remaining.stream().filter(Damage::isEverywhere).toList())
+        {
+            new LostEventsFile(dataDir).add(lost);
+            firstLost = null == firstLost ? lost : firstLost;
+        }
     }
 
     /** No peer has the same snapshot, but the state that a new one is made from is intact. */
