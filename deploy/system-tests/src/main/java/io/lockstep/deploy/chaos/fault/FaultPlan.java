@@ -153,8 +153,6 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         Collections.shuffle(faults, random);
         faults.sort(Comparator.comparingInt((fault) -> Facility.CLOCKS == fault.facility() ? 1 :
             ChaosFault.UPGRADED == fault || Facility.LONG_LEADER_TIMEOUT == fault.facility() ? -1 : 0));
-        // A forward step of all clocks leaves cluster time ahead, which the other faults of clocks would report.
-        faults.sort(Comparator.comparing((fault) -> ChaosFault.CLOCK_SET == fault));
         return faults;
     }
 
