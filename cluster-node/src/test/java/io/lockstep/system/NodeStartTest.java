@@ -85,6 +85,7 @@ class NodeStartTest
         final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
         final TestTrading trading = new TestTrading(client);
         trading.setUpAtFirstLevel();
+        client.batchesPerPoll(1_000);
         assertEquals(RejectCode.NONE, trading.deposit(1001, TestTrading.BTC, 1_000_000 * TestTrading.ONE, "more-1"));
         assertEquals(
             RejectCode.NONE, trading.deposit(1002, TestTrading.USDT, 50_000_000_000L * TestTrading.ONE, "more-2"));
@@ -96,7 +97,7 @@ class NodeStartTest
             }
             trading.limit(1002, Side.BUY, PRICE, ICEBERGS * QUANTITY, "buy-" + round);
             client.discardReplies();
-            if (0 == round % 5_000)
+            if (0 == round % 1_000)
             {
                 System.out.println((status("eventPosition") >> 20) + " MB of events");
             }

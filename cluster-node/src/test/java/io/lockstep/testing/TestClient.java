@@ -45,6 +45,7 @@ public final class TestClient implements AutoCloseable, EgressListener
     private byte[] lastSigned;
     private AeronCluster cluster;
     private long nextCorrelationId = 1;
+    private int batchesPerPoll = 1;
     private long adminResponseCount;
     private AdminResponseCode lastAdminCode;
 
@@ -189,6 +190,12 @@ public final class TestClient implements AutoCloseable, EgressListener
         replies.clear();
     }
 
+    /** Has each poll read up to this many batches of replies, instead of one. */
+    public void batchesPerPoll(final int count)
+    {
+        batchesPerPoll = count;
+    }
+
     /** Receives replies and keeps the session alive. */
     public void poll()
     {
@@ -196,7 +203,11 @@ public final class TestClient implements AutoCloseable, EgressListener
         {
             try
             {
-                cluster.pollEgress();
+                int remaining = batchesPerPoll;
+                while (remaining > 0)
+                {
+                    remaining = 0 == cluster.pollEgress() ? 0 : remaining - 1;
+                }
                 cluster.sendKeepAlive();
             }
             catch (final AeronException ex)
