@@ -145,6 +145,7 @@ class SnapshotProcessRunnerTest
     }
 
     @Test
+    @Tag("slow")
     void shouldLoseNothingWhenKilledAtAnyStage()
     {
         try (cluster)

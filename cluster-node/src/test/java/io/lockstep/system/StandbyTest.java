@@ -89,6 +89,7 @@ class StandbyTest
     }
 
     @Test
+    @Tag("slow")
     void shouldCloseTheOldSiteWhenItComesBack() throws Exception
     {
         try (TestCluster old = TestCluster.launch(1); TestStandby standby = new TestStandby(old))
@@ -211,6 +212,7 @@ class StandbyTest
     /** With a restart, the new cluster's term is lower than the lost one's. */
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true"})
+    @Tag("slow")
     void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted, final boolean isStandbyDown)
         throws IOException
     {
@@ -339,6 +341,7 @@ class StandbyTest
 
     @ParameterizedTest
     @CsvSource({"false, holds its log up to the closure", "true, WARNING: the last leader that answered may have"})
+    @Tag("slow")
     void shouldCloseALeaderWhosePeersDoNotAnswer(final boolean isWiped, final String summary) throws IOException
     {
         try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))

@@ -41,6 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * both stores. Prints the rate; {@code -Dbridge.events=100000} makes it a measurement.
  */
 @Tag("system")
+@Tag("slow")
 @Timeout(300)
 class StoresEndToEndTest
 {

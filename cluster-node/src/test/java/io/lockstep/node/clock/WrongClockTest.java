@@ -128,6 +128,7 @@ class WrongClockTest
     }
 
     @Test
+    @Tag("slow")
     void shouldElectAnotherNodeAlthoughTheWrongOneHasTheLongestLog()
     {
         final int wrong = stopWithLongestLog();
@@ -143,6 +144,7 @@ class WrongClockTest
     /** Raft can elect only the wrong node, and no majority of clocks contradicts it. */
     @ParameterizedTest
     @ValueSource(strings = {"P365D", "-PT1H"})
+    @Tag("slow")
     void shouldTakeTheSaferOfTwoClocks(final Duration offset)
     {
         final int wrong = stopWithLongestLog();

@@ -476,6 +476,7 @@ class CqlHistoryStoreTest
 
     /** Also those that had ended when half of the events had come. */
     @Test
+    @Tag("slow")
     void shouldFindTheSameOrderListsAsAModelThatKeepsAll()
     {
         final ReadModel half = new ReadModel(EVERYTHING, EVERYTHING);
@@ -534,6 +535,7 @@ class CqlHistoryStoreTest
 
     /** What it has, beside what it has in pages of whatever size. */
     @Test
+    @Tag("slow")
     void shouldFindTheSameMarketTradesAsAModelThatKeepsAll()
     {
         final long seed = Long.getLong("lockstep.seed", 1);
@@ -563,6 +565,7 @@ class CqlHistoryStoreTest
 
     @ParameterizedTest
     @EnumSource(CandleInterval.class)
+    @Tag("slow")
     void shouldFindTheSameCandlesAsAModelThatKeepsAll(final CandleInterval interval)
     {
         final Candles candles = MODEL.book(1).candles();
@@ -737,6 +740,7 @@ class CqlHistoryStoreTest
 
     @ParameterizedTest
     @CsvSource({"0, 99980, true", "99990, 0, true", "0, 100015, false", "99000, 99995, false", "1, 1, true"})
+    @Tag("slow")
     void shouldReadAcrossPartitions(final long startMs, final long endMs, final boolean isOldestFirst)
     {
         final long accountId = 9_000;

@@ -145,6 +145,7 @@ class CqlSinkTest
     }
 
     @Test
+    @Tag("slow")
     void shouldWarmUpWithoutLeavingOrChangingData() throws Exception
     {
         Assumptions.assumeTrue(null == OwnServers.CQL, "the warm-up's keyspace has a fixed name");
@@ -441,6 +442,7 @@ class CqlSinkTest
     }
 
     @Test
+    @Tag("slow")
     void shouldFillEveryPartAgainWhenTheWriterOfOneHasDroppedAll() throws Exception
     {
         final SettlementConfiguration configuration = TestConfiguration.with("cql.contact", cassandra.contact(),

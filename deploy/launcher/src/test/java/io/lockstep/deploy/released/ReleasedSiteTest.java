@@ -32,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * client. Its exports, proofs, event archive, loss record and backup stay valid.
  */
 @Tag("system")
+@Tag("slow")
 @Timeout(1200)
 class ReleasedSiteTest extends RecordedRequestsFixture
 {
