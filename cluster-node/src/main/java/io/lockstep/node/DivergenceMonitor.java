@@ -247,7 +247,7 @@ final class DivergenceMonitor extends StoppableLoop
         }
         final int endOfLine = text.indexOf('\n');
         logPositions.set(id, Long.valueOf(text.substring(0, endOfLine)));
-        // A node that a restore has left out is ahead, and would be taken for rolled back after its own restore.
+        // A peer that missed a restore reports a position of the old log. Its restored log would look rolled back.
         if (peersOfThisHistory.contains(id) || NodeStorage.hasSameHistory(configuration, id))
         {
             peersOfThisHistory.add(id);

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * Otherwise the cluster clock keeps the time on which a majority last agreed. A node that has seen no majority takes
  * the earliest clock that is not behind the log, because cluster time can be put forward later, but never back.
  * <p>
- * A step of the majority is followed only once it has lasted, because one time server can step all clocks and back.
+ * A step of the majority's clocks is debounced, because one faulty time server can step all of them and back again.
  * <p>
  * All times are offsets from the monotonic clock. Confined to one thread.
  */
@@ -22,7 +22,7 @@ final class ClockArbiter
     static final long MAX_LEAP_NS = TimeUnit.DAYS.toNanos(6);
     /** Until then, a leap is taken for the first synchronisation of the system clocks. */
     static final long SETTLING_NS = TimeUnit.HOURS.toNanos(1);
-    /** A wrong forward step stops the timers for its length, so a settled clock waits for this fraction of it. */
+    /** A settled clock debounces a forward step for its length divided by this. A wrong one stalls all timers. */
     private static final int HOLD_DIVISOR = 60;
     private static final long NONE = Long.MIN_VALUE;
     /** A node prefers its own clock to a median this close, because it reads that one without network jitter. */
