@@ -5,6 +5,8 @@ import io.lockstep.settlement.kafka.TopicHalts;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.agrona.LangUtil;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -66,19 +69,33 @@ final class OffsetGuard
 
     private Layout readLayout()
     {
-        Map<String, TopicDescription> topics = Map.of();
-        try
-        {
-            topics = admin.describeTopics(List.of(operationsTopic, resultsTopic)).allTopicNames().get();
-        }
-        catch (final ExecutionException | InterruptedException ex)
-        {
-            LangUtil.rethrowUnchecked(ex);
-        }
+        final Map<String, TopicDescription> topics =
+            await(admin.describeTopics(List.of(operationsTopic, resultsTopic)).allTopicNames());
         final TopicDescription operations = topics.get(operationsTopic);
         return new Layout(
             new OperationTopicIds(operations.topicId().toString(), topics.get(resultsTopic).topicId().toString()),
             operations.partitions().size());
+    }
+
+    /** The consumer's own query would store each answer as the partition's end, and so falsify its lag. */
+    private Map<TopicPartition, ListOffsetsResultInfo> readBegins(final Collection<TopicPartition> partitions)
+    {
+        final Map<TopicPartition, OffsetSpec> earliest = new HashMap<>();
+        partitions.forEach((partition) -> earliest.put(partition, OffsetSpec.earliest()));
+        return await(admin.listOffsets(earliest).all());
+    }
+
+    private static <T> T await(final Future<T> answer)
+    {
+        try
+        {
+            return answer.get();
+        }
+        catch (final ExecutionException | InterruptedException ex)
+        {
+            LangUtil.rethrowUnchecked(ex);
+            return null;
+        }
     }
 
     /** The client would find further partitions only after minutes. A new one finds them at once. */
@@ -96,12 +113,12 @@ final class OffsetGuard
     {
         requireSameLayout();
         final Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(Set.copyOf(partitions));
-        final Map<TopicPartition, Long> begins = consumer.beginningOffsets(partitions);
+        final Map<TopicPartition, ListOffsetsResultInfo> begins = readBegins(partitions);
         final Map<TopicPartition, OffsetAndMetadata> changed = new HashMap<>();
         for (final TopicPartition partition : partitions)
         {
             final OffsetAndMetadata stored = committed.get(partition);
-            final OffsetAndMetadata start = start(partition, stored, begins.get(partition));
+            final OffsetAndMetadata start = start(partition, stored, begins.get(partition).offset());
             if (start != stored)
             {
                 consumer.seek(partition, start);
@@ -169,7 +186,7 @@ final class OffsetGuard
             final long next = nextOffsets.get(partition);
             final long reached = its.isEmpty() ? position(partition, next) : its.get(0).offset();
             // Transactions leave gaps too.
-            final long begin = reached > next ? consumer.beginningOffsets(List.of(partition)).get(partition) : 0;
+            final long begin = reached > next ? readBegins(List.of(partition)).get(partition).offset() : 0;
             if (begin > next)
             {
                 halt(KafkaTopics.BALANCE_OPERATIONS, deletion(partition, next, begin));

@@ -479,6 +479,24 @@ class BalanceOperationsConsumerTest
         });
     }
 
+    /** A poll can end between the assignment and the first fetch. A lag of 0 would then count as working. */
+    @Test
+    void shouldNotTakeTheStartOfAPartitionForItsEnd() throws Exception
+    {
+        send(0, "rubbish");
+        final TopicPartition partition = new TopicPartition(TOPIC, 0);
+        try (Admin admin = KafkaClients.admin(configuration);
+            KafkaConsumer<byte[], byte[]> member =
+                new KafkaConsumer<>(KafkaClients.groupSettings(configuration, configuration.kafkaGroup()));
+            AnswerWriter writer = new AnswerWriter(configuration, member, (reason) -> {}, this::onFailPoint))
+        {
+            member.assign(List.of(partition));
+            new OffsetGuard(configuration, admin, member, writer).onAssigned(List.of(partition));
+
+            assertEquals(1, member.currentLag(partition).orElse(1));
+        }
+    }
+
     private static void limitAnswerBytes(final int bytes) throws Exception
     {
         try (Admin admin = Admin.create(KafkaClients.settings(configuration)))
