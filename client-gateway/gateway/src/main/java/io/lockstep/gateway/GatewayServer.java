@@ -101,7 +101,7 @@ public final class GatewayServer implements AutoCloseable
         final StreamHub hub = new StreamHub();
         final LongSupplier epochMicros = new SystemEpochMicroClock()::microTime;
         agent.observe(new StreamPublisher(hub, epochMicros, configuration.executionIds()));
-        reports = new ReportStore(configuration.reports(), SystemEpochClock.INSTANCE);
+        reports = new ReportStore(configuration.reports(), SystemNanoClock.INSTANCE);
         final PublicIdLookup feeds = configuration.publicIdLookup();
         replays = new ReplayServer(agent, reports, feeds, configuration.reports().reportsPerSecond());
         agent.observe(replays);
@@ -118,7 +118,7 @@ public final class GatewayServer implements AutoCloseable
             fixSessions = new FixAcceptor(
                 gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, fix, reports),
                 fix.limits(), fixTls, epochMicros, reports.isOpen() ? configuration.reports().dir() : null,
-                new LogonReplayGuard(agent, fix.sharesLogons()));
+                reports::clusterTimeMs, new LogonReplayGuard(agent, fix.sharesLogons()));
             opened = new ClusterConnection(configuration.cluster(), agent, ReportRecorder.of(reports),
                 replays::onQuery, configuration::idleStrategy);
             replays.start(opened.aeronDirectoryName());

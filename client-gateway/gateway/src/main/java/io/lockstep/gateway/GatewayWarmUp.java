@@ -114,7 +114,7 @@ public final class GatewayWarmUp implements AsyncClusterClient
                 gate,
                 Map.of(SessionKind.ORDER_ENTRY, new OrderSessions(this, gate, reports, null, false, true)::create),
                 new FixLimits(1, 0, 1, 0, MAX_BODY_BYTES, MAX_PENDING_BYTES), null, () -> 0, null,
-                new LogonReplayGuard(null, false))
+                () -> 0, new LogonReplayGuard(null, false))
                 .accept(fix, SessionKind.ORDER_ENTRY, initializer.connections());
             sendFix("A", "98=0|108=60|553=" + key.key() + "|554=" + SECRET);
         }

@@ -8,6 +8,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.EpochClock;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,6 +28,7 @@ public final class FixAcceptor implements AutoCloseable
     /**
      * @param tls null for connections in the clear.
      * @param dir the folder that gets one for the stored sessions; null to store none.
+     * @param clusterClock ages the stored sessions; 0 while cluster time is unknown.
      */
     public FixAcceptor(
         final ApiRequestFilter gate,
@@ -35,6 +37,7 @@ public final class FixAcceptor implements AutoCloseable
         final SslContext tls,
         final LongSupplier epochMicros,
         final Path dir,
+        final EpochClock clusterClock,
         final LogonReplayGuard logons)
     {
         this.tls = tls;
@@ -44,7 +47,8 @@ public final class FixAcceptor implements AutoCloseable
                 FixProfile.BINANCE, new FixDictionary(FixProfile.BINANCE),
                 FixProfile.PLAIN, new FixDictionary(FixProfile.PLAIN)),
             logons,
-            new SessionRegistry(limits), null == dir ? null : new SessionDirectory(dir.resolve("fix"), limits),
+            new SessionRegistry(limits),
+            null == dir ? null : new SessionDirectory(dir.resolve("fix"), limits, clusterClock),
             limits, new FixMetrics(limits.maxSessions()), epochMicros);
         gate.whenVoid(this::onVoid);
     }

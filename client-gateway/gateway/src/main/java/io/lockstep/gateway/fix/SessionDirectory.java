@@ -1,6 +1,7 @@
 package io.lockstep.gateway.fix;
 
 import io.lockstep.util.Threads;
+import org.agrona.concurrent.EpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * The folder of the plain sessions' journals. It deletes those that have been idle for a week, and the least recently
- * used ones of an account that has too many, or of a disk that runs out of room. Thread-safe.
+ * used ones of an account that has too many, or of a disk that runs out of room. The week is in cluster time, so a
+ * wrong clock of this host deletes no session. Thread-safe.
  */
 final class SessionDirectory implements AutoCloseable
 {
@@ -40,17 +42,18 @@ final class SessionDirectory implements AutoCloseable
     private final Set<String> openNames = new HashSet<>();
     private final Path dir;
     private final FixLimits limits;
+    private final EpochClock clusterClock;
 
     private record StoredFile(File file, long modifiedMs, long bytes)
     {
     }
 
-    SessionDirectory(final Path dir, final FixLimits limits)
+    SessionDirectory(final Path dir, final FixLimits limits, final EpochClock clusterClock)
     {
         this.dir = dir;
         this.limits = limits;
-        executor.scheduleWithFixedDelay(
-            () -> sweep(System.currentTimeMillis()), SWEEP_INTERVAL_S, SWEEP_INTERVAL_S, TimeUnit.SECONDS);
+        this.clusterClock = clusterClock;
+        executor.scheduleWithFixedDelay(this::sweep, SWEEP_INTERVAL_S, SWEEP_INTERVAL_S, TimeUnit.SECONDS);
     }
 
     /** Returns null if the disk fails. The caller must hold the session's name in the registry. */
@@ -74,6 +77,9 @@ final class SessionDirectory implements AutoCloseable
     private synchronized void release(final String name)
     {
         openNames.remove(name);
+        // The file has this host's time, which may be slow.
+        final File file = dir.resolve(name).toFile();
+        file.setLastModified(Math.max(file.lastModified(), clusterClock.time()));
     }
 
     /** For reads that would stall an event loop. */
@@ -82,8 +88,9 @@ final class SessionDirectory implements AutoCloseable
         return executor;
     }
 
-    void sweep(final long nowMs)
+    void sweep()
     {
+        final long nowMs = clusterClock.time();
         final List<StoredFile> newestFirst = Stream.ofNullable(dir.toFile().listFiles()).flatMap(Stream::of)
             .map((file) -> new StoredFile(file, file.lastModified(), file.length()))
             .sorted(Comparator.comparingLong(StoredFile::modifiedMs).reversed()).toList();

@@ -158,7 +158,7 @@ public final class ReportRecorder implements EventRecorder
         }
         if (isRecording)
         {
-            store.append(reports, eventSeq, chainHash);
+            store.append(reports, eventSeq, chainHash, model.clusterTimeNs());
         }
         else if (eventSeq >= knownEventSeq && eventSeq >= journalEnd.eventSeq())
         {

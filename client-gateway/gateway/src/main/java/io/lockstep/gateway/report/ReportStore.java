@@ -5,7 +5,7 @@ import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.util.Threads;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +27,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs the {@link ReportJournal} on a thread of its own: it appends what the {@link ReportRecorder} hands over, deletes
- * old segments, and serves reads at a limited rate. A failing disk ends replays, but never trading. Thread-safe.
+ * old segments, and serves reads at a limited rate. A failing disk ends replays, but never trading. Segments age by
+ * cluster time, so a wrong clock of this host deletes none. Thread-safe.
  */
 public final class ReportStore implements AutoCloseable
 {
@@ -37,8 +38,8 @@ public final class ReportStore implements AutoCloseable
     private static final int MAX_PENDING_BYTES = 16 << 20;
     private static final long MAX_WAIT_MS = 1_000;
     private static final long SEGMENT_BYTES = 16 << 20;
-    private static final long SEGMENT_AGE_MS = TimeUnit.HOURS.toMillis(1);
-    private static final long RETRY_MS = TimeUnit.SECONDS.toMillis(10);
+    private static final long SEGMENT_AGE_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int SYNC_TIMEOUT_S = 5;
     /** With very many accounts, segments grow so that their heads take at most a fifth. */
     private static final int REPORT_BYTES_PER_HEAD_BYTE = 4;
@@ -49,7 +50,7 @@ public final class ReportStore implements AutoCloseable
     private final AtomicLong nextReadNs = new AtomicLong(System.nanoTime());
     private final AtomicLong lossCount = new AtomicLong();
     private final Settings settings;
-    private final EpochClock clock;
+    private final NanoClock clock;
     private FileChannel lock;
     private SegmentLog log;
     private ReportJournal journal;
@@ -57,9 +58,11 @@ public final class ReportStore implements AutoCloseable
     private Mark restart;
     private long pendingEventSeq;
     private long pendingChainHash;
+    private long clusterTimeNs;
     private boolean isDropping;
-    private long rolledMs;
-    private long failedMs;
+    private long rolledNs;
+    private boolean hasFailed;
+    private long failedNs;
     private volatile boolean isVerified;
     private volatile long epochId;
     private volatile long sizeBytes;
@@ -80,11 +83,11 @@ public final class ReportStore implements AutoCloseable
     {
     }
 
-    public ReportStore(final Settings settings, final EpochClock clock)
+    public ReportStore(final Settings settings, final NanoClock clock)
     {
         this.settings = settings;
         this.clock = clock;
-        rolledMs = clock.time();
+        rolledNs = clock.nanoTime();
         try
         {
             open();
@@ -142,6 +145,12 @@ public final class ReportStore implements AutoCloseable
         return lossCount.get();
     }
 
+    /** The cluster time of the last command that was appended since the start; 0 before the first. */
+    public synchronized long clusterTimeMs()
+    {
+        return TimeUnit.NANOSECONDS.toMillis(clusterTimeNs);
+    }
+
     synchronized Mark lastMark()
     {
         return new Mark(pendingEventSeq, pendingChainHash);
@@ -164,8 +173,10 @@ public final class ReportStore implements AutoCloseable
     }
 
     /** @param reports for each its accountId, accountSeq, eventSeq and bytes. */
-    synchronized void append(final ModelSerializer reports, final long eventSeq, final long chainHash)
+    synchronized void append(
+        final ModelSerializer reports, final long eventSeq, final long chainHash, final long timeNs)
     {
+        clusterTimeNs = timeNs;
         if (pending.length() > MAX_PENDING_BYTES && !awaitWrite())
         {
             isDropping = true;
@@ -213,22 +224,23 @@ public final class ReportStore implements AutoCloseable
         final Batch batch = take();
         try
         {
-            if (0 == failedMs)
+            if (!hasFailed)
             {
                 write(batch);
                 trim();
             }
-            else if (clock.time() - failedMs >= RETRY_MS)
+            else if (clock.nanoTime() - failedNs >= RETRY_NS)
             {
                 journal.reset(batch.end().eventSeq(), batch.end().chainHash());
                 epochId = journal.epochId();
-                failedMs = 0;
+                hasFailed = false;
             }
             sizeBytes = log.sizeBytes();
         }
         catch (final IOException | RuntimeException ex)
         {
-            failedMs = clock.time();
+            hasFailed = true;
+            failedNs = clock.nanoTime();
             onLoss("cannot write " + settings.dir() + ": " + ex);
         }
     }
@@ -264,19 +276,24 @@ public final class ReportStore implements AutoCloseable
     {
         final long segmentBytes = Math.max(
             Math.min(SEGMENT_BYTES, settings.maxBytes() / 4), REPORT_BYTES_PER_HEAD_BYTE * journal.headsBytes());
-        if (journal.segmentBytes() < segmentBytes && clock.time() - rolledMs < SEGMENT_AGE_MS)
+        if (journal.segmentBytes() < segmentBytes && clock.nanoTime() - rolledNs < SEGMENT_AGE_NS)
         {
             return;
         }
+        final long nowMs = clusterTimeMs();
         journal.roll();
-        rolledMs = clock.time();
+        if (nowMs > 0)
+        {
+            log.dateLastClosed(nowMs);
+        }
+        rolledNs = clock.nanoTime();
         // The other half of the room is for the model file, and for whatever shares the disk.
         final long maxBytes =
             Math.min(settings.maxBytes(), (log.sizeBytes() + settings.dir().toFile().getUsableSpace()) / 2);
         boolean hasDeleted = true;
         while (hasDeleted)
         {
-            hasDeleted = log.deleteFirstBefore(rolledMs - settings.retentionMs());
+            hasDeleted = log.deleteFirstBefore(nowMs - settings.retentionMs());
         }
         while (log.sizeBytes() > maxBytes && log.deleteFirstBefore(Long.MAX_VALUE))
         {
@@ -309,7 +326,7 @@ public final class ReportStore implements AutoCloseable
         write();
         try
         {
-            return 0 != failedMs ? ReportPage.of(ReplayStatus.EXPIRED) :
+            return hasFailed ? ReportPage.of(ReplayStatus.EXPIRED) :
                 isReadable && journal.eventSeq() >= minEventSeq ? query.call() :
                 ReportPage.of(ReplayStatus.UNAVAILABLE);
         }

@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -146,6 +147,12 @@ final class SegmentLog implements AutoCloseable
         closeReader();
         Files.deleteIfExists(fileOf(bases.pollFirst()));
         return true;
+    }
+
+    /** Sets the time by which the segment before the last one ages. Otherwise it has this host's time. */
+    void dateLastClosed(final long timeMs) throws IOException
+    {
+        Files.setLastModifiedTime(fileOf(bases.lower(bases.last())), FileTime.fromMillis(timeMs));
     }
 
     /** Starts a segment. Recovery reads only the last one, so the others are durable first. */

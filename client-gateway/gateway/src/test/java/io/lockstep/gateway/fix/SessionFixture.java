@@ -107,8 +107,8 @@ public final class SessionFixture implements AutoCloseable
             () -> false, epochMicros);
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
         Stream.of(SessionKind.values()).forEach((kind) -> applications.put(kind, (session) -> factory.create(session)));
-        acceptor =
-            new FixAcceptor(gate, applications, limits, tls, epochMicros, null, new LogonReplayGuard(null, true));
+        acceptor = new FixAcceptor(
+            gate, applications, limits, tls, epochMicros, null, () -> 0, new LogonReplayGuard(null, true));
         server = new HttpServer("127.0.0.1", 0, 1, connections, gate, null, ConnectionUpgrade.NONE);
         for (final SessionKind kind : SessionKind.values())
         {

@@ -4,6 +4,8 @@ import io.lockstep.gateway.report.ReportId;
 import io.lockstep.util.UncheckedIo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +13,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,6 +24,7 @@ class SessionJournalTest
 {
     @TempDir
     private Path directory;
+    private final AtomicLong clusterTimeMs = new AtomicLong(System.currentTimeMillis());
 
     private SessionJournal open() throws IOException
     {
@@ -78,18 +83,43 @@ class SessionJournalTest
         }
     }
 
+    private SessionDirectory openDirectory()
+    {
+        return new SessionDirectory(directory, new FixLimits(9, 0, 1, 0, 1_024, 262_144), clusterTimeMs::get);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { -365, 365 })
+    void shouldKeepASessionWhateverTheHostsClockSays(final int hostAheadDays)
+    {
+        clusterTimeMs.addAndGet(-TimeUnit.DAYS.toMillis(hostAheadDays));
+        try (SessionDirectory sessions = openDirectory())
+        {
+            try (SessionJournal journal = sessions.open(7, SessionKind.DROP_COPY, "name"))
+            {
+                send(journal, 1);
+            }
+            clusterTimeMs.addAndGet(SessionDirectory.MAX_IDLE_MS - 60_000);
+
+            sessions.sweep();
+
+            assertEquals(List.of(directory.resolve("7-DROP_COPY-name")), UncheckedIo.list(directory));
+        }
+    }
+
     @Test
     void shouldDeleteSurplusAndIdleSessionsButNoOpenOne()
     {
-        try (SessionDirectory sessions = new SessionDirectory(directory, new FixLimits(9, 0, 1, 0, 1_024, 262_144));
+        try (SessionDirectory sessions = openDirectory();
             SessionJournal open = sessions.open(8, SessionKind.DROP_COPY, "open"))
         {
             send(open, 1);
             IntStream.range(0, 12).forEach((i) -> sessions.open(7, SessionKind.DROP_COPY, "name" + i).close());
 
-            sessions.sweep(System.currentTimeMillis());
+            sessions.sweep();
             assertEquals(9, UncheckedIo.list(directory).size());
-            sessions.sweep(System.currentTimeMillis() + 2 * SessionDirectory.MAX_IDLE_MS);
+            clusterTimeMs.addAndGet(2 * SessionDirectory.MAX_IDLE_MS);
+            sessions.sweep();
             assertEquals(List.of(directory.resolve("8-DROP_COPY-open")), UncheckedIo.list(directory));
         }
     }

@@ -44,7 +44,7 @@ class ReplayOracleTest
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++)
         {
             final ReportStore.Settings settings =
-                new ReportStore.Settings(directory.resolve("" + seed), 1, Long.MAX_VALUE, 10_000_000);
+                new ReportStore.Settings(directory.resolve("" + seed), Long.MAX_VALUE, Long.MAX_VALUE, 10_000_000);
             final Map<Long, List<DirectBuffer>> sent;
             try (ReportStore store = new ReportStore(settings, () -> 1))
             {

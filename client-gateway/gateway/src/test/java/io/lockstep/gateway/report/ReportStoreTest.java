@@ -4,6 +4,8 @@ import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.sbe.client.ReplayStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -21,12 +23,12 @@ class ReportStoreTest
 
     @TempDir
     private Path directory;
-    private final AtomicLong nowMs = new AtomicLong(System.currentTimeMillis());
+    private final AtomicLong nowNs = new AtomicLong(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
     private long seq;
 
     private ReportStore open(final long maxBytes)
     {
-        return new ReportStore(new ReportStore.Settings(directory, DAY_MS, maxBytes, 10_000_000), nowMs::get);
+        return new ReportStore(new ReportStore.Settings(directory, DAY_MS, maxBytes, 10_000_000), nowNs::get);
     }
 
     /** Returns the answer to a replay from the start. */
@@ -40,21 +42,25 @@ class ReportStoreTest
             reports.value(seq);
             reports.bytes(ReportJournalTest.payload(seq));
         }
-        store.append(reports, seq, 0);
+        store.append(reports, seq, 0, nowNs.get());
         return store.after(7, 0, seq).join().status();
     }
 
-    @Test
-    void shouldKeepReportsForTheWindowAndServeThemOnlyOnceVerified()
+    @ParameterizedTest
+    @ValueSource(ints = { -365, 0, 365 })
+    void shouldKeepReportsForTheWindowAndServeThemOnlyOnceVerified(final int hostAheadDays)
     {
+        nowNs.addAndGet(-TimeUnit.DAYS.toNanos(hostAheadDays));
         try (ReportStore store = open(Long.MAX_VALUE))
         {
             assertEquals(ReplayStatus.UNAVAILABLE, append(store, 1));
             store.onVerified();
-            nowMs.addAndGet(DAY_MS - 60_000);
+            nowNs.addAndGet(TimeUnit.HOURS.toNanos(1));
+            assertEquals(ReplayStatus.COMPLETE, append(store, 1));
+            nowNs.addAndGet(TimeUnit.DAYS.toNanos(1) - TimeUnit.MINUTES.toNanos(1));
             assertEquals(ReplayStatus.COMPLETE, append(store, 1));
             assertEquals(ReplayStatus.UNAVAILABLE, store.after(7, 0, seq + 1).join().status());
-            nowMs.addAndGet(TimeUnit.HOURS.toMillis(1));
+            nowNs.addAndGet(TimeUnit.HOURS.toNanos(1));
             assertEquals(ReplayStatus.EXPIRED, append(store, 1));
             assertEquals(0, store.lossCount());
         }
@@ -86,7 +92,7 @@ class ReportStoreTest
     void shouldMakeAReadWaitForTheRateButNoWrite()
     {
         try (ReportStore store =
-            new ReportStore(new ReportStore.Settings(directory, DAY_MS, Long.MAX_VALUE, 1), nowMs::get))
+            new ReportStore(new ReportStore.Settings(directory, DAY_MS, Long.MAX_VALUE, 1), nowNs::get))
         {
             store.onVerified();
             assertEquals(ReplayStatus.COMPLETE, append(store, 1));
