@@ -90,7 +90,7 @@ public final class ChaosCommand extends BaseCommand
     int cluster(
         @Option(names = "--short", description = SHORT) final boolean isShort,
         @Option(names = "--disks", description = "Inject only damage to the nodes' files: beside a lagging or " +
-            "absent peer, on all nodes, and under a running one. 200 faults, or 12 with --short.")
+            "absent peer, on all nodes, and under a running one. 200 faults, or 4 with --short.")
         final boolean isDisks,
         @Option(names = "--only", paramLabel = "FAULT=N", description = ONLY) final Map<String, Integer> only,
         @Option(names = "--minutes", paramLabel = "N", defaultValue = "600", description = MINUTES) final long minutes,

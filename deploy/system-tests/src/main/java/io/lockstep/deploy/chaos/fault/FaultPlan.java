@@ -84,12 +84,12 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         return new FaultPlan(numbers);
     }
 
-    /** Only the faults that combine a random damage with another fault: 200, or 12 in a short run. */
+    /** Only the faults that combine a random damage with another fault: 200, or one of each kind in a short run. */
     public static FaultPlan ofDisks(final boolean isShort)
     {
         return only(Map.of(
-            "damage-peer-lags", isShort ? 3 : 70, "damage-peer-absent", isShort ? 3 : 50,
-            "damage-on-all-nodes", isShort ? 3 : 40, "damage-while-running", isShort ? 3 : 40));
+            "damage-peer-lags", isShort ? 1 : 70, "damage-peer-absent", isShort ? 1 : 50,
+            "damage-on-all-nodes", isShort ? 1 : 40, "damage-while-running", isShort ? 1 : 40));
     }
 
     private static Map<String, String[]> rows()

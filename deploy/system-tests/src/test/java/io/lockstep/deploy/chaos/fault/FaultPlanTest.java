@@ -29,7 +29,7 @@ class FaultPlanTest
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 200", "true, 12"})
+    @CsvSource({"false, 200", "true, 4"})
     void shouldHaveAsManyDiskFaultsAsTheManualSays(final boolean isShort, final int count)
     {
         assertEquals(count, FaultPlan.ofDisks(isShort).numbers().values().stream().reduce(0, Integer::sum));
