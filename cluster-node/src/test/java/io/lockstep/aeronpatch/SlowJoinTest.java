@@ -32,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A follower on a slow host has to join its leader's log again. */
 @Tag("system")
+@Tag("slow")
 @Timeout(240)
 class SlowJoinTest
 {

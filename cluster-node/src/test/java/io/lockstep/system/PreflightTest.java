@@ -21,6 +21,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Real processes on two hosts, with a stateful firewall between them. The steps are in {@code two-hosts.sh}. */
 @Tag("system")
+@Tag("slow")
 class PreflightTest
 {
     private static final List<String> UNSHARE =

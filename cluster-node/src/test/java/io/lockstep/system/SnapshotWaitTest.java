@@ -37,6 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * many nodes there are, and {@code -Dsnapshot.rounds} how often each way is tried.
  */
 @Tag("system")
+@Tag("slow")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class SnapshotWaitTest
 {

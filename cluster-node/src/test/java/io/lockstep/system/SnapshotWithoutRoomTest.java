@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Three nodes share a disk that fills up. Their snapshots fail and trading continues. Mounting the disk needs root. */
 @Tag("system")
+@Tag("slow")
 @Timeout(120)
 class SnapshotWithoutRoomTest
 {

@@ -58,6 +58,7 @@ class OrderFlowGeneratorTest
     /** Twelve hours of trading. */
     @ParameterizedTest
     @Tag("system")
+    @Tag("slow")
     @ValueSource(longs = {1, 2, Long.MIN_VALUE})
     void staysSaneForHours(final long seed)
     {

@@ -115,6 +115,7 @@ class EventArchiveTest
     /** Runs only the nodes, because the stores take minutes for a segment of events. */
     @Test
     @Tag("system")
+    @Tag("slow")
     void shouldReadDeletedEventsFromTheArchive() throws IOException
     {
         run("up", "--only", "node0,node1,node2", "--event-archive", dir.resolve("events"));

@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Halts and resumes a real exchange, also when the command cannot reach the nodes, or the gateway. */
 @Tag("system")
+@Tag("slow")
 class HaltAndResumeTest
 {
     @TempDir

@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs every CQL statement that any Markdown page of the repository prints. */
 @Tag("system")
+@Tag("slow")
 @Timeout(300)
 class ManualStatementsTest
 {

@@ -36,6 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * real core's, for commands with all kinds of orders and all modes of self-trade prevention.
  */
 @Tag("system")
+@Tag("slow")
 @Timeout(180)
 class StoredOrdersTest
 {
