@@ -101,7 +101,7 @@ public final class GatewayServer implements AutoCloseable
         final StreamHub hub = new StreamHub();
         final LongSupplier epochMicros = new SystemEpochMicroClock()::microTime;
         agent.observe(new StreamPublisher(hub, epochMicros, configuration.executionIds()));
-        reports = new ReportStore(configuration.reports(), SystemNanoClock.INSTANCE);
+        reports = new ReportStore(configuration.reports(), SystemNanoClock.INSTANCE, SystemEpochClock.INSTANCE);
         final PublicIdLookup feeds = configuration.publicIdLookup();
         replays = new ReplayServer(agent, reports, feeds, configuration.reports().reportsPerSecond());
         agent.observe(replays);

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.fix;
 
+import io.lockstep.gateway.report.FileDates;
 import io.lockstep.util.Threads;
 import org.agrona.concurrent.EpochClock;
 import org.slf4j.Logger;
@@ -23,8 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * The folder of the plain sessions' journals. It deletes those that have been idle for a week, and the least recently
- * used ones of an account that has too many, or of a disk that runs out of room. The week is in cluster time, so a
- * wrong clock of this host deletes no session. Thread-safe.
+ * used ones of an account that has too many, or of a disk that runs out of room. The week must have passed by both this
+ * host's clock and cluster time, because either may be wrong. Thread-safe.
  */
 final class SessionDirectory implements AutoCloseable
 {
@@ -53,7 +54,8 @@ final class SessionDirectory implements AutoCloseable
         this.dir = dir;
         this.limits = limits;
         this.clusterClock = clusterClock;
-        executor.scheduleWithFixedDelay(this::sweep, SWEEP_INTERVAL_S, SWEEP_INTERVAL_S, TimeUnit.SECONDS);
+        executor.scheduleWithFixedDelay(
+            () -> sweep(System.currentTimeMillis()), SWEEP_INTERVAL_S, SWEEP_INTERVAL_S, TimeUnit.SECONDS);
     }
 
     /** Returns null if the disk fails. The caller must hold the session's name in the registry. */
@@ -77,9 +79,18 @@ final class SessionDirectory implements AutoCloseable
     private synchronized void release(final String name)
     {
         openNames.remove(name);
-        // The file has this host's time, which may be slow.
-        final File file = dir.resolve(name).toFile();
-        file.setLastModified(Math.max(file.lastModified(), clusterClock.time()));
+        postdate(name);
+    }
+
+    private void postdate(final String name)
+    {
+        FileDates.postdate(dir.resolve(name + SessionJournal.PREVIOUS), clusterClock.time());
+        FileDates.postdate(dir.resolve(name), clusterClock.time());
+    }
+
+    private synchronized List<String> openNames()
+    {
+        return List.copyOf(openNames);
     }
 
     /** For reads that would stall an event loop. */
@@ -88,12 +99,15 @@ final class SessionDirectory implements AutoCloseable
         return executor;
     }
 
-    void sweep()
+    void sweep(final long hostTimeMs)
     {
-        final long nowMs = clusterClock.time();
+        // A crash would not release them.
+        openNames().forEach(this::postdate);
+        final long nowMs = Math.min(hostTimeMs, clusterClock.time());
         final List<StoredFile> newestFirst = Stream.ofNullable(dir.toFile().listFiles()).flatMap(Stream::of)
             .map((file) -> new StoredFile(file, file.lastModified(), file.length()))
-            .sorted(Comparator.comparingLong(StoredFile::modifiedMs).reversed()).toList();
+            .sorted(Comparator.comparingLong(StoredFile::modifiedMs).reversed().thenComparing(StoredFile::file))
+            .toList();
         final Map<String, Integer> countsByAccount = new HashMap<>();
         long roomBytes = (newestFirst.stream().mapToLong(StoredFile::bytes).sum() + dir.toFile().getUsableSpace()) / 4;
         for (final StoredFile stored : newestFirst)

@@ -78,7 +78,7 @@ public final class ReportRecorder implements EventRecorder
         {
             store.restartAfter(eventSeq, chainHash);
         }
-        store.onVerified();
+        store.onVerified(model.clusterTimeNs());
         isRecording = true;
     }
 

@@ -5,6 +5,7 @@ import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.util.Threads;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +28,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs the {@link ReportJournal} on a thread of its own: it appends what the {@link ReportRecorder} hands over, deletes
- * old segments, and serves reads at a limited rate. A failing disk ends replays, but never trading. Segments age by
- * cluster time, so a wrong clock of this host deletes none. Thread-safe.
+ * old segments, and serves reads at a limited rate. A failing disk ends replays, but never trading. A segment expires
+ * only if this host's clock and cluster time both say so, because either may be wrong. Thread-safe.
  */
 public final class ReportStore implements AutoCloseable
 {
@@ -51,6 +52,7 @@ public final class ReportStore implements AutoCloseable
     private final AtomicLong lossCount = new AtomicLong();
     private final Settings settings;
     private final NanoClock clock;
+    private final EpochClock hostClock;
     private FileChannel lock;
     private SegmentLog log;
     private ReportJournal journal;
@@ -83,10 +85,11 @@ public final class ReportStore implements AutoCloseable
     {
     }
 
-    public ReportStore(final Settings settings, final NanoClock clock)
+    public ReportStore(final Settings settings, final NanoClock clock, final EpochClock hostClock)
     {
         this.settings = settings;
         this.clock = clock;
+        this.hostClock = hostClock;
         rolledNs = clock.nanoTime();
         try
         {
@@ -145,7 +148,7 @@ public final class ReportStore implements AutoCloseable
         return lossCount.get();
     }
 
-    /** The cluster time of the last command that was appended since the start; 0 before the first. */
+    /** The cluster time of the last command; 0 until the journal is verified. */
     public synchronized long clusterTimeMs()
     {
         return TimeUnit.NANOSECONDS.toMillis(clusterTimeNs);
@@ -157,8 +160,9 @@ public final class ReportStore implements AutoCloseable
     }
 
     /** The journal is known to belong to the cluster's history, so it may be read. */
-    void onVerified()
+    synchronized void onVerified(final long timeNs)
     {
+        clusterTimeNs = timeNs;
         isVerified = true;
     }
 
@@ -280,12 +284,9 @@ public final class ReportStore implements AutoCloseable
         {
             return;
         }
-        final long nowMs = clusterTimeMs();
         journal.roll();
-        if (nowMs > 0)
-        {
-            log.dateLastClosed(nowMs);
-        }
+        log.postdateLastClosed(clusterTimeMs());
+        final long nowMs = Math.min(hostClock.time(), clusterTimeMs());
         rolledNs = clock.nanoTime();
         // The other half of the room is for the model file, and for whatever shares the disk.
         final long maxBytes =

@@ -10,7 +10,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -149,10 +148,10 @@ final class SegmentLog implements AutoCloseable
         return true;
     }
 
-    /** Sets the time by which the segment before the last one ages. Otherwise it has this host's time. */
-    void dateLastClosed(final long timeMs) throws IOException
+    /** Has the segment before the last one age from this time, unless it was written later. */
+    void postdateLastClosed(final long timeMs)
     {
-        Files.setLastModifiedTime(fileOf(bases.lower(bases.last())), FileTime.fromMillis(timeMs));
+        FileDates.postdate(fileOf(bases.lower(bases.last())), timeMs);
     }
 
     /** Starts a segment. Recovery reads only the last one, so the others are durable first. */

@@ -123,7 +123,7 @@ class RestoringEventFeedTest
         final Path file = directory.resolve("model");
         final ModelUpdater feed = new ModelUpdater();
         final ReportStore store = new ReportStore(
-            new ReportStore.Settings(directory.resolve("reports"), 1, Long.MAX_VALUE, 10_000_000), () -> 1);
+            new ReportStore.Settings(directory.resolve("reports"), 1, Long.MAX_VALUE, 10_000_000), () -> 1, () -> 1);
         final EventRecorder recorder = ReportRecorder.of(store);
         final RestoringEventFeed events = new RestoringEventFeed(
             feed, new ModelLoader(file, (minEventSeq, stop) -> snapshot(minEventSeq), maxEventsToRead, maxHeapBytes),

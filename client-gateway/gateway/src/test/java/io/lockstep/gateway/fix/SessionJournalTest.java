@@ -5,7 +5,7 @@ import io.lockstep.util.UncheckedIo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,22 +88,39 @@ class SessionJournalTest
         return new SessionDirectory(directory, new FixLimits(9, 0, 1, 0, 1_024, 262_144), clusterTimeMs::get);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = { -365, 365 })
-    void shouldKeepASessionWhateverTheHostsClockSays(final int hostAheadDays)
+    /** The days count from this host's time when the session was written. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # case                          | cluster then | closed | host now | cluster now | kept
+        a week has passed               | 0            | true   | 8        | 8           | false
+        the host leaps                  | 0            | true   | 365      | 6           | true
+        the cluster leaps               | 0            | true   | 6        | 365         | true
+        the host was slow               | 365          | true   | 371      | 371         | true
+        the host was slow, and crashed  | 365          | false  | 371      | 371         | true
+        a week has passed since a crash | 365          | false  | 373      | 373         | false
+        """)
+    void shouldExpireASessionOnlyIfBothClocksSaySo(
+        final String name, final int clusterThen, final boolean isClosed, final int hostNow, final int clusterNow,
+        final boolean isKept)
     {
-        clusterTimeMs.addAndGet(-TimeUnit.DAYS.toMillis(hostAheadDays));
-        try (SessionDirectory sessions = openDirectory())
+        final long writtenMs = clusterTimeMs.getAndAdd(TimeUnit.DAYS.toMillis(clusterThen));
+        try (SessionDirectory before = openDirectory(); SessionDirectory after = openDirectory())
         {
-            try (SessionJournal journal = sessions.open(7, SessionKind.DROP_COPY, "name"))
+            final SessionJournal journal = before.open(7, SessionKind.DROP_COPY, "name");
+            send(journal, 1);
+            if (isClosed)
             {
-                send(journal, 1);
+                journal.close();
             }
-            clusterTimeMs.addAndGet(SessionDirectory.MAX_IDLE_MS - 60_000);
+            else
+            {
+                before.sweep(writtenMs);
+            }
 
-            sessions.sweep();
+            clusterTimeMs.set(writtenMs + TimeUnit.DAYS.toMillis(clusterNow));
+            after.sweep(writtenMs + TimeUnit.DAYS.toMillis(hostNow));
 
-            assertEquals(List.of(directory.resolve("7-DROP_COPY-name")), UncheckedIo.list(directory));
+            assertEquals(isKept, Files.exists(directory.resolve("7-DROP_COPY-name")));
         }
     }
 
@@ -116,10 +133,10 @@ class SessionJournalTest
             send(open, 1);
             IntStream.range(0, 12).forEach((i) -> sessions.open(7, SessionKind.DROP_COPY, "name" + i).close());
 
-            sessions.sweep();
+            sessions.sweep(clusterTimeMs.get());
             assertEquals(9, UncheckedIo.list(directory).size());
             clusterTimeMs.addAndGet(2 * SessionDirectory.MAX_IDLE_MS);
-            sessions.sweep();
+            sessions.sweep(clusterTimeMs.get());
             assertEquals(List.of(directory.resolve("8-DROP_COPY-open")), UncheckedIo.list(directory));
         }
     }

@@ -44,15 +44,15 @@ class ReplayOracleTest
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++)
         {
             final ReportStore.Settings settings =
-                new ReportStore.Settings(directory.resolve("" + seed), Long.MAX_VALUE, Long.MAX_VALUE, 10_000_000);
+                new ReportStore.Settings(directory.resolve("" + seed), 1, Long.MAX_VALUE, 10_000_000);
             final Map<Long, List<DirectBuffer>> sent;
-            try (ReportStore store = new ReportStore(settings, () -> 1))
+            try (ReportStore store = new ReportStore(settings, () -> 1, () -> 1))
             {
                 sent = play(seed, ReportRecorder.of(store));
             }
-            try (ReportStore restarted = new ReportStore(settings, () -> 1))
+            try (ReportStore restarted = new ReportStore(settings, () -> 1, () -> 1))
             {
-                restarted.onVerified();
+                restarted.onVerified(0);
                 final String name = "seed " + seed;
                 sent.forEach((accountId, reports) -> assertReplays(restarted, accountId, reports, name));
             }

@@ -5,7 +5,7 @@ import io.lockstep.sbe.client.ReplayStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -24,11 +24,18 @@ class ReportStoreTest
     @TempDir
     private Path directory;
     private final AtomicLong nowNs = new AtomicLong(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+    private volatile long hostOffsetNs;
+    private long clusterOffsetNs;
     private long seq;
 
     private ReportStore open(final long maxBytes)
     {
-        return new ReportStore(new ReportStore.Settings(directory, DAY_MS, maxBytes, 10_000_000), nowNs::get);
+        return open(new ReportStore.Settings(directory, DAY_MS, maxBytes, 10_000_000));
+    }
+
+    private ReportStore open(final ReportStore.Settings settings)
+    {
+        return new ReportStore(settings, nowNs::get, () -> TimeUnit.NANOSECONDS.toMillis(nowNs.get() + hostOffsetNs));
     }
 
     /** Returns the answer to a replay from the start. */
@@ -42,19 +49,39 @@ class ReportStoreTest
             reports.value(seq);
             reports.bytes(ReportJournalTest.payload(seq));
         }
-        store.append(reports, seq, 0, nowNs.get());
+        store.append(reports, seq, 0, nowNs.get() + clusterOffsetNs);
         return store.after(7, 0, seq).join().status();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = { -365, 0, 365 })
-    void shouldKeepReportsForTheWindowAndServeThemOnlyOnceVerified(final int hostAheadDays)
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({ "the host leaps, 0, 365, 0", "the cluster leaps, 0, 0, 365", "the host was slow, 365, 365, 0" })
+    void shouldExpireNoReportByOneWrongClock(
+        final String name, final int clusterAheadDays, final int hostStepDays, final int clusterStepDays)
     {
-        nowNs.addAndGet(-TimeUnit.DAYS.toNanos(hostAheadDays));
+        clusterOffsetNs = TimeUnit.DAYS.toNanos(clusterAheadDays);
+        try (ReportStore store = open(Long.MAX_VALUE))
+        {
+            store.onVerified(0);
+            append(store, 1);
+            nowNs.addAndGet(TimeUnit.HOURS.toNanos(1));
+            append(store, 1);
+
+            hostOffsetNs = TimeUnit.DAYS.toNanos(hostStepDays);
+            clusterOffsetNs += TimeUnit.DAYS.toNanos(clusterStepDays);
+            append(store, 1);
+            nowNs.addAndGet(TimeUnit.HOURS.toNanos(1));
+
+            assertEquals(ReplayStatus.COMPLETE, append(store, 1));
+        }
+    }
+
+    @Test
+    void shouldKeepReportsForTheWindowAndServeThemOnlyOnceVerified()
+    {
         try (ReportStore store = open(Long.MAX_VALUE))
         {
             assertEquals(ReplayStatus.UNAVAILABLE, append(store, 1));
-            store.onVerified();
+            store.onVerified(0);
             nowNs.addAndGet(TimeUnit.HOURS.toNanos(1));
             assertEquals(ReplayStatus.COMPLETE, append(store, 1));
             nowNs.addAndGet(TimeUnit.DAYS.toNanos(1) - TimeUnit.MINUTES.toNanos(1));
@@ -71,7 +98,7 @@ class ReportStoreTest
     {
         try (ReportStore store = open(65_536))
         {
-            store.onVerified();
+            store.onVerified(0);
             assertEquals(ReplayStatus.COMPLETE, append(store, 500));
             assertEquals(ReplayStatus.EXPIRED, append(store, 700));
             assertTrue(store.lossCount() > 0 && store.sizeBytes() <= 65_536, "" + store.sizeBytes());
@@ -91,10 +118,9 @@ class ReportStoreTest
     @Test
     void shouldMakeAReadWaitForTheRateButNoWrite()
     {
-        try (ReportStore store =
-            new ReportStore(new ReportStore.Settings(directory, DAY_MS, Long.MAX_VALUE, 1), nowNs::get))
+        try (ReportStore store = open(new ReportStore.Settings(directory, DAY_MS, Long.MAX_VALUE, 1)))
         {
-            store.onVerified();
+            store.onVerified(0);
             assertEquals(ReplayStatus.COMPLETE, append(store, 1));
 
             final CompletableFuture<ReportPage> next = store.after(7, 0, seq);
