@@ -32,7 +32,9 @@ final class ClockArbiter
     private final long minHoldNs;
     private boolean hasAgreed;
     private long targetNs;
-    /** The latest time that this node has followed. Cluster time has been there, so a return to it risks nothing. */
+    /** The latest time that this node has followed, not as an offset. Cluster time stands there after a step back. */
+    private long peakTimeNs = NONE;
+    /** The offset with which that time was reached. A return to it is the correction of that step back. */
     private long peakNs = NONE;
     /** The time to which the majority has stepped, while that is not followed yet. */
     private long heldNs = NONE;
@@ -65,7 +67,11 @@ final class ClockArbiter
         {
             hasAgreed = true;
             heldNs = NONE;
-            peakNs = Math.max(peakNs, medianNs);
+            if (medianNs + uptimeNs >= peakTimeNs)
+            {
+                peakTimeNs = medianNs + uptimeNs;
+                peakNs = medianNs;
+            }
             targetNs = Math.abs(ownNs - medianNs) <= JITTER_NS ? ownNs : medianNs;
             return agree(ownNs, medianNs) ? ClockVerdict.AGREED : ClockVerdict.OUTVOTED;
         }

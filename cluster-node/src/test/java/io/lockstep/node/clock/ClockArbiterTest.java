@@ -74,6 +74,7 @@ class ClockArbiterTest
         a lasting day on a settled clock      | 9000=86400 10440=86400                | 86400
         a lasting week on a settled clock     | 9000=604800 999999=604800             | 0
         the correction of a lasting step back | 9000=-864000 9030=-864000 9031=0      | 0
+        a step long after a corrected one     | 1=99 31=99 32=0 62=0 200=0 201=99     | 0
         """)
     void shouldFollowAStepOfTheMajorityOnceItHasLasted(final String name, final String steps, final long clock)
     {

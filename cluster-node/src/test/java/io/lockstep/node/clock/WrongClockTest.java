@@ -121,7 +121,8 @@ class WrongClockTest
         final int leader = startAndSetUp(0, 1, 2);
 
         IntStream.range(0, 3).forEach((nodeId) -> cluster.setClock(nodeId, HOUR));
-        awaitTickAt(leader, Duration.ZERO);
+        // Without the debounce, the nodes would follow within a few ticks.
+        IntStream.range(0, 10).forEach((ignore) -> awaitTickAt(leader, Duration.ZERO));
         IntStream.range(0, 3).forEach((nodeId) -> cluster.setClock(nodeId, Duration.ZERO));
 
         assertRightTime(cluster.awaitReady());
