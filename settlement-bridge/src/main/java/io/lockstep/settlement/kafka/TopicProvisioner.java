@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -323,11 +324,16 @@ public final class TopicProvisioner
         }
     }
 
-    /** Topics that do not exist are ignored. */
+    /** Topics that do not exist are ignored. A topic that a broker still lists would not be created again. */
     void delete(final Collection<String> topics) throws Exception
     {
         final Set<String> existing = new HashSet<>(admin.listTopics().names().get());
         existing.retainAll(topics.stream().map(prefix::concat).toList());
         admin.deleteTopics(existing).all().get();
+        final long deadlineNs = System.nanoTime() + VISIBLE_WITHIN_NS;
+        while (!Collections.disjoint(existing, admin.listTopics().names().get()) && System.nanoTime() - deadlineNs < 0)
+        {
+            TimeUnit.MILLISECONDS.sleep(VISIBLE_POLL_MS);
+        }
     }
 }
