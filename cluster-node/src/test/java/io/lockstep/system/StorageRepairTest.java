@@ -48,6 +48,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,12 +76,15 @@ class StorageRepairTest
     private static final int ACCOUNT = 1001;
     private static final int TYPE = DataHeaderFlyweight.TYPE_FIELD_OFFSET;
     private static final int PAYLOAD = DataHeaderFlyweight.HEADER_LENGTH + 1;
+    /** A stall of a busy machine must not move the leadership. */
+    private static final Duration STEADY_LEADER = Duration.ofSeconds(5);
 
     @Test
     void shouldNeverReplayADamagedFrameAndRepairItWhileItRuns() throws IOException
     {
         try (TestCluster cluster = TestCluster.prepare(NODES))
         {
+            cluster.leaderTimeout(STEADY_LEADER);
             cluster.snapshotMode(SnapshotMode.PAUSE);
             IntStream.range(0, NODES).forEach(cluster::start);
             final int leader = cluster.awaitReady();
@@ -109,7 +113,7 @@ class StorageRepairTest
             scrub(cluster, leader);
             Await.until("a new snapshot", () -> latestSnapshot(cluster, leader) > damaged);
             assertEquals(3, status.repairCount());
-            assertEquals(2, UncheckedIo.list(cluster.dataDir(leader).resolve(SetAsideStore.FOLDER)).size(), "frames");
+            assertEquals(2, new SetAsideStore(cluster.dataDir(leader)).entries().size(), "frames");
 
             cluster.stop(leader);
             cluster.start(leader);
@@ -172,6 +176,7 @@ class StorageRepairTest
             final int leader = cluster.awaitReady();
             final int follower = (leader + 1) % NODES;
             final TestTrading trading = setUp(cluster);
+            cluster.awaitEvent(cluster.node(leader).status().eventSeq());
             cluster.stop(follower);
             final Path earlier = copy(cluster.dataDir(follower));
             cluster.start(follower);
@@ -187,7 +192,7 @@ class StorageRepairTest
             cluster.awaitReady();
 
             assertEquals(1, cluster.node(follower).integrity().repairCount());
-            final Path setAside = UncheckedIo.list(cluster.dataDir(follower).resolve(SetAsideStore.FOLDER)).get(0);
+            final Path setAside = new SetAsideStore(cluster.dataDir(follower)).entries().get(0);
             assertNotNull(find(setAside, StoredRecording.LOG_STREAM_ID, "dep-1"));
             assertSameState(cluster);
         }
@@ -223,6 +228,7 @@ class StorageRepairTest
     {
         try (TestCluster cluster = TestCluster.prepare(NODES))
         {
+            cluster.leaderTimeout(STEADY_LEADER);
             final AtomicInteger faulty = new AtomicInteger(-1);
             IntStream.range(0, 2).forEach((id) -> cluster.start(id, (status) ->
                 new ExchangeClusteredService(status, (events) -> droppingEvents(events, () -> id == faulty.get()))));
@@ -244,6 +250,7 @@ class StorageRepairTest
             cluster.start(2);
             Await.until("the majority stops the leader", node::hasFailed);
             assertEquals(eventSeq, node.status().eventSeq());
+            Await.until("node 2 has caught up, and so may vote", cluster.node(2)::isReady);
             cluster.kill(leader);
             cluster.awaitReady();
             assertSameState(cluster);

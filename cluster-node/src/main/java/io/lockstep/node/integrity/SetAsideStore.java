@@ -15,10 +15,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Keeps whatever a node truncates or replaces, for {@link #RETENTION}. Each entry's name begins with its time. */
@@ -26,6 +28,8 @@ public final class SetAsideStore
 {
     public static final String FOLDER = "set-aside";
     static final Duration RETENTION = Duration.ofDays(30);
+    /** Has an empty file for each entry, whose modification time is the entry's date. */
+    static final String DATES = "dates";
 
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
@@ -111,16 +115,38 @@ public final class SetAsideStore
         return entry;
     }
 
-    /** Deletes the entries that have expired at this time. */
+    public List<Path> entries()
+    {
+        return list(dataDir.resolve(FOLDER));
+    }
+
+    private static List<Path> list(final Path folder)
+    {
+        return !Files.isDirectory(folder) ? List.of() : UncheckedIo.list(folder).stream()
+            .filter((entry) -> entry.getFileName().toString().matches("\\d{8}T.*")).toList();
+    }
+
+    /**
+     * Deletes the entries that have expired. An entry ages from the first purge that sees it. The time in its name does
+     * not count, because a node sets data aside at its start, before any peer has confirmed its clock.
+     */
     void purge(final Instant now)
     {
-        final String oldest = TIME.format(now.minus(RETENTION));
-        if (Files.isDirectory(dataDir.resolve(FOLDER)))
+        final Path dates = dataDir.resolve(FOLDER).resolve(DATES);
+        for (final Path entry : entries())
         {
-            UncheckedIo.list(dataDir.resolve(FOLDER)).stream()
-                .filter((entry) -> entry.getFileName().toString().matches("\\d{8}T.*") &&
-                entry.getFileName().toString().compareTo(oldest) < 0)
-                .forEach((entry) -> IoUtil.delete(entry.toFile(), true));
+            final Path date = dates.resolve(entry.getFileName());
+            if (!Files.exists(date))
+            {
+                UncheckedIo.run(() -> Files.createDirectories(dates));
+                UncheckedIo.run(() -> Files.setLastModifiedTime(Files.createFile(date), FileTime.from(now)));
+            }
+            if (UncheckedIo.get(() -> Files.getLastModifiedTime(date)).toInstant().isBefore(now.minus(RETENTION)))
+            {
+                IoUtil.delete(entry.toFile(), true);
+            }
         }
+        list(dates).stream().filter((date) -> !Files.exists(dates.resolveSibling(date.getFileName())))
+            .forEach((date) -> IoUtil.delete(date.toFile(), true));
     }
 }
