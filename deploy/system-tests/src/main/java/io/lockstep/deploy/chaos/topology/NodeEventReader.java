@@ -6,8 +6,11 @@ import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventView;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -15,6 +18,8 @@ import java.util.stream.Collectors;
 public final class NodeEventReader
 {
     private static final int FRAGMENTS = 256;
+    private static final int MAX_EMPTY_POLLS = 100;
+    private static final IdleStrategy IDLE = new SleepingIdleStrategy(TimeUnit.MICROSECONDS.toNanos(200));
     private static final long STALL_TIMEOUT_MS = 90_000;
 
     private final Endpoints endpoints;
@@ -58,10 +63,12 @@ public final class NodeEventReader
 
     private static long pollTo(final EventTail tail, final long toSeq)
     {
-        // Drain without pausing, or a long history would take minutes.
-        while (tail.eventSeq() < toSeq && tail.poll((int)Math.min(FRAGMENTS, toSeq - tail.eventSeq())) > 0)
+        // The caller's longer pause after each receiver window would limit the read to 5 MB/s.
+        for (int emptyPolls = 0; tail.eventSeq() < toSeq && emptyPolls < MAX_EMPTY_POLLS; )
         {
-            Thread.onSpinWait();
+            final int workCount = tail.poll((int)Math.min(FRAGMENTS, toSeq - tail.eventSeq()));
+            emptyPolls = workCount > 0 ? 0 : emptyPolls + 1;
+            IDLE.idle(workCount);
         }
         return tail.eventSeq();
     }
