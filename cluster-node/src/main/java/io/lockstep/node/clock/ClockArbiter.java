@@ -32,9 +32,9 @@ final class ClockArbiter
     private final long minHoldNs;
     private boolean hasAgreed;
     private long targetNs;
-    /** The latest time that this node has followed, not as an offset. Cluster time stands there after a step back. */
+    /** The high-water mark of the followed time, since the epoch. After a step back, cluster time stalls there. */
     private long peakTimeNs = NONE;
-    /** The offset with which that time was reached. A return to it is the correction of that step back. */
+    /** The offset at that high-water mark. A step forward to it undoes a step back, so it is not debounced. */
     private long peakNs = NONE;
     /** The time to which the majority has stepped, while that is not followed yet. */
     private long heldNs = NONE;

@@ -324,7 +324,7 @@ public final class TopicProvisioner
         }
     }
 
-    /** Topics that do not exist are ignored. A topic that a broker still lists would not be created again. */
+    /** Ignores missing topics. Waits for the broker's metadata, because createMissing skips a listed topic. */
     void delete(final Collection<String> topics) throws Exception
     {
         final Set<String> existing = new HashSet<>(admin.listTopics().names().get());

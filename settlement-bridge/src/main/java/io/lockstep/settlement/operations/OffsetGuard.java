@@ -77,7 +77,7 @@ final class OffsetGuard
             operations.partitions().size());
     }
 
-    /** The consumer's own query would store each answer as the partition's end, and so falsify its lag. */
+    /** Uses the admin client, because KafkaConsumer.beginningOffsets overwrites the end offset used for the lag. */
     private Map<TopicPartition, ListOffsetsResultInfo> readBegins(final Collection<TopicPartition> partitions)
     {
         final Map<TopicPartition, OffsetSpec> earliest = new HashMap<>();

@@ -101,7 +101,7 @@ final class SessionDirectory implements AutoCloseable
 
     void sweep(final long hostTimeMs)
     {
-        // A crash would not release them.
+        // Open sessions are postdated here too, because a crash skips their release.
         openNames().forEach(this::postdate);
         final long nowMs = Math.min(hostTimeMs, clusterClock.time());
         final List<StoredFile> newestFirst = Stream.ofNullable(dir.toFile().listFiles()).flatMap(Stream::of)

@@ -148,7 +148,7 @@ final class SegmentLog implements AutoCloseable
         return true;
     }
 
-    /** Has the segment before the last one age from this time, unless it was written later. */
+    /** Moves the modification time of the last closed segment forward. Retention counts from that time. */
     void postdateLastClosed(final long timeMs)
     {
         FileDates.postdate(fileOf(bases.lower(bases.last())), timeMs);
