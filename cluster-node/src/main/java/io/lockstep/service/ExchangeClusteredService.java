@@ -15,6 +15,7 @@ import io.lockstep.service.egress.Egress;
 import io.lockstep.service.egress.ExecutionReportPublisher;
 import io.lockstep.service.egress.ProofOfferPublisher;
 import io.lockstep.service.egress.ResultPublisher;
+import io.lockstep.service.egress.TermReportPublisher;
 import io.lockstep.service.events.EventEncoder;
 import io.lockstep.service.events.EventFanOut;
 import io.lockstep.service.events.EventFsyncWorker;
@@ -68,6 +69,7 @@ public final class ExchangeClusteredService implements DeferringService
     private final CommandContext command = new CommandContext();
     private final ExecutionReportPublisher reports;
     private final ProofOfferPublisher proofOffers;
+    private final TermReportPublisher termReports;
     private final SessionCloseNotifier closeNotifier = new SessionCloseNotifier();
     private final RecordedEventChannel.Source recordings;
     private RecordedEventChannel recording;
@@ -111,6 +113,7 @@ public final class ExchangeClusteredService implements DeferringService
         revoker = new SessionRevoker((principal) -> true, status.issuedPrincipals());
         egress = new Egress(status);
         proofOffers = new ProofOfferPublisher(sessions, egress);
+        termReports = new TermReportPublisher(sessions, egress);
         events = new EventPublisher(command, status);
         reports = new ExecutionReportPublisher(command, sessions, events, egress);
         core = new ExchangeStateMachine(
@@ -253,7 +256,9 @@ public final class ExchangeClusteredService implements DeferringService
     {
         try
         {
+            final long previousTermId = events.leadershipTermId();
             events.onNewLeadershipTerm(leadershipTermId);
+            termReports.onNewTerm(leadershipTermId, previousTermId, events.eventSeq());
             status.onTermStart(mark());
             closeNotifier.onNewTerm(timestamp);
             armTick(timestamp);

@@ -24,6 +24,7 @@ import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StandbyAckRequestDecoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
+import io.lockstep.sbe.client.TermReportDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
@@ -64,7 +65,7 @@ class MalformedMessageTest
     private static final Set<Integer> REPLIES = Set.of(
         ExecutionReportDecoder.TEMPLATE_ID, CommandResultDecoder.TEMPLATE_ID, BalanceReportDecoder.TEMPLATE_ID,
         StateHashReportDecoder.TEMPLATE_ID, CopyReportDecoder.TEMPLATE_ID, QuoteReportDecoder.TEMPLATE_ID,
-        SiteReportDecoder.TEMPLATE_ID, StandbyAckRequestDecoder.TEMPLATE_ID);
+        SiteReportDecoder.TEMPLATE_ID, StandbyAckRequestDecoder.TEMPLATE_ID, TermReportDecoder.TEMPLATE_ID);
     private static final Set<RejectCode> OF_THE_FRAME =
         EnumSet.of(RejectCode.UNKNOWN_MESSAGE, RejectCode.MALFORMED_MESSAGE);
 

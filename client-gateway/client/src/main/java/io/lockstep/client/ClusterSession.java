@@ -7,6 +7,7 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.lockstep.sbe.client.ProofOfferReportDecoder;
+import io.lockstep.sbe.client.TermReportDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.proof.ProofEnvelope;
 import io.lockstep.sbe.proof.ProofSigner;
@@ -39,6 +40,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
     /** Null if any leader is trusted. */
     private final LeaderGuard guard;
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final TermReportDecoder termReport = new TermReportDecoder();
     private AeronCluster.AsyncConnect asyncConnect;
     private AeronCluster cluster;
     private AeronCluster successor;
@@ -163,9 +165,14 @@ final class ClusterSession implements ClusterTransport, EgressListener
     {
         // A batch fills the receiver window as several messages do.
         connection.onReceived(length / AeronConnection.MESSAGE_BYTES);
-        if (!signer.hasKey() && isProofOffer(buffer, offset, length))
+        if (!signer.hasKey() && isTemplate(ProofOfferReportDecoder.TEMPLATE_ID, buffer, offset, length))
         {
             isProofOffered = context.proofOfSender();
+        }
+        else if (null != guard && isTemplate(TermReportDecoder.TEMPLATE_ID, buffer, offset, length))
+        {
+            termReport.wrapAndApplyHeader(buffer, offset, messageHeader);
+            guard.onTermReport(termReport.leadershipTermId(), termReport.previousTermId(), termReport.eventSeq());
         }
         else
         {
@@ -173,10 +180,10 @@ final class ClusterSession implements ClusterTransport, EgressListener
         }
     }
 
-    private boolean isProofOffer(final DirectBuffer buffer, final int offset, final int length)
+    private boolean isTemplate(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
         return length >= MessageHeaderDecoder.ENCODED_LENGTH &&
-            ProofOfferReportDecoder.TEMPLATE_ID == messageHeader.wrap(buffer, offset).templateId() &&
+            templateId == messageHeader.wrap(buffer, offset).templateId() &&
             ProofOfferReportDecoder.SCHEMA_ID == messageHeader.schemaId();
     }
 
@@ -185,7 +192,11 @@ final class ClusterSession implements ClusterTransport, EgressListener
     {
         // AeronCluster treats the new leader as connected only after a successful send, so send a keep-alive now.
         keepAliveAtNs = context.nanoClock().nanoTime();
-        onLeader(leaderMemberId);
+        if (null != guard)
+        {
+            guard.onNextLeader(leaderMemberId, leadershipTermId, keepAliveAtNs);
+        }
+        receiver.onConnected(leaderMemberId);
     }
 
     /** The guard comes first, because the receiver starts to resend. */
@@ -193,7 +204,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
     {
         if (null != guard)
         {
-            guard.onLeader(leaderMemberId, context.nanoClock().nanoTime());
+            guard.onLeader(leaderMemberId, cluster.leadershipTermId(), context.nanoClock().nanoTime());
         }
         receiver.onConnected(leaderMemberId);
     }

@@ -46,6 +46,8 @@ public final class HistoryMark implements AutoCloseable
     private static final long CHECKSUM_FACTOR = 0x9E3779B97F4A7C15L;
     private static final int TIME_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + EventHeaderDecoder.clusterTimeNsEncodingOffset();
+    private static final int TERM_OFFSET =
+        MessageHeaderDecoder.ENCODED_LENGTH + EventHeaderDecoder.leadershipTermIdEncodingOffset();
 
     private final long[] fields = new long[FIELD_COUNT];
     private final UnsafeBuffer slots = new UnsafeBuffer(new byte[2 * SLOT_LENGTH]);
@@ -55,6 +57,8 @@ public final class HistoryMark implements AutoCloseable
     private MappedByteBuffer mapping;
     private int nextSlotOffset;
     private boolean isConfirmed;
+    /** The leadership term of the last event that this process has marked. It is not stored. */
+    private long eventTermId;
     private volatile int doubtCount;
 
     /** @param warnings is told if the file cannot be used. The mark then lasts only as long as this process. */
@@ -174,7 +178,14 @@ public final class HistoryMark implements AutoCloseable
         else if (isNext || eventSeq >= markedSeq && (isConfirmed || 0 == markedSeq + fields[REPLY_SEQ]))
         {
             advance(eventSeq - 1, positionBefore, hashBefore, eventSeq, chainHash);
+            eventTermId = buffer.getLong(offset + TERM_OFFSET, ByteOrder.LITTLE_ENDIAN);
         }
+    }
+
+    /** Returns the last event that was read or named; {@code Long.MAX_VALUE} if one was read from a later term. */
+    synchronized long lastEventSeqUpTo(final long termId)
+    {
+        return eventTermId > termId ? Long.MAX_VALUE : Math.max(fields[EVENT_SEQ], fields[REPLY_SEQ]);
     }
 
     private void advance(

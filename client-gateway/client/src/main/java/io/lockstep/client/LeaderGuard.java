@@ -17,6 +17,10 @@ import java.util.function.Supplier;
  * For each new session or leader, the guard reads the last event of its {@link HistoryMark} from that leader's archive.
  * It needs no command for that, so it works with nodes of any release. It keeps trying until the leader has the event.
  * <p>
+ * An ordinary failover needs no replay. The new leader reports the term and the event at which its log stood. If that
+ * is the term of the confirmed leader, Raft's log matching makes one log a prefix of the other. The new leader then has
+ * the mark if it has as many events.
+ * <p>
  * A guard serves one client at a time, on that client's thread. Only {@link #refusal()} is thread-safe.
  */
 public final class LeaderGuard
@@ -25,6 +29,7 @@ public final class LeaderGuard
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long NO_TERM = Long.MIN_VALUE;
 
     private final HistoryMark mark;
     private final EventTail.Context archives;
@@ -36,6 +41,11 @@ public final class LeaderGuard
     private boolean hasNewClaims;
     private int doubtCount;
     private int leaderId;
+    private long termId = NO_TERM;
+    /** The term of the leader before, if it was confirmed in this session. */
+    private long confirmedTermId = NO_TERM;
+    /** The report and the notice of a new leader arrive in either order. */
+    private TermStart reported;
     private int attemptCount;
     private long begunNs;
     private long retryAtNs;
@@ -87,9 +97,32 @@ public final class LeaderGuard
         return hasNewClaims || doubtCount != mark.doubtCount();
     }
 
-    void onLeader(final int leaderMemberId, final long nowNs)
+    /** Begins to check the leader that follows another within one session. */
+    void onNextLeader(final int leaderMemberId, final long leadershipTermId, final long nowNs)
+    {
+        confirmedTermId = isHolding || isStale() ? NO_TERM : termId;
+        begin(leaderMemberId, leadershipTermId, nowNs);
+        releaseIfContinued();
+    }
+
+    void onTermReport(final long leadershipTermId, final long previousTermId, final long eventSeq)
+    {
+        reported = new TermStart(leadershipTermId, previousTermId, eventSeq);
+        releaseIfContinued();
+    }
+
+    /** Begins to check a leader from its archive alone. */
+    void onLeader(final int leaderMemberId, final long leadershipTermId, final long nowNs)
+    {
+        confirmedTermId = NO_TERM;
+        reported = null;
+        begin(leaderMemberId, leadershipTermId, nowNs);
+    }
+
+    private void begin(final int leaderMemberId, final long leadershipTermId, final long nowNs)
     {
         stop();
+        termId = leadershipTermId;
         leaderId = leaderMemberId;
         hasNewClaims = false;
         doubtCount = mark.doubtCount();
@@ -139,6 +172,18 @@ public final class LeaderGuard
         return 1;
     }
 
+    private void releaseIfContinued()
+    {
+        if (null != reported && !isStale() && null == refusal && termId == reported.termId() &&
+            confirmedTermId == reported.previousTermId() &&
+            mark.lastEventSeqUpTo(confirmedTermId) <= reported.eventSeq())
+        {
+            stop();
+            mark.isConfirmed(true);
+            release();
+        }
+    }
+
     private int replay(final AeronConnection connection, final SeenHistory seen, final long nowNs)
     {
         connection.onHandshake();
@@ -160,14 +205,19 @@ public final class LeaderGuard
         mark.isConfirmed(true);
         if (unconfirmed.isEmpty())
         {
-            isHolding = false;
-            others = List::of;
-            toldReason = null;
-            if (null != refusal)
-            {
-                refusal = null;
-                listener.accept(null);
-            }
+            release();
+        }
+    }
+
+    private void release()
+    {
+        isHolding = false;
+        others = List::of;
+        toldReason = null;
+        if (null != refusal)
+        {
+            refusal = null;
+            listener.accept(null);
         }
     }
 
@@ -200,5 +250,9 @@ public final class LeaderGuard
     {
         CloseHelper.quietClose(replayer);
         replayer = null;
+    }
+
+    private record TermStart(long termId, long previousTermId, long eventSeq)
+    {
     }
 }

@@ -6,11 +6,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -68,6 +73,82 @@ class LeaderGuardTest
         assertRefused("lacks event 21", replied(LAST_SEQ + 1, Long.MAX_VALUE));
     }
 
+    /** The leader of term 0 was confirmed. Events 1 to 12 were read, and a reply has named event 14. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        it has exactly what was seen            | 1 | 1 | 0  | 14 | NOTHING    | true
+        it has more, after failed ballots       | 3 | 3 | 0  | 19 | NOTHING    | true
+        it lacks the event of the reply         | 1 | 1 | 0  | 13 | NOTHING    | false
+        it has missed the confirmed term        | 1 | 1 | -1 | 19 | NOTHING    | false
+        it continues a term that was not seen   | 2 | 2 | 1  | 19 | NOTHING    | false
+        the report is that of another term      | 2 | 1 | 0  | 19 | NOTHING    | false
+        an event of a later term was read       | 2 | 2 | 0  | 19 | LATER_TERM | false
+        the event stream contradicts the mark   | 1 | 1 | 0  | 19 | DOUBT      | false
+        a store claims more                     | 1 | 1 | 0  | 19 | CLAIM      | false
+        the session was lost                    | 1 | 1 | 0  | 19 | NO_SESSION | false
+        """)
+    void shouldSkipTheReplayOnlyIfTheReportContinuesTheConfirmedTerm(
+        final String name,
+        final long termId,
+        final long reportedTermId,
+        final long previousTermId,
+        final long eventSeq,
+        final Meanwhile meanwhile,
+        final boolean isReleased,
+        final @TempDir Path own)
+    {
+        for (final boolean isReportFirst : List.of(true, false))
+        {
+            try (HistoryMark seen = new HistoryMark(own.resolve("mark" + isReportFirst), System.out::println))
+            {
+                final LeaderGuard guard = newGuard(seen);
+                guard.onLeader(1, 0, 0);
+                guard.poll(connection, 0);
+                assertFalse(guard.isHolding());
+                markEvent(seen, SCRIPT, 12);
+                seen.onReply(14, Long.MAX_VALUE);
+                switch (meanwhile)
+                {
+                    case LATER_TERM -> markEvent(seen, SCRIPT.fork(12), 13);
+                    case DOUBT -> seen.doubt();
+                    case CLAIM -> guard.alsoRequire(() -> List.of(read(FORK, LAST_SEQ)));
+                    case NO_SESSION -> guard.stop();
+                    default -> assertFalse(guard.isStale());
+                }
+
+                final Runnable report = () -> guard.onTermReport(reportedTermId, previousTermId, eventSeq);
+                final Runnable notice = () -> guard.onNextLeader(0, termId, 0);
+                (isReportFirst ? List.of(report, notice) : List.of(notice, report)).forEach(Runnable::run);
+
+                assertEquals(isReleased, !guard.isHolding());
+            }
+        }
+    }
+
+    enum Meanwhile
+    {
+        NOTHING,
+        LATER_TERM,
+        DOUBT,
+        CLAIM,
+        NO_SESSION
+    }
+
+    private static void markEvent(final HistoryMark seen, final EventScript script, final int eventSeq)
+    {
+        final Checkpoint before = script.checkpoint(eventSeq - 1);
+        seen.onEvent(
+            script.event(eventSeq - 1), 0, eventSeq, script.chainHash(eventSeq - 1), before.position(),
+            before.chainHash());
+    }
+
+    private static LeaderGuard newGuard(final HistoryMark seen)
+    {
+        return new LeaderGuard(
+            seen, new EventTail.Context().archives("127.0.0.1:1," + leader.endpoint()).key(ArchiveNode.KEY),
+            System.out::println);
+    }
+
     private static long timeNs(final int eventSeq)
     {
         return HistoryMark.timeNsOf(SCRIPT.event(eventSeq - 1), 0);
@@ -91,12 +172,10 @@ class LeaderGuardTest
 
     private static String refusalOf(final SeenHistory seen)
     {
-        final LeaderGuard guard = new LeaderGuard(
-            mark, new EventTail.Context().archives("127.0.0.1:1," + leader.endpoint()).key(ArchiveNode.KEY),
-            System.out::println);
+        final LeaderGuard guard = newGuard(mark);
         guard.alsoRequire(() -> List.of(seen));
         final long beginNs = System.nanoTime();
-        guard.onLeader(1, beginNs);
+        guard.onLeader(1, 0, beginNs);
         Await.until(() -> "a verdict on " + seen, () ->
             guard.poll(connection, System.nanoTime()) >= 0 && (!guard.isHolding() || null != guard.refusal()));
         System.out.println("verdict after " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) + " ms");
