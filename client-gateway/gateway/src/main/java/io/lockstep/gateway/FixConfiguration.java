@@ -2,6 +2,7 @@ package io.lockstep.gateway;
 
 import io.lockstep.gateway.fix.FixLimits;
 import io.lockstep.gateway.fix.SessionKind;
+import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
 import io.lockstep.settings.SettingValues;
@@ -70,13 +71,13 @@ record FixConfiguration(
                 "1000000", "messages from a FIX session, above which it is logged out; 0 for no limit");
             maxPendingBytes = keys.add("fix.max.pending.bytes", Rule.number(262_144, 1_073_741_824, "bytes"),
                 "4194304", "unsent backlog at which a slow FIX reader is disconnected");
-            contradictions = keys.add("fix.contradictions",
-                Rule.matching("ignore or reject", Pattern.compile("ignore|reject")), "ignore",
+            contradictions = keys.add(ChangedDefault.FIX_CONTRADICTIONS,
+                Rule.matching("ignore or reject", Pattern.compile("ignore|reject")),
                 "the answer to an order whose Account(1) or Currency(15) contradicts its key or its symbol");
-            keepsOrderId = keys.add("fix.replace.keeps.order.id", Rule.flag(), "false",
-                "whether a plain replacement keeps its OrderID(37), from feature level 8 on; new set-ups have true");
-            sharesLogons = keys.add("fix.logon.shared", Rule.flag(), "true",
-                "whether one address may use a signed Logon for each kind of session; new set-ups have false");
+            keepsOrderId = keys.add(ChangedDefault.FIX_ORDER_ID, Rule.flag(),
+                "whether a plain replacement keeps its OrderID(37), from feature level 8 on");
+            sharesLogons = keys.add(ChangedDefault.FIX_SHARED_LOGON, Rule.flag(),
+                "whether one address may use a signed Logon for each kind of session");
         }
 
         /** The arguments after the first are those of the HTTP server, which FIX inherits. */

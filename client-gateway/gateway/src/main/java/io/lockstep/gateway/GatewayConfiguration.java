@@ -18,6 +18,8 @@ import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.gateway.websocket.WebSocketLimits;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.preflight.ProcessPlan;
+import io.lockstep.settings.ChangedDefault;
+import io.lockstep.settings.Defaults;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -52,6 +54,7 @@ public final class GatewayConfiguration
 {
     static final Settings KEYS = new Settings();
 
+    private static final Setting<Defaults> DEFAULTS = KEYS.addDefaults();
     private static final Setting<String> HTTP_HOST =
         KEYS.add("http.host", Rule.hosts(), "127.0.0.1", "addresses to listen on; a name binds all its addresses");
     private static final Setting<Long> HTTP_PORT =
@@ -160,11 +163,11 @@ public final class GatewayConfiguration
         "api.keys.max.age.ms", Rule.number(500, 3_600_000, "milliseconds"), "10000",
         "how long a gateway that lags or is cut off from the cluster still accepts API keys");
     private static final Setting<Boolean> API_KEYS_STRICT_STAFF = KEYS.add(
-        "api.keys.strict.staff", Rule.flag(), "false",
-        "whether lockstep admin makes staff keys that require route signatures by default; new set-ups have true");
+        ChangedDefault.STRICT_STAFF_KEYS, Rule.flag(),
+        "whether lockstep admin makes staff keys that require route signatures by default");
     private static final Setting<ExecutionIds> EXECUTION_IDS = KEYS.add(
-        "execution.ids", Rule.choice(ExecutionIds.class), "event",
-        "whether a stream's execution id I is the event's number, or unique to a report; new set-ups have report");
+        ChangedDefault.EXECUTION_IDS, Rule.choice(ExecutionIds.class),
+        "whether a stream's execution id I is the event's number, or unique to a report");
     private static final Setting<Long> GENESIS_CHAIN_ID = KEYS.addOptional(
         "genesis.chain.id", Rule.number(1, Long.MAX_VALUE, ""), "none",
         "chain id with which the gateway starts a new exchange, unless it has ever seen one run");
@@ -472,6 +475,12 @@ public final class GatewayConfiguration
     Long genesisChainId()
     {
         return values.get(GENESIS_CHAIN_ID);
+    }
+
+    /** The release whose exchange a genesis creates. */
+    Defaults defaults()
+    {
+        return Objects.requireNonNullElse(values.get(DEFAULTS), Defaults.IMPLIED);
     }
 
     ExecutionIds executionIds()

@@ -1,5 +1,6 @@
 package io.lockstep.gateway;
 
+import io.lockstep.gateway.json.ExecutionIds;
 import io.lockstep.settings.testing.ConfigurationPage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -81,6 +83,46 @@ class GatewayConfigurationTest
         assertEquals(41, new GatewayConfiguration(properties).executionIds().second(41));
         properties.setProperty("execution.ids", "report");
         assertEquals(100_000_000_000_083L, new GatewayConfiguration(properties).executionIds().second(41));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', false, EVENT, false, true, false",
+        "0.6, false, EVENT, false, true, false",
+        "0.7, true, REPORT, true, false, false",
+        "0.8, true, REPORT, true, false, true",
+        "0.8.0, true, REPORT, true, false, true"})
+    void shouldHaveTheDefaultsOfTheNamedRelease(
+        final String release,
+        final boolean isStrict,
+        final ExecutionIds ids,
+        final boolean keepsOrderId,
+        final boolean sharesLogons,
+        final boolean rejectsContradictions) throws IOException
+    {
+        properties.setProperty("defaults", release);
+        final GatewayConfiguration configuration = new GatewayConfiguration(properties);
+        final FixConfiguration fix = configuration.fix();
+        assertEquals(
+            List.of(isStrict, ids, keepsOrderId, sharesLogons, rejectsContradictions),
+            List.of(configuration.hasStrictStaffKeys(), configuration.executionIds(), fix.keepsOrderId(),
+            fix.sharesLogons(), fix.rejectsContradictions()));
+
+        final Path printed = Files.writeString(directory.resolve("printed"), configuration.describe());
+        assertEquals(configuration.describe(), GatewayConfiguration.load(printed).describe());
+    }
+
+    @Test
+    void shouldLetASingleKeyOverrideTheReleaseAndRejectAnUnknownRelease()
+    {
+        properties.setProperty("defaults", "0.8");
+        properties.setProperty("execution.ids", "event");
+        assertEquals(ExecutionIds.EVENT, new GatewayConfiguration(properties).executionIds());
+        assertTrue(new GatewayConfiguration(properties).hasStrictStaffKeys());
+
+        properties.setProperty("defaults", "0.9");
+        assertEquals("defaults: must be one of 0.6, 0.7, 0.8, not 0.9",
+            assertThrows(IllegalArgumentException.class, () -> new GatewayConfiguration(properties)).getMessage());
     }
 
     @ParameterizedTest

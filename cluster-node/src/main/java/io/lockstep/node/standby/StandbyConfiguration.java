@@ -8,6 +8,7 @@ import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.node.security.Principals;
 import io.lockstep.preflight.ProcessPlan;
 import io.lockstep.service.session.Role;
+import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -50,6 +51,11 @@ public record StandbyConfiguration(
     private static final int HTTP_OFFSET = 6;
     private static final int MAX_BASE_PORT = MAX_PORT - HTTP_OFFSET;
 
+    static
+    {
+        KEYS.addDefaults();
+    }
+
     private static final Setting<List<Endpoint>> MEMBERS = KEYS.addRequired("cluster.members", Rule.endpoints(),
         "host and base port of each node of the cluster to follow, as in the nodes' own configuration");
     private static final Setting<String> HOST =
@@ -63,7 +69,7 @@ public record StandbyConfiguration(
         KEYS.addRequired("principals.file", Rule.path(), "a copy of the nodes' principals file; owner-readable only");
     private static final Setting<String> FENCE_PRINCIPAL = KEYS.add("fence.principal", Rule.name(), "admin",
         "a principal with the role ADMIN, as which a promoted standby closes the old cluster");
-    private static final Setting<Boolean> FENCE_PAYOUTS = KEYS.add("fence.payouts", Rule.flag(), "false",
+    private static final Setting<Boolean> FENCE_PAYOUTS = KEYS.add(ChangedDefault.PAYOUT_FENCE, Rule.flag(),
         "whether a standby with an empty data.dir sets the payout fence once its copy is complete");
     private static final Setting<Path> AERON_DIR = KEYS.addOptional("aeron.dir", Rule.path(),
         "named after the base port", "directory of the standby's media driver, in shared memory");

@@ -147,7 +147,7 @@ public final class Rule<T>
     /** Formats a value so that its rule parses it back. */
     static String print(final Object value)
     {
-        if (value instanceof Enum<?> choice)
+        if (value instanceof Enum<?> choice && !(value instanceof Defaults))
         {
             return choice.name().toLowerCase(Locale.ROOT);
         }
@@ -155,7 +155,8 @@ public final class Rule<T>
             list.stream().map(String::valueOf).collect(Collectors.joining(",")) : String.valueOf(value);
     }
 
-    String wording()
+    /** Completes "must be" in error messages. */
+    public String wording()
     {
         return wording;
     }

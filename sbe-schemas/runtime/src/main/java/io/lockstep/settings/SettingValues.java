@@ -37,7 +37,8 @@ public final class SettingValues
         {
             try
             {
-                values.put(setting, valueOf(setting, file));
+                final Defaults defaults = (Defaults)values.get(settings.find(Defaults.KEY));
+                values.put(setting, valueOf(setting, settings.defaultText(setting, defaults), file));
             }
             catch (final SettingsException ex)
             {
@@ -65,7 +66,7 @@ public final class SettingValues
         }
     }
 
-    private Object valueOf(final Setting<?> setting, final String file)
+    private Object valueOf(final Setting<?> setting, final String defaultText, final String file)
     {
         final PropertiesParser.Entry entry = entries.get(setting);
         if (null == entry)
@@ -75,15 +76,15 @@ public final class SettingValues
                 throw new SettingsException(
                     setting.name() + ": missing; it is required" + (file.isEmpty() ? "" : " (" + file + ")"));
             }
-            return null == setting.defaultText() ? null : setting.rule().read(
-                new PropertiesParser.Entry(setting.name(), setting.defaultText(), "", false));
+            return null == defaultText ? null : setting.rule().read(
+                new PropertiesParser.Entry(setting.name(), defaultText, "", false));
         }
-        if (entry.value().isEmpty() && !"".equals(setting.defaultText()))
+        if (entry.value().isEmpty() && !"".equals(defaultText))
         {
-            if (null != setting.defaultText() || setting.isRequired())
+            if (null != defaultText || setting.isRequired())
             {
                 throw entry.error("has no value; " + (setting.isRequired() ?
-                    "it is required" : "remove the line for the default, " + setting.defaultText()));
+                    "it is required" : "remove the line for the default, " + defaultText));
             }
             return null;
         }

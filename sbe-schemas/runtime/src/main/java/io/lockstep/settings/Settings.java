@@ -24,11 +24,33 @@ public final class Settings
 
     private final Map<String, Setting<?>> byName = new LinkedHashMap<>();
     private final Map<String, Setting<?>> byFormerName = new LinkedHashMap<>();
+    private final Map<Setting<?>, ChangedDefault> changes = new LinkedHashMap<>();
 
     /** Declares a key with a default value. */
     public <T> Setting<T> add(final String name, final Rule<T> rule, final String defaultText, final String help)
     {
         return declare(new Setting<>(name, rule, defaultText, defaultText, false, help));
+    }
+
+    /** Declares {@link Defaults#KEY}. It must precede the keys that depend on it. */
+    public Setting<Defaults> addDefaults()
+    {
+        return addOptional(Defaults.KEY, Defaults.RULE, "none",
+            "the release whose defaults apply; a key that is set overrides it. A new exchange should have " +
+            Defaults.LATEST);
+    }
+
+    /** Declares a key whose default depends on {@link Defaults#KEY}. */
+    public <T> Setting<T> add(final ChangedDefault change, final Rule<T> rule, final String help)
+    {
+        if (!byName.containsKey(Defaults.KEY))
+        {
+            throw new IllegalStateException("declared before " + Defaults.KEY + ": " + change.key());
+        }
+        final Setting<T> setting = add(change.key(), rule, change.oldValue(),
+            help + "; " + change.valueIn(change.since()) + " from " + Defaults.KEY + "=" + change.since() + " on");
+        changes.put(setting, change);
+        return setting;
     }
 
     /** Declares a key that every file must have. */
@@ -96,6 +118,13 @@ public final class Settings
     Collection<Setting<?>> all()
     {
         return byName.values();
+    }
+
+    /** @param defaults null if the configuration names no release. */
+    String defaultText(final Setting<?> setting, final Defaults defaults)
+    {
+        final ChangedDefault change = changes.get(setting);
+        return null == change || null == defaults ? setting.defaultText() : change.valueIn(defaults);
     }
 
     /** Returns the key with this name, ignoring case, or null. */

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.process.CommandFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,6 +114,11 @@ public final class ClusterDescription
     boolean isAdopted()
     {
         return Boolean.parseBoolean(values.get(ADOPTED));
+    }
+
+    SetUpDefaults defaults()
+    {
+        return SetUpDefaults.fromStored(values).orElse(isAdopted() ? SetUpDefaults.ADOPTED : SetUpDefaults.IMPLIED);
     }
 
     boolean hasFix()

@@ -1,13 +1,11 @@
 package io.lockstep.deploy.hosts;
 
-import io.lockstep.deploy.instance.NewSetUpSettings;
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.net.ReplyPorts;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -79,6 +77,7 @@ final class RoleSettings
             case FEED -> settings.feed();
             default -> settings.standby();
         }
+        settings.values.putAll(cluster.defaults().settingsOf(role.word()));
         settings.values.put("aeron.dir", "/dev/shm/lockstep-" + role.word());
         settings.values.put("reply.ports", ReplyPorts.STANDARD.toString());
         settings.values.put("http.host", EVERY_INTERFACE);
@@ -103,15 +102,6 @@ final class RoleSettings
         member(Role.STANDBY);
         values.put("standby.host", cluster.clusterAddress(host));
         values.put("standby.port", Integer.toString(PortTable.STANDBY_BASE));
-        addUnlessAdopted(NewSetUpSettings.STANDBY);
-    }
-
-    private void addUnlessAdopted(final Map<String, String> settings)
-    {
-        if (!cluster.isAdopted())
-        {
-            values.putAll(new TreeMap<>(settings));
-        }
     }
 
     private void member(final Role role)
@@ -139,7 +129,6 @@ final class RoleSettings
             .filter((role) -> !cluster.hosts(role).isEmpty())
             .map((role) -> endpoints(role, role.httpPort)).collect(Collectors.joining(",")));
         values.put("api.keys.file", HostFiles.API_KEYS);
-        addUnlessAdopted(NewSetUpSettings.GATEWAY);
         values.put("api.keys.import", Boolean.toString(0 == cluster.hosts(Role.GATEWAY).indexOf(host)));
         if (Boolean.parseBoolean(
             cluster.overrides(Role.GATEWAY).getOrDefault("api.keys.import", values.get("api.keys.import"))))
@@ -166,7 +155,6 @@ final class RoleSettings
             values.put("fix.drop.copy.port", Integer.toString(PortTable.FIX_BASE + 1));
             values.put("fix.market.data.port", Integer.toString(PortTable.FIX_BASE + 2));
             values.put("fix.host", EVERY_INTERFACE);
-            addUnlessAdopted(NewSetUpSettings.FIX);
             if (!cluster.overrides(Role.GATEWAY).containsKey("http.tls.certificate.file"))
             {
                 values.put("fix.tls.certificate.file", FIX_CERTIFICATE);

@@ -9,6 +9,7 @@ import io.lockstep.util.Digests;
 import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +19,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The directory layout and process names of one local installation. It starts no processes. Immutable. */
@@ -55,8 +59,7 @@ public final class Instance
 
     private static final String MARKER = "instance.properties";
     private static final String GATEWAY_COUNT = "gateways";
-    private static final String FIX_MARKER = "fix";
-    private static final String DEFAULTS_MARKER = "gateway-defaults";
+    private static final String FIX_MARKER = DefaultsMarkers.FIX;
     private static final String TESTING_MARKER = "testing";
     private static final String MARKET_DEPTH = "market-depth";
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
@@ -64,7 +67,7 @@ public final class Instance
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
         "settings", "shm", EventArchiveLink.FILE, ScyllaLink.FILE, OwnStores.FILE, OwnStores.MADE_FILE,
         FEED, FIX_MARKER, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
-        DEFAULTS_MARKER, MARKET_DEPTH, "unfinished");
+        DefaultsMarkers.GATEWAY, MARKET_DEPTH, "unfinished");
 
     /** The settings of the Debian package. */
     private static final Path INSTALLED = Path.of("/etc/lockstep");
@@ -209,18 +212,40 @@ public final class Instance
         }
     }
 
+    /** Keeps the defaults. */
     public void save(final InstanceSettings settings)
+    {
+        save(settings, storedDefaults().map(SetUpDefaults::toStored).orElseGet(TreeMap::new));
+    }
+
+    public void save(final InstanceSettings settings, final SetUpDefaults defaults)
+    {
+        save(settings, defaults.toStored());
+    }
+
+    /** The defaults that apply from each process's next start. */
+    public SetUpDefaults defaults()
+    {
+        return storedDefaults().orElseGet(() -> DefaultsMarkers.read(dir));
+    }
+
+    private Optional<SetUpDefaults> storedDefaults()
+    {
+        return exists() ? SetUpDefaults.fromStored(UncheckedIo.properties(dir.resolve(MARKER))) : Optional.empty();
+    }
+
+    private void save(final InstanceSettings settings, final Map<String, String> defaults)
     {
         requireNoCluster();
         final Properties properties = new Properties();
         settings.writeTo(properties);
+        properties.putAll(defaults);
         UncheckedIo.run(() ->
         {
             Files.createDirectories(dir);
-            try (var writer = Files.newBufferedWriter(dir.resolve(MARKER)))
-            {
-                properties.store(writer, "Decided when this instance was set up; its data depends on it.");
-            }
+            final StringWriter text = new StringWriter();
+            properties.store(text, "Decided when this instance was set up; its data depends on it.");
+            DurableFiles.write(dir.resolve(MARKER), text.toString());
         });
     }
 
@@ -253,7 +278,7 @@ public final class Instance
     /** Takes effect at a gateway's next start. */
     public void setFix(final boolean isOn)
     {
-        setMarker(FIX_MARKER, isOn, NewSetUpSettings.FIX);
+        setPart(FIX_MARKER, isOn);
     }
 
     /** The PEM certificate that FIX clients must trust. It exists once a gateway has started with FIX. */
@@ -282,7 +307,7 @@ public final class Instance
 
     public void setStandby(final boolean isOn)
     {
-        setMarker(STANDBY, isOn, NewSetUpSettings.STANDBY);
+        setPart(STANDBY, isOn);
     }
 
     /** Whether the two {@link #FEEDS} run. */
@@ -311,33 +336,20 @@ public final class Instance
         return !old.equals(marketDepthSetting());
     }
 
-    /** Gives a new instance the settings that an upgraded one lacks. */
-    public void markAsNew()
-    {
-        setMarker(DEFAULTS_MARKER, true, NewSetUpSettings.GATEWAY);
-    }
-
-    /** The gateways' settings that were decided when the instance was set up. */
-    public String gatewaySettings()
-    {
-        return settingsIn(DEFAULTS_MARKER);
-    }
-
-    /** The gateways' settings that were decided when FIX was switched on. A release's marker has none. */
-    public String fixSettings()
-    {
-        return settingsIn(FIX_MARKER);
-    }
-
-    /** As {@link #fixSettings}, for the standby. */
-    public String standbySettings()
-    {
-        return settingsIn(STANDBY);
-    }
-
     private String settingsIn(final String marker)
     {
         return Files.exists(dir.resolve(marker)) ? UncheckedIo.get(() -> Files.readString(dir.resolve(marker))) : "";
+    }
+
+    private void setPart(final String marker, final boolean isOn)
+    {
+        final SetUpDefaults defaults = defaults();
+        if (!isOn && exists())
+        {
+            // An earlier release's marker is the only record of the part's defaults.
+            save(settings(), defaults);
+        }
+        setMarker(marker, isOn, DefaultsMarkers.content(marker, defaults));
     }
 
     private void setMarker(final String name, final boolean isOn, final Map<String, String> settings)
@@ -348,8 +360,19 @@ public final class Instance
         }
         else if (!Files.exists(dir.resolve(name)))
         {
-            DurableFiles.write(dir.resolve(name), NewSetUpSettings.text(settings));
+            DurableFiles.write(dir.resolve(name), lines(settings));
         }
+    }
+
+    /** The lines that give a kind of process, such as {@link #GATEWAY}, its {@link #defaults}. */
+    public String defaultSettings(final String kind)
+    {
+        return lines(defaults().settingsOf(kind));
+    }
+
+    private static String lines(final Map<String, String> settings)
+    {
+        return settings.entrySet().stream().map((entry) -> entry + "\n").sorted().collect(Collectors.joining());
     }
 
     /** Deletes the saved settings, so that the next start sets the instance up again. */

@@ -138,7 +138,7 @@ public final class ExchangeParts
             http.port=%d
             """.formatted(ports.clusterMembers(), ports.clientHost(), ports.standby(), instance.data(Instance.STANDBY),
             instance.aeronDir(Instance.STANDBY), instance.principalsFile(), ports.standbyHttp()) +
-            instance.standbySettings(), instance.ownSettings(Instance.STANDBY));
+            instance.defaultSettings(Instance.STANDBY), instance.ownSettings(Instance.STANDBY));
         return standbyConfig();
     }
 
@@ -305,7 +305,7 @@ public final class ExchangeParts
                 OwnStores.of(instance)
                 .replaceIn(renderGateway(instance, settings, number), StoreConnector::isGatewayKey) +
                 (instance.isForTesting() ? "testing=true\n" : "") +
-                renderFeedLookup(instance, settings.ports()) + instance.gatewaySettings() +
+                renderFeedLookup(instance, settings.ports()) + instance.defaultSettings(Instance.GATEWAY) +
                 (instance.hasFix() ? renderFix(settings.ports(), number) : ""),
                 instance.ownSettings(Instance.GATEWAY)));
     }
@@ -315,7 +315,7 @@ public final class ExchangeParts
         final Path identity = FixCertificates.prepare(instance);
         return "fix.order.entry.port=" + ports.fixOrderEntry(number) + "\nfix.drop.copy.port=" +
             ports.fixDropCopy(number) + "\nfix.market.data.port=" + ports.fixMarketData(number) +
-            "\nfix.tls.certificate.file=" + identity + "\nfix.tls.key.file=" + identity + "\n" + instance.fixSettings();
+            "\nfix.tls.certificate.file=" + identity + "\nfix.tls.key.file=" + identity + "\n";
     }
 
     public ProcessSpec market()

@@ -8,6 +8,7 @@ import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.instance.ScyllaLink;
+import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
@@ -114,7 +115,7 @@ public final class LocalExchange
         {
             save(null != wanted ? wanted :
                 InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE));
-            instance.markAsNew();
+            instance.save(instance.settings(), SetUpDefaults.IMPLIED);
         }
         else if (null != wanted)
         {

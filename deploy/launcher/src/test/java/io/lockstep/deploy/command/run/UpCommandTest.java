@@ -1,7 +1,9 @@
 package io.lockstep.deploy.command.run;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -32,6 +35,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 /** How the options of {@code up} set an instance's settings. An unknown process name keeps it from starting. */
 class UpCommandTest
 {
+    private static final String GATEWAY_OF_07 = "api.keys.strict.staff=true\nexecution.ids=report\n";
+    private static final String FIX_OF_07 = "fix.logon.shared=false\nfix.replace.keeps.order.id=true\n";
+
     @TempDir
     private Path dir;
 
@@ -83,15 +89,45 @@ class UpCommandTest
     }
 
     @Test
-    void shouldChangeTheDefaultsOnlyWhereNoReleaseHasServedFix() throws IOException
+    void shouldGiveANewInstanceTheSettingsThatRelease07Gave()
+    {
+        up("--free-ports", "--fix", "--standby");
+        assertEquals(GATEWAY_OF_07 + FIX_OF_07 + "fence.payouts=true\n", defaultSettings());
+    }
+
+    @Test
+    void shouldKeepTheDefaultsOfRelease06WhenItsPartsAreSwitchedOffAndOn() throws IOException
+    {
+        saveAsRelease(Map.of("fix", "", "standby", ""));
+        up("--fix=false", "--standby=false");
+        up("--free-ports", "--fix", "--standby");
+        assertEquals("", defaultSettings());
+    }
+
+    @Test
+    void shouldKeepTheDefaultsOfPartsThatDifferentReleasesAdded() throws IOException
+    {
+        saveAsRelease(Map.of("fix", FIX_OF_07, "standby", ""));
+        assertEquals(FIX_OF_07, defaultSettings());
+        up("--fix=false", "--standby=false");
+        up("--free-ports", "--fix", "--standby");
+        assertEquals(FIX_OF_07, defaultSettings());
+        assertEquals(FIX_OF_07, Files.readString(dir.resolve("fix")), "release 0.7.0 reads it after a rollback");
+    }
+
+    private void saveAsRelease(final Map<String, String> markers) throws IOException
+    {
+        new Instance(dir).save(InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST));
+        for (final Map.Entry<String, String> marker : markers.entrySet())
+        {
+            Files.writeString(dir.resolve(marker.getKey()), marker.getValue());
+        }
+    }
+
+    private String defaultSettings()
     {
         final Instance instance = new Instance(dir);
-        up("--free-ports", "--fix");
-        assertEquals("fix.logon.shared=false\nfix.replace.keeps.order.id=true\n", instance.fixSettings());
-
-        Files.writeString(dir.resolve("fix"), "");
-        up("--fix");
-        assertEquals("", instance.fixSettings());
+        return instance.defaultSettings(Instance.GATEWAY) + instance.defaultSettings(Instance.STANDBY);
     }
 
     @Test
