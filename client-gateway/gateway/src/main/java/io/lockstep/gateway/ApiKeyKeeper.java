@@ -61,7 +61,8 @@ final class ApiKeyKeeper implements AutoCloseable
         }
         migrator = new KeyMigrator(agent, store, configuration.doubtPolicy());
         genesis = null == configuration.genesisChainId() ? null : new GenesisStarter(
-            agent, configuration.genesisChainId(), Path.of(configuration.apiKeysFile() + ".genesis"),
+            agent, configuration.genesisChainId(), configuration.admin().defaults(),
+            Path.of(configuration.apiKeysFile() + ".genesis"),
             new BridgeProbe(configuration.watchedProcesses())::hasEvents);
         agent.confirmKeys(Math.min(MAX_PROBE_INTERVAL_NS, maxAgeNs / MIN_PROBES_PER_MAX_AGE), store::whyStale);
     }

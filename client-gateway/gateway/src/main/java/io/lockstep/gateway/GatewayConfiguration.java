@@ -1,6 +1,7 @@
 package io.lockstep.gateway;
 
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.gateway.api.admin.AdminSettings;
 import io.lockstep.gateway.api.admin.OperationsResource;
 import io.lockstep.gateway.api.order.FeedStatusClient;
 import io.lockstep.gateway.api.order.PublicIdLookup;
@@ -477,20 +478,15 @@ public final class GatewayConfiguration
         return values.get(GENESIS_CHAIN_ID);
     }
 
-    /** The release whose exchange a genesis creates. */
-    Defaults defaults()
-    {
-        return Objects.requireNonNullElse(values.get(DEFAULTS), Defaults.IMPLIED);
-    }
-
     ExecutionIds executionIds()
     {
         return values.get(EXECUTION_IDS);
     }
 
-    boolean hasStrictStaffKeys()
+    AdminSettings admin()
     {
-        return values.get(API_KEYS_STRICT_STAFF);
+        return new AdminSettings(
+            values.get(API_KEYS_STRICT_STAFF), Objects.requireNonNullElse(values.get(DEFAULTS), Defaults.IMPLIED));
     }
 
     long apiKeysMaxAgeMs()

@@ -17,6 +17,7 @@ import io.lockstep.gateway.api.account.WalletResource;
 import io.lockstep.gateway.api.admin.AdminChangeResource;
 import io.lockstep.gateway.api.admin.AdminCreateResource;
 import io.lockstep.gateway.api.admin.AdminResource;
+import io.lockstep.gateway.api.admin.AdminSettings;
 import io.lockstep.gateway.api.admin.ApiKeyResource;
 import io.lockstep.gateway.api.admin.ApprovalResource;
 import io.lockstep.gateway.api.admin.ClosureResource;
@@ -79,8 +80,8 @@ public final class GatewayRoutes
         final LongSupplier epochMicros)
     {
         return create(
-            port, keys, fileExecutor, listenKeys, limits, history, venue, epochMicros, PublicIdLookup.NONE, false,
-            ExecutionIds.REPORT);
+            port, keys, fileExecutor, listenKeys, limits, history, venue, epochMicros, PublicIdLookup.NONE,
+            AdminSettings.UNSET, ExecutionIds.REPORT);
     }
 
     /**
@@ -100,7 +101,7 @@ public final class GatewayRoutes
         final String venue,
         final LongSupplier epochMicros,
         final PublicIdLookup feeds,
-        final boolean hasStrictStaffKeys,
+        final AdminSettings admin,
         final ExecutionIds executionIds)
     {
         final Router router = new Router();
@@ -136,14 +137,14 @@ public final class GatewayRoutes
         new ListenKeyResource(port, listenKeys, keys).addTo(router);
         new LegacyResource(port, clientOrderIds, history).addTo(router);
         new TransferResource(port).addTo(router);
-        new AdminResource(port).addTo(router);
+        new AdminResource(port, admin.defaults()).addTo(router);
         new AdminCreateResource(port).addTo(router);
         final ApiKeyResource apiKeys = new ApiKeyResource(port, keys, fileExecutor);
         apiKeys.addTo(router);
         new KeyPageResource(keys, apiKeys).addTo(router);
         new AdminChangeResource(port).addTo(router);
         new ClosureResource(port).addTo(router);
-        new SiteResource(port, hasStrictStaffKeys).addTo(router);
+        new SiteResource(port, admin.hasStrictStaffKeys()).addTo(router);
         new ApprovalResource(port, keys, epochMicros).addTo(router);
         new InterventionResource(port).addTo(router);
         new CustomerResource(port, keys::find).addTo(router);

@@ -105,7 +105,7 @@ class GatewayConfigurationTest
         final FixConfiguration fix = configuration.fix();
         assertEquals(
             List.of(isStrict, ids, keepsOrderId, sharesLogons, rejectsContradictions),
-            List.of(configuration.hasStrictStaffKeys(), configuration.executionIds(), fix.keepsOrderId(),
+            List.of(configuration.admin().hasStrictStaffKeys(), configuration.executionIds(), fix.keepsOrderId(),
             fix.sharesLogons(), fix.rejectsContradictions()));
 
         final Path printed = Files.writeString(directory.resolve("printed"), configuration.describe());
@@ -118,7 +118,7 @@ class GatewayConfigurationTest
         properties.setProperty("defaults", "0.8");
         properties.setProperty("execution.ids", "event");
         assertEquals(ExecutionIds.EVENT, new GatewayConfiguration(properties).executionIds());
-        assertTrue(new GatewayConfiguration(properties).hasStrictStaffKeys());
+        assertTrue(new GatewayConfiguration(properties).admin().hasStrictStaffKeys());
 
         properties.setProperty("defaults", "0.9");
         assertEquals("defaults: must be one of 0.6, 0.7, 0.8, not 0.9",

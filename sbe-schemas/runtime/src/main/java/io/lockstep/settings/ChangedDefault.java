@@ -6,33 +6,76 @@ import java.util.List;
 import static io.lockstep.settings.Defaults.V0_7;
 import static io.lockstep.settings.Defaults.V0_8;
 
-/** Every default that a release has changed in a way that a program could notice. */
+/**
+ * Every default that a release has changed in a way that a program could notice. The processes' settings, their metric,
+ * {@code lockstep status} and the manual's table all come from this list.
+ */
 public enum ChangedDefault
 {
-    STRICT_STAFF_KEYS("api.keys.strict.staff", "gateway", V0_7, "false", "true"),
-    EXECUTION_IDS("execution.ids", "gateway", V0_7, "event", "report"),
-    FIX_ORDER_ID("fix.replace.keeps.order.id", "gateway", V0_7, "false", "true"),
-    FIX_SHARED_LOGON("fix.logon.shared", "gateway", V0_7, "true", "false"),
-    FIX_CONTRADICTIONS("fix.contradictions", "gateway", V0_8, "ignore", "reject"),
-    PAYOUT_FENCE("fence.payouts", "standby", V0_7, "false", "true");
+    STRICT_STAFF_KEYS("api.keys.strict.staff", "gateway", V0_7, "false", "true",
+        "admin create-key makes staff keys whose signatures are valid on any route",
+        "A script that uses a new staff key must make route signatures"),
+    EXECUTION_IDS("execution.ids", "gateway", V0_7, "event", "report",
+        "two reports can share an execution id",
+        "Past ids change too. A program that needs the event's number must subtract 10^14 and halve"),
+    FIX_ORDER_ID("fix.replace.keeps.order.id", "gateway", V0_7, "false", "true",
+        "a FIX replacement gets a new OrderID",
+        "An engine must expect one OrderID for a chain, from feature level 8 on"),
+    FIX_SHARED_LOGON("fix.logon.shared", "gateway", V0_7, "true", "false",
+        "one signed FIX Logon opens a session of each kind",
+        "An engine must sign other values for each of its sessions"),
+    FIX_CONTRADICTIONS("fix.contradictions", "gateway", V0_8, "ignore", "reject",
+        "a FIX order is accepted although its Account or Currency is wrong",
+        "An engine must send its own account id and the symbol's currency, or omit them"),
+    PAYOUT_FENCE("fence.payouts", "standby", V0_7, "false", "true",
+        "without the payout fence, two sites can both pay a withdrawal",
+        "A standby that has a copy already needs `admin set-fence`. Withdrawals then stop while it is down"),
+    FEATURE_LEVEL("feature.level", "", V0_7, "7", "latest",
+        "a lower level has weaker guarantees; below 8, one ADMIN key gets around the second person",
+        "Run `admin feature-level`. It cannot be undone"),
+    FILL_LIMIT("fill.limit", "", V0_7, "none", "500",
+        "one order can stall all markets with its fills",
+        "Run `admin set-fill-limit`. The rest of an order expires at the limit"),
+    ROUTE_SIGNATURES("staff.route.signatures", "", V0_7, "optional", "required",
+        "a staff key's captured request is valid on another route",
+        "Replace each such key with one of `admin create-key --require-route-signature true`"),
+    EXAMPLE_TRADERS("example.traders", "", V0_7, "present", "absent",
+        "the example keys can trade for the accounts 1001 and 1002",
+        "Delete `trader-1001` and `trader-1002` from the principals file, and restart each node"),
+    OPERATIONS_KEY("operations.key", "", V0_7, "admin", "cashier",
+        "the bridge holds the administrator's key",
+        "Point the bridge's `operations.key.file` to `cashier.key`"),
+    CLUSTER_CREATION("start.creates.cluster", "", V0_8, "true", "false",
+        "nodes that have all lost their disks form an empty cluster",
+        "Set it on the nodes after the first start, and after the last chance of a rollback to 0.7.0");
 
     private final String key;
     private final String process;
     private final Defaults since;
     private final String oldValue;
     private final String newValue;
+    private final String risk;
+    private final String advice;
 
     ChangedDefault(
-        final String key, final String process, final Defaults since, final String oldValue, final String newValue)
+        final String key,
+        final String process,
+        final Defaults since,
+        final String oldValue,
+        final String newValue,
+        final String risk,
+        final String advice)
     {
         this.key = key;
         this.process = process;
         this.since = since;
         this.oldValue = oldValue;
         this.newValue = newValue;
+        this.risk = risk;
+        this.advice = advice;
     }
 
-    /** Those that are configuration keys. */
+    /** The configuration keys that follow {@link Defaults#KEY}. The others are decided when an exchange is set up. */
     public static List<ChangedDefault> keys()
     {
         return Arrays.stream(values()).filter((change) -> !change.process.isEmpty()).toList();
@@ -43,7 +86,7 @@ public enum ChangedDefault
         return key;
     }
 
-    /** The kind of process whose configuration has the key, such as {@code gateway}. */
+    /** For one of {@link #keys}, the kind of process that has it, such as {@code gateway}; otherwise empty. */
     public String process()
     {
         return process;
@@ -60,8 +103,25 @@ public enum ChangedDefault
         return oldValue;
     }
 
+    public String newValue()
+    {
+        return newValue;
+    }
+
     public String valueIn(final Defaults defaults)
     {
         return defaults.has(this) ? newValue : oldValue;
+    }
+
+    /** What the old value allows, as a clause. */
+    public String risk()
+    {
+        return risk;
+    }
+
+    /** How to move an existing exchange to the new value, or what to check first. It is Markdown. */
+    public String advice()
+    {
+        return advice;
     }
 }

@@ -38,6 +38,13 @@ public enum Defaults
         return compareTo(change.since()) >= 0;
     }
 
+    /** The level of a new exchange. Programs for 0.6.0 could notice level 8, but those for 0.7.0 no later one. */
+    public int featureLevel(final int latestLevel)
+    {
+        return has(ChangedDefault.FEATURE_LEVEL) ?
+            latestLevel : Math.min(latestLevel, Integer.parseInt(ChangedDefault.FEATURE_LEVEL.oldValue()));
+    }
+
     @Override
     public String toString()
     {

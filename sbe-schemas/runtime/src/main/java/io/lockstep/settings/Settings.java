@@ -48,7 +48,7 @@ public final class Settings
             throw new IllegalStateException("declared before " + Defaults.KEY + ": " + change.key());
         }
         final Setting<T> setting = add(change.key(), rule, change.oldValue(),
-            help + "; " + change.valueIn(change.since()) + " from " + Defaults.KEY + "=" + change.since() + " on");
+            help + "; " + change.newValue() + " from " + Defaults.KEY + "=" + change.since() + " on");
         changes.put(setting, change);
         return setting;
     }

@@ -4,8 +4,11 @@ import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.settings.ChangedDefault;
+import io.lockstep.settings.Defaults;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Starts a new exchange, at the newest feature level. The nodes ignore a genesis, and its level, if they have had one.
+ * Starts a new exchange, at the feature level of its defaults. The nodes ignore a genesis, and its level, if they have
+ * had one.
  * <p>
  * A gateway that has once seen the exchange, or a bridge with events, never sends it. Nodes without events have then
  * lost their data, and need a restore, not an empty exchange that is open. {@link #poll} blocks, and is for one
@@ -35,6 +39,7 @@ public final class GenesisStarter
 
     private final AsyncClusterClient port;
     private final long chainId;
+    private final Defaults defaults;
     private final Path mark;
     private final BooleanSupplier hasStoredEvents;
     private long connectedSinceNs = System.nanoTime();
@@ -47,8 +52,13 @@ public final class GenesisStarter
      * @param hasStoredEvents whether a bridge has events; it may block.
      */
     public GenesisStarter(
-        final AsyncClusterClient port, final long chainId, final Path mark, final BooleanSupplier hasStoredEvents)
+        final AsyncClusterClient port,
+        final long chainId,
+        final Defaults defaults,
+        final Path mark,
+        final BooleanSupplier hasStoredEvents)
     {
+        this.defaults = defaults;
         this.hasStoredEvents = hasStoredEvents;
         this.port = port;
         this.chainId = chainId;
@@ -103,6 +113,11 @@ public final class GenesisStarter
 
     private void limitFills()
     {
+        if (!defaults.has(ChangedDefault.FILL_LIMIT))
+        {
+            isDone = true;
+            return;
+        }
         if (!needsFillLimit)
         {
             final Boolean isLacking =
@@ -116,8 +131,9 @@ public final class GenesisStarter
 
     private void send()
     {
+        final int level = defaults.featureLevel(FeatureLevel.LATEST);
         final Outcome outcome =
-            submit(new PlainCommand("Genesis", OrderInfo.NONE, false, (client) -> client.genesis(chainId)));
+            submit(new PlainCommand("Genesis", OrderInfo.NONE, false, (client) -> client.genesis(chainId, level)));
         if (null != outcome && Outcome.Kind.APPLIED == outcome.kind())
         {
             LOGGER.info("chain {} {}", chainId, outcome.isDuplicate() ? "exists" : "was created");

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.GatewayRoutes;
+import io.lockstep.gateway.api.admin.AdminSettings;
 import io.lockstep.gateway.http.ConnectionInitializer;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.HttpServer;
@@ -125,8 +126,8 @@ public final class HttpFixture implements AutoCloseable
             cluster, keyStore, Runnable::run, listenKeys, rateLimits,
             new HistoryPager(hasStore ? older : null, Runnable::run), "XTST", epochMicros,
             (query) -> CompletableFuture.completedFuture(
-                "{\"orderId\":" + query.orderId() + ",\"publicOrderId\":7,\"sessionId\":\"1\",\"sequence\":9}"), false,
-            ExecutionIds.REPORT);
+                "{\"orderId\":" + query.orderId() + ",\"publicOrderId\":7,\"sessionId\":\"1\",\"sequence\":9}"),
+            AdminSettings.UNSET, ExecutionIds.REPORT);
         webSockets =
             new WebSocketAcceptor(hub, new StreamNameResolver(cluster, hub, listenKeys), gate, limits, epochMicros);
         server = new HttpServer(

@@ -2,6 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.gateway.api.FakeCluster;
+import io.lockstep.settings.Defaults;
 import io.lockstep.settings.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,19 @@ class GenesisStarterTest
     /** Null while the model is not ready. */
     private Boolean lacksFillLimit = false;
     private Outcome.Kind answer = Outcome.Kind.APPLIED;
+    private Defaults defaults = Defaults.IMPLIED;
+
+    @Test
+    void shouldNotLimitTheFillsUnderTheDefaultsOfRelease06()
+    {
+        defaults = Defaults.V0_6;
+        lacksFillLimit = true;
+        start().poll();
+        eventSeq = 1;
+        start().poll();
+
+        assertEquals(List.of("Genesis"), sent);
+    }
 
     @Test
     void shouldSendGenesisUntilItIsAppliedAndNeverAfterARestart()
@@ -159,6 +173,6 @@ class GenesisStarterTest
                 sent.add(((ClusterCommand)arguments[1]).name());
                 return completedFuture(Outcome.of(answer, null));
             });
-        return new GenesisStarter(port, 42, dir.resolve("mark"), new BridgeProbe(bridges)::hasEvents);
+        return new GenesisStarter(port, 42, defaults, dir.resolve("mark"), new BridgeProbe(bridges)::hasEvents);
     }
 }

@@ -6,6 +6,8 @@ import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;
+import io.lockstep.settings.ChangedDefault;
+import io.lockstep.settings.Defaults;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.Reply;
 import java.util.Map;
@@ -13,7 +15,7 @@ import java.util.Map;
 /**
  * Sends the Genesis command to a cluster that has no event yet. Repeating the command with the same chain id has no
  * effect. A cluster with events keeps its feature level: a higher one cannot be undone, and may stop the venue's own
- * programs. Only a new exchange gets the limit on the fills of one order.
+ * programs. Only a new exchange gets the level and the limit on fills of its defaults.
  */
 public final class SbeGenesis implements GenesisSender
 {
@@ -23,7 +25,8 @@ public final class SbeGenesis implements GenesisSender
     public String ensure(final Instance instance)
     {
         final NodeStatusClient nodes = new NodeStatusClient(instance);
-        int newestLevel = FeatureLevel.LATEST;
+        final Defaults defaults = instance.defaults().release();
+        int newestLevel = defaults.featureLevel(FeatureLevel.LATEST);
         for (int i = 0; i < instance.settings().ports().nodes().size(); i++)
         {
             final Map<String, Object> node = nodes.of(i);
@@ -55,7 +58,7 @@ public final class SbeGenesis implements GenesisSender
                     "; the data in " + instance.dir() + " belongs to another chain");
             }
             // The reply is a duplicate if the first one was lost, or an earlier start was interrupted here.
-            if (GENESIS_EVENT_SEQ == reply.eventSeq())
+            if (GENESIS_EVENT_SEQ == reply.eventSeq() && defaults.has(ChangedDefault.FILL_LIMIT))
             {
                 client.send((exchange) -> exchange.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE))
                     .requireApplied("the limit on fills");

@@ -182,7 +182,7 @@ public final class ClusterDirectory
                 "out of each other; restore " + keys() + ", or use another --dir for a new exchange");
         }
         final Credentials credentials = new Credentials();
-        credentials.createForProduction(instance);
+        credentials.createForProduction(instance, cluster.defaults().release());
         if (!cluster.hosts(Role.FEED).isEmpty() && Credentials.lacksFeed(instance))
         {
             credentials.addFeed(instance);

@@ -1,6 +1,8 @@
 package io.lockstep.deploy.instance;
 
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.settings.ChangedDefault;
+import io.lockstep.settings.Defaults;
 import io.lockstep.util.UncheckedIo;
 
 import java.nio.charset.StandardCharsets;
@@ -10,6 +12,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Generates an instance's secrets: cluster principals, the gateways' sealing key and initial API keys, and store
@@ -30,10 +33,13 @@ public final class Credentials
     private static final Principal FEED = new Principal(Instance.FEED, "EVENT_READER", "");
     private static final Principal CASHIER = new Principal("cashier", "CASHIER", "");
     private static final Principal STANDBY = new Principal(FENCE, "ADMIN", "");
+    /** The gateway sends the commands of its CASHIER and ADMIN API keys. */
+    private static final Principal GATEWAY = new Principal("gateway", "GATEWAY,CASHIER,ADMIN", "");
+    /** Programs for release 0.6.0 may acknowledge events with this key. */
+    private static final Principal GATEWAY_OF_06 = new Principal(GATEWAY.id(), GATEWAY.roles() + ",BRIDGE", "");
     private static final List<Principal> PRINCIPALS = List.of(
         new Principal("node", "NODE", ""),
-        // The gateway sends the commands of its CASHIER and ADMIN API keys.
-        new Principal("gateway", "GATEWAY,CASHIER,ADMIN", ""),
+        GATEWAY,
         new Principal("bridge", "BRIDGE", ""),
         FEED,
         new Principal("admin", "ADMIN,CASHIER", ""),
@@ -46,12 +52,13 @@ public final class Credentials
 
     private final SecureRandom random = new SecureRandom();
 
-    /** Creates the missing keys of an exchange with real customers, which has no example trader. */
-    public void createForProduction(final Instance instance)
+    /** Creates the missing keys of an exchange with real customers. */
+    public void createForProduction(final Instance instance, final Defaults defaults)
     {
-        createPrincipals(instance, PRODUCTION);
+        createPrincipals(instance, defaults, defaults.has(ChangedDefault.EXAMPLE_TRADERS) ?
+            PRODUCTION : Stream.concat(PRODUCTION.stream(), EXAMPLES.stream()).toList());
         addCashierIfMissing(instance);
-        createApiKeys(instance, true);
+        createApiKeys(instance, defaults.has(ChangedDefault.ROUTE_SIGNATURES));
     }
 
     /** The keys of an earlier release have no cashier. The nodes learn of it at their next start. */
@@ -83,8 +90,10 @@ public final class Credentials
     /** Creates the missing keys of a local instance, with two example traders. */
     public void createMissing(final Instance instance)
     {
-        createPrincipals(instance, EXAMPLES);
-        createApiKeys(instance, false);
+        final Defaults defaults = instance.defaults().release();
+        createPrincipals(instance, defaults, EXAMPLES);
+        // Release 0.7.0 required route signatures only in production.
+        createApiKeys(instance, defaults.compareTo(Defaults.V0_7) > 0);
         if (instance.exists() && instance.settings().stores().isSecured())
         {
             createStoreKeys(instance);
@@ -102,14 +111,15 @@ public final class Credentials
         }
     }
 
-    private void createPrincipals(final Instance instance, final List<Principal> more)
+    private void createPrincipals(final Instance instance, final Defaults defaults, final List<Principal> more)
     {
         if (Files.exists(instance.principalsFile()))
         {
             return;
         }
         final StringBuilder lines = new StringBuilder();
-        PRINCIPALS.forEach((principal) -> lines.append(createKey(instance, principal)));
+        PRINCIPALS.stream().map((it) -> GATEWAY == it && Defaults.V0_6 == defaults ? GATEWAY_OF_06 : it)
+            .forEach((principal) -> lines.append(createKey(instance, principal)));
         more.forEach((principal) -> lines.append(createKey(instance, principal)));
         // Written last: its presence marks the set of keys as complete.
         SecretFile.create(instance.principalsFile(), lines.toString());

@@ -41,7 +41,7 @@ final class DefaultsMarkers
             }
         });
         kept.entrySet().removeIf((value) -> value.getValue().equals(value.getKey().valueIn(Defaults.IMPLIED)));
-        return new SetUpDefaults(Defaults.IMPLIED, kept);
+        return new SetUpDefaults(Defaults.IMPLIED, kept, false);
     }
 
     /** What a marker holds, so that the instance behaves the same after a rollback to 0.7.0. */

@@ -5,26 +5,34 @@ import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Defaults;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+
+import static io.lockstep.settings.ChangedDefault.CLUSTER_CREATION;
+import static io.lockstep.settings.ChangedDefault.EXECUTION_IDS;
 
 /**
  * The defaults of one exchange, as its instance or its description stores them. Immutable.
  *
  * @param kept values from an earlier time, which take precedence over the release's.
+ * @param hasRun whether the nodes are known to have had their genesis.
  */
-public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept)
+public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept, boolean hasRun)
 {
     /** Those of a new set-up that names no release. */
     public static final SetUpDefaults IMPLIED = of(Defaults.IMPLIED);
     /** Those of an exchange whose configuration was written by hand: each key has the processes' own default. */
     public static final SetUpDefaults ADOPTED = new SetUpDefaults(Defaults.IMPLIED,
-        ChangedDefault.keys().stream().collect(Collectors.toMap((change) -> change, ChangedDefault::oldValue)));
+        ChangedDefault.keys().stream().collect(Collectors.toMap((change) -> change, ChangedDefault::oldValue)),
+        false);
 
     private static final String KEPT_PREFIX = Defaults.KEY + ".kept.";
+    private static final String HAS_RUN = Defaults.KEY + ".has.run";
 
     public SetUpDefaults
     {
@@ -33,7 +41,7 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept)
 
     public static SetUpDefaults of(final Defaults release)
     {
-        return new SetUpDefaults(release, Map.of());
+        return new SetUpDefaults(release, Map.of(), false);
     }
 
     /** The inverse of {@link #toStored}; empty for a file without these keys, as release 0.7.0 wrote it. */
@@ -57,14 +65,57 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept)
                 kept.put(change, value);
             }
         }
-        return Optional.of(new SetUpDefaults(release, kept));
+        return Optional.of(new SetUpDefaults(release, kept, "true".equals(stored.get(HAS_RUN))));
     }
 
     public SortedMap<String, String> toStored()
     {
         final SortedMap<String, String> stored = new TreeMap<>(Map.of(Defaults.KEY, release.toString()));
         kept.forEach((change, value) -> stored.put(KEPT_PREFIX + change.key(), value));
+        if (hasRun)
+        {
+            stored.put(HAS_RUN, "true");
+        }
         return stored;
+    }
+
+    public SetUpDefaults afterGenesis()
+    {
+        return new SetUpDefaults(release, kept, true);
+    }
+
+    /**
+     * The defaults of an exchange that has a past, after it is given a release. It keeps its execution ids, because
+     * they are computed from the events, so another scheme would renumber the reports that customers have stored.
+     */
+    public SetUpDefaults changedTo(final Defaults named)
+    {
+        if (named == release && Set.of(EXECUTION_IDS).containsAll(kept.keySet()))
+        {
+            return this;
+        }
+        return new SetUpDefaults(named, Map.of(EXECUTION_IDS, valueOf(EXECUTION_IDS)), hasRun);
+    }
+
+    /** A line for each key whose value differs from the earlier one. */
+    public List<String> changesFrom(final SetUpDefaults earlier)
+    {
+        return ChangedDefault.keys().stream().filter((change) -> !earlier.valueOf(change).equals(valueOf(change)))
+            .map((change) -> change.key() + " changes from " + earlier.valueOf(change) + " to " + valueOf(change))
+            .toList();
+    }
+
+    /**
+     * Says that the execution ids are not those of the release; empty if they are.
+     *
+     * @param howToSet says how the operator sets a gateway's key, which follows it.
+     */
+    public Optional<String> keptIdsNote(final String howToSet)
+    {
+        final String ofRelease = EXECUTION_IDS.valueIn(release);
+        return Optional.of(valueOf(EXECUTION_IDS)).filter((ids) -> !ids.equals(ofRelease)).map((ids) ->
+            EXECUTION_IDS.key() + " stays " + ids + ", because a switch renumbers all past reports. To switch, " +
+            howToSet + EXECUTION_IDS.key() + "=" + ofRelease);
     }
 
     public String valueOf(final ChangedDefault change)
@@ -91,6 +142,10 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept)
                 settings.put(change.key(), valueOf(change));
             }
         });
+        if (Instance.NODE.equals(process) && hasRun && release.has(CLUSTER_CREATION))
+        {
+            settings.put(CLUSTER_CREATION.key(), CLUSTER_CREATION.newValue());
+        }
         return settings;
     }
 }

@@ -385,7 +385,8 @@ public final class ExchangeParts
             %s""".formatted(node, settings.ports().clusterMembers(), instance.data(Instance.node(node)),
             instance.aeronDir(Instance.node(node)), settings.profile(), tuning.idle(), tuning.groupCommit(),
             settings.ports().nodeHost(node), settings.ports().nodeHttp(node), instance.principalsFile(),
-            settings.ports().nodes().size() - 1, tuning.moreKeys() + new EventArchiveLink(instance).setting());
+            settings.ports().nodes().size() - 1, tuning.moreKeys() + new EventArchiveLink(instance).setting()) +
+            instance.defaultSettings(Instance.NODE);
     }
 
     static String renderGateway(final Instance instance, final InstanceSettings settings, final int number)

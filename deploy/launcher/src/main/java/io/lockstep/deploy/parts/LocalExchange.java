@@ -1,6 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Credentials;
+import io.lockstep.deploy.instance.DefaultsChanger;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
@@ -8,7 +9,6 @@ import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.instance.ScyllaLink;
-import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
@@ -16,6 +16,8 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
+import io.lockstep.settings.ChangedDefault;
+import io.lockstep.settings.Defaults;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -110,12 +112,21 @@ public final class LocalExchange
      */
     public void setUp(final InstanceSettings wanted)
     {
+        setUp(wanted, null);
+    }
+
+    /** @param named the release whose defaults apply from now on; null to keep them. */
+    public void setUp(final InstanceSettings wanted, final Defaults named)
+    {
+        final DefaultsChanger defaults = new DefaultsChanger(instance, named);
+        defaults.requireStopped(this::runningNames);
         new ScyllaLink(instance).update(System.getenv());
         if (!instance.exists())
         {
-            save(null != wanted ? wanted :
-                InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE));
-            instance.save(instance.settings(), SetUpDefaults.IMPLIED);
+            final InstanceSettings settings = null != wanted ? wanted :
+                InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE);
+            settings.requireUsablePorts();
+            instance.save(settings, defaults.next());
         }
         else if (null != wanted)
         {
@@ -130,6 +141,7 @@ public final class LocalExchange
                 restartGateway("--market");
             }
         }
+        defaults.apply(progress::say);
         new Credentials().createMissing(instance);
         if (runningNames().isEmpty())
         {
@@ -397,6 +409,10 @@ public final class LocalExchange
     private void ensureGenesis()
     {
         final String done = genesis.ensure(instance);
+        if (instance.defaults().release().has(ChangedDefault.CLUSTER_CREATION) && !instance.defaults().hasRun())
+        {
+            instance.save(instance.settings(), instance.defaults().afterGenesis());
+        }
         if (!done.isEmpty())
         {
             progress.say(done);

@@ -1,5 +1,6 @@
 package io.lockstep.deploy.instance;
 
+import io.lockstep.settings.Defaults;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,7 +104,7 @@ class CredentialsTest
     void shouldRequireRouteSignaturesOfBothProductionKeys() throws IOException
     {
         final Instance instance = new Instance(dir);
-        new Credentials().createForProduction(instance);
+        new Credentials().createForProduction(instance, Defaults.IMPLIED);
 
         assertEquals(2, Files.readAllLines(instance.apiKeysFile()).stream()
             .filter((line) -> line.endsWith(".requireRouteSignature=true")).count());

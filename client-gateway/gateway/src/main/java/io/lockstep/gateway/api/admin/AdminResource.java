@@ -12,6 +12,8 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.settings.ChangedDefault;
+import io.lockstep.settings.Defaults;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -21,9 +23,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 public final class AdminResource
 {
     private final ClusterFacade cluster;
+    private final Defaults defaults;
 
-    public AdminResource(final AsyncClusterClient port)
+    public AdminResource(final AsyncClusterClient port, final Defaults defaults)
     {
+        this.defaults = defaults;
         this.cluster = new ClusterFacade(port);
     }
 
@@ -51,8 +55,9 @@ public final class AdminResource
         {
             throw ApiErrors.invalid("chainId", "must not be 0");
         }
+        final int featureLevel = defaults.featureLevel(FeatureLevel.LATEST);
         final PlainCommand command = new PlainCommand(
-            "Genesis", OrderInfo.NONE, true, (client) -> client.genesis(chainId));
+            "Genesis", OrderInfo.NONE, true, (client) -> client.genesis(chainId, featureLevel));
         return cluster.execute(call, call.attributed(command))
             .thenCompose((outcome) -> limitFills(call, outcome).thenApply((limited) -> outcome))
             .thenApply((outcome) ->
@@ -63,6 +68,10 @@ public final class AdminResource
     /** A repeated genesis completes a set-up whose first reply was lost. */
     private CompletableFuture<Outcome> limitFills(final HttpCall call, final Outcome genesis)
     {
+        if (!defaults.has(ChangedDefault.FILL_LIMIT))
+        {
+            return completedFuture(genesis);
+        }
         return (genesis.isDuplicate() ? cluster.read(call, GenesisStarter::lacksFillLimit) : completedFuture(true))
             .thenCompose((isLacking) -> isLacking ?
             cluster.execute(call, call.attributed(GenesisStarter.FILL_LIMIT)) : completedFuture(genesis));

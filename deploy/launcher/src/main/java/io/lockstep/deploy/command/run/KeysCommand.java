@@ -1,12 +1,15 @@
 package io.lockstep.deploy.command.run;
 
+import io.lockstep.deploy.command.DefaultsOption;
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.hosts.ClusterDescription;
 import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.settings.Defaults;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.PrintWriter;
@@ -26,20 +29,25 @@ public final class KeysCommand extends InstanceCommand
 {
     @Option(names = "--create",
         description = "Create missing keys and a chain id without starting a process, as deploy/compose needs. They " +
-            "include no example trader.")
+            "include example traders only with --defaults 0.6.")
     private boolean create;
+
+    @Mixin
+    private DefaultsOption defaults;
 
     @Override
     public Integer call()
     {
+        require(create || null == defaults.release(), "--defaults: needs --create");
         final Instance instance = instance();
         if (create)
         {
             final LocalExchange exchange = exchange(instance);
             InstanceLock.whileHeld(instance, () ->
             {
-                new Credentials().createForProduction(instance);
-                exchange.setUp(null);
+                final Defaults named = defaults.release();
+                new Credentials().createForProduction(instance, null == named ? instance.defaults().release() : named);
+                exchange.setUp(null, named);
                 exchange.addFeedPrincipal();
                 return 0;
             });

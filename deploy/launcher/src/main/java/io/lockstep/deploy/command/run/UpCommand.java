@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.run;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.command.DefaultsOption;
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.PortOptions;
 import io.lockstep.deploy.instance.EventArchiveLink;
@@ -46,6 +47,9 @@ import java.util.Set;
 public final class UpCommand extends InstanceCommand
 {
     public static final long DEFAULT_SEED = 1;
+
+    @Mixin
+    private DefaultsOption defaults;
 
     @Option(names = "--profile", paramLabel = "durable|fast",
         description = "durable (default): nodes fsync their log before they acknowledge. fast: no fsync, so a power " +
@@ -153,7 +157,7 @@ public final class UpCommand extends InstanceCommand
             }
             final boolean changesTesting = changesTesting(instance, exchange);
             final Path newArchive = newEventArchive(instance, exchange);
-            exchange.setUp(wanted(instance, exchange));
+            exchange.setUp(wanted(instance, exchange), defaults.release());
             if (stores.isAny())
             {
                 exchange.useStores(stores);

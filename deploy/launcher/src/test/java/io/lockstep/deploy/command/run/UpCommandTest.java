@@ -1,16 +1,20 @@
 package io.lockstep.deploy.command.run;
 
+import io.lockstep.deploy.instance.DefaultsChanger;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
+import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
+import io.lockstep.settings.Defaults;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
@@ -31,6 +35,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** How the options of {@code up} set an instance's settings. An unknown process name keeps it from starting. */
 class UpCommandTest
@@ -113,6 +118,60 @@ class UpCommandTest
         up("--free-ports", "--fix", "--standby");
         assertEquals(FIX_OF_07, defaultSettings());
         assertEquals(FIX_OF_07, Files.readString(dir.resolve("fix")), "release 0.7.0 reads it after a rollback");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.6, false", "0.8, true"})
+    void shouldKeepTheNamedDefaultsThroughOtherChanges(final String release, final boolean hasStrictKeys)
+        throws IOException
+    {
+        up("--free-ports", "--defaults", release, "--fix", "--standby");
+        up("--fix=false", "--standby=false", "--market", "--ports-from", "21000");
+        assertEquals(("defaults=" + release + "\n").repeat(2), defaultSettings());
+        assertEquals(hasStrictKeys, Files.readString(new Instance(dir).apiKeysFile()).contains("RouteSignature=true"));
+    }
+
+    @Test
+    void shouldKeepTheExecutionIdsAndNameNoNewKeyWhenAnExchangeWithDataChangesItsDefaults() throws IOException
+    {
+        saveAsRelease(Map.of("fix", ""));
+        Files.createDirectories(new Instance(dir).data("node0"));
+        for (int run = 0; run < 2; run++)
+        {
+            up("--defaults", "0.8");
+            assertEquals("api.keys.strict.staff=true\nfix.contradictions=reject\n" + FIX_OF_07 + "fence.payouts=true\n",
+                defaultSettings());
+        }
+
+        final List<String> said = new ArrayList<>();
+        new DefaultsChanger(new Instance(dir), Defaults.V0_7).apply(said::add);
+        assertEquals("fix.contradictions changes from reject to ignore", said.get(0));
+        assertTrue(said.get(1).startsWith("execution.ids stays event, because"), said.toString());
+    }
+
+    @Test
+    @Timeout(20)
+    void shouldChangeNothingWhenOtherDefaultsAreNamedForARunningExchange() throws IOException
+    {
+        final PortLayout ports = up("--free-ports");
+        final Process gateway = new ProcessBuilder("cat").start();
+        try
+        {
+            new Supervisor(new Instance(dir).pids(), new Progress(System.out))
+                .pidFile(Instance.GATEWAY).write(gateway.pid());
+            assertEquals(ports, up("--defaults", "0.7"));
+            final StringWriter said = new StringWriter();
+            new CommandLine(new UpCommand()).setErr(new PrintWriter(said))
+                .execute("--dir", dir.toString(), "--only", "nothing", "--defaults", "0.8", "--market");
+
+            assertTrue(said.toString().contains("is running with other defaults"), said.toString());
+            assertEquals(SetUpDefaults.IMPLIED, new Instance(dir).defaults());
+            assertEquals(OptionalLong.empty(), new Instance(dir).settings().marketSeed());
+        }
+        finally
+        {
+            gateway.destroy();
+        }
     }
 
     private void saveAsRelease(final Map<String, String> markers) throws IOException
