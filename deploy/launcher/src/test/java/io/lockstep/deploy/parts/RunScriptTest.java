@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the package's {@code bin/run} with a stub of java that prints its command line. */
 class RunScriptTest
@@ -98,6 +101,27 @@ class RunScriptTest
     {
         final String command = run("", "archive check bridge.properties");
         assertTrue(command.endsWith("ArchiveTool check bridge.properties"), command);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        http.host=::1                                          | false
+        http.host=localhost                                    | false
+        http.host=0.0.0.0                                      | true
+        http.host=0.0.0.0;#fix.host=::                         | true
+        http.host=0.0.0.0;cql.contact=[2001:db8::7]:9042       | false
+        http.host=0.0.0.0;fix.host=2001:db8:0:0:0:0:0:1        | false
+        http.host=0.0.0.0;cql.contact=a:1,b:2,c:3,d:4,e:5,f:6  | true
+        """)
+    void shouldExcludeIpv6OnlyWhereItWouldWidenAListener(final String lines, final boolean isIpv4Only)
+        throws IOException, InterruptedException
+    {
+        for (final Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16))
+        {
+            final Path config = Files.writeString(dir.resolve("bridge.properties"), lines.replace(';', '\n'), charset);
+            final String command = run("", "bridge " + config);
+            assertTrue(command.contains(" -Djava.net.preferIPv4Stack=" + isIpv4Only + " "), command);
+        }
     }
 
     @Test
