@@ -156,7 +156,7 @@ services:
       start_period: 30s
 
   scylla:
-    image: scylladb/scylla:2025.1
+    image: scylladb/scylla:2025.4.10
     restart: unless-stopped
     stop_grace_period: 60s
     command: [--smp, "1", --memory, 1G, --overprovisioned, "1", --developer-mode, "1"]
