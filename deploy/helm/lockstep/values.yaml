@@ -24,7 +24,6 @@ node:
   tolerations: []
   settings:
     profile: durable
-    idle: backoff
     start.requires.peers: 2
 
 gateway:
@@ -43,9 +42,9 @@ gateway:
   # A Secret with passwords and certificates. Its files are in /run/secrets, where settings can name them.
   files: ""
   settings:
+    cql.contact: scylla:9042
     http.max.connections: 4096
     websocket.max.connections: 2048
-    cql.contact: scylla:9042
 
 feed:
   # 2 runs the order-by-order feeds A and B, see docs/operating/feed.md. They need feed.key in the Secret.
@@ -60,8 +59,7 @@ feed:
   nodeSelector: {}
   tolerations: []
   files: ""
-  settings:
-    websocket.max.connections: 512
+  settings: {}
 
 bridge:
   # A second replica stands by, and takes over if the first fails.
@@ -80,10 +78,12 @@ bridge:
     cql.contact: scylla:9042
     cql.datacenter: datacenter1
     cql.keyspace.replication: "{'class':'NetworkTopologyStrategy','datacenter1':3}"
-    # Before ScyllaDB 2025.4 tablets have no lightweight transactions. The bridge omits this option if the store rejects it.
+    # The bridge omits this option if the store rejects it.
     cql.keyspace.options: "AND tablets={'enabled':false}"
-    # Below the sizes of which Cassandra warns.
-    cql.batch.partitions: 10
-    cql.batch.bytes: 4500
     # The store's commitlog_sync_period, or longer.
     cql.sync.ms: 10000
+    # See docs/reference/tables.md#batches.
+    cql.batch.partitions: 500
+    cql.batch.bytes: 40000
+    cql.max.in.flight: 16
+    batch.max.events: 3000

@@ -62,7 +62,7 @@ final class BenchCluster implements AutoCloseable
         {
             throw new IOException("interrupted");
         }
-        final Path config = folder.configure(nodeId, settings.nodeLines(kind));
+        final Path config = folder.configure(nodeId, settings.nodeSettings(kind));
         final List<String> options = new ArrayList<>(List.of("-Xms512m", "-Xmx1g"));
         options.addAll(Kind.BASELINE == kind ? List.of() : settings.jvmOptions());
         final List<String> command = Kind.BASELINE == kind ?

@@ -1,5 +1,9 @@
 package io.lockstep.benchmarks.cluster;
 
+import io.lockstep.tools.roles.NodeEndpoints;
+import io.lockstep.tools.roles.Placement;
+import io.lockstep.tools.roles.ProcessRole;
+import io.lockstep.tools.roles.RoleDescription;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
@@ -14,16 +18,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The temporary directories, keys and free ports of a benchmark's cluster. Closing it deletes the directories. */
-final class ClusterFolder implements AutoCloseable
+final class ClusterFolder implements Placement, AutoCloseable
 {
-    private static final int INGRESS_OFFSET = 2;
-    private static final int HTTP_OFFSET = 6;
     private static final int PORTS_PER_NODE = 10;
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 32_000;
@@ -68,35 +71,62 @@ final class ClusterFolder implements AutoCloseable
         return Files.writeString(file, text);
     }
 
-    /** Writes a node's configuration with some further lines, and returns the file. */
-    Path configure(final int nodeId, final String lines) throws IOException
+    /** Writes an installed node's configuration with some settings changed, and returns the file. */
+    Path configure(final int nodeId, final Map<String, String> changes) throws IOException
     {
-        return write(dir.resolve("node" + nodeId + ".properties"), """
-            node.id=%d
-            cluster.members=%s
-            data.dir=%s
-            aeron.dir=%s
-            principals.file=%s
-            snapshot.interval.minutes=0
-            %s""".formatted(
-            nodeId, ofAllNodes((id) -> HOST + ':' + port(id)), dir.resolve("node" + nodeId), nodeDriver(nodeId),
-            principals, lines));
+        final Map<String, String> settings = RoleDescription.settings(this, ProcessRole.NODE, nodeId);
+        // A benchmark has any number of nodes, and a snapshot would distort its figures.
+        settings.putAll(Map.of("start.requires.peers", "0", "snapshot.interval.minutes", "0"));
+        settings.putAll(changes);
+        return write(dir.resolve("node" + nodeId + ".properties"),
+            settings.entrySet().stream().map((setting) -> setting + "\n").collect(Collectors.joining()));
+    }
+
+    @Override
+    public NodeEndpoints nodes()
+    {
+        return NodeEndpoints.of(
+            Collections.nCopies(nodeCount, HOST), IntStream.range(0, nodeCount).mapToObj(this::port).toList());
+    }
+
+    @Override
+    public String httpHost(final ProcessRole role, final int nodeId)
+    {
+        return HOST;
+    }
+
+    @Override
+    public int httpPort(final ProcessRole role, final int nodeId)
+    {
+        return port(nodeId) + NodeEndpoints.HTTP_OFFSET;
+    }
+
+    @Override
+    public String aeronDir(final ProcessRole role, final int nodeId)
+    {
+        return nodeDriver(nodeId).toString();
+    }
+
+    @Override
+    public String dataDir(final ProcessRole role, final int nodeId)
+    {
+        return dir.resolve("node" + nodeId).toString();
+    }
+
+    @Override
+    public String principalsFile()
+    {
+        return principals.toString();
     }
 
     ClusterAddress address()
     {
-        return new ClusterAddress(
-            ofAllNodes((id) -> id + "=" + HOST + ':' + (port(id) + INGRESS_OFFSET)), keyFile());
-    }
-
-    private String ofAllNodes(final IntFunction<String> text)
-    {
-        return IntStream.range(0, nodeCount).mapToObj(text).collect(Collectors.joining(","));
+        return new ClusterAddress(nodes().ingress(), keyFile());
     }
 
     URI statusPage(final int nodeId)
     {
-        return URI.create("http://" + HOST + ':' + (port(nodeId) + HTTP_OFFSET) + "/status");
+        return URI.create("http://" + HOST + ':' + httpPort(ProcessRole.NODE, nodeId) + "/status");
     }
 
     Path resolve(final String file)

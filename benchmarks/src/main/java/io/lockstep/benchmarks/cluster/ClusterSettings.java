@@ -5,7 +5,6 @@ import io.lockstep.benchmarks.compare.Baseline;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * The settings of a benchmark's nodes and client.
@@ -21,7 +20,7 @@ record ClusterSettings(
     /** While another cluster takes all cores, a resting one must not elect a new leader, whose code is cold. */
     private static final String LEADER_TIMEOUT_MS = "8000";
 
-    String nodeLines(final BenchCluster.Kind kind)
+    Map<String, String> nodeSettings(final BenchCluster.Kind kind)
     {
         final Map<String, String> keys = new LinkedHashMap<>(Map.of("profile", profile, "idle", idle,
             "datagram.bytes", Integer.toString(datagramBytes), "leader.timeout.ms", LEADER_TIMEOUT_MS));
@@ -29,7 +28,7 @@ record ClusterSettings(
         {
             keys.putAll(overrides);
         }
-        return keys.entrySet().stream().map((key) -> key + "\n").collect(Collectors.joining());
+        return keys;
     }
 
     /** False if threads yield or spin. Their processor time then means nothing, and a cluster never rests. */

@@ -50,7 +50,7 @@ final class CountWorker
         this.counted = counted;
         this.folder = folder;
         node = ExchangeNode.launchWrapped(
-            NodeConfiguration.read(folder.configure(0, "profile=fast\ndatagram.bytes=8192\n")),
+            NodeConfiguration.read(folder.configure(0, Map.of("profile", "fast", "datagram.bytes", "8192"))),
             (exchange) -> service = new CountedService(exchange));
     }
 

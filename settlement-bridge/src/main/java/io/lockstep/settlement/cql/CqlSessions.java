@@ -67,6 +67,8 @@ public final class CqlSessions
                 // Rows carry explicit write timestamps, so the driver's native microsecond clock is not needed.
                 .withBoolean(DefaultDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true)
                 .withBoolean(DefaultDriverOption.REQUEST_WARN_IF_SET_KEYSPACE, false)
+                // Cassandra logs a warning for each batch above 5 KiB. The driver would repeat it, with the rows.
+                .withBoolean(DefaultDriverOption.REQUEST_LOG_WARNINGS, false)
                 .build());
         final StoreCredentials access = configuration.cqlAccess();
         final KeyLine login = access.login();

@@ -1,6 +1,9 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.net.ReplyPorts;
+import io.lockstep.tools.roles.NodeEndpoints;
+import io.lockstep.tools.roles.Placement;
+import io.lockstep.tools.roles.ProcessRole;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,12 +26,12 @@ import static io.lockstep.deploy.hosts.Role.STANDBY;
 /** Every port that a process listens on, and who may reach it. The firewall and the manual's table come from here. */
 final class PortTable
 {
-    static final int NODE_BASE = 20_000;
-    static final int ARCHIVE = NODE_BASE + 1;
-    static final int INGRESS = NODE_BASE + 2;
-    static final int FEED_BASE = 20_007;
-    static final int STANDBY_BASE = 20_300;
-    static final int FIX_BASE = 9_000;
+    static final int NODE_BASE = ProcessRole.NODE.basePort;
+    static final int ARCHIVE = NODE_BASE + NodeEndpoints.ARCHIVE_OFFSET;
+    static final int INGRESS = NODE_BASE + NodeEndpoints.INGRESS_OFFSET;
+    static final int FEED_BASE = ProcessRole.FEED.basePort;
+    static final int STANDBY_BASE = ProcessRole.STANDBY.basePort;
+    static final int FIX_BASE = Placement.FIX_PORT;
     static final int WIREGUARD = 20_500;
     static final String UDP = "udp";
     static final String TCP = "tcp";

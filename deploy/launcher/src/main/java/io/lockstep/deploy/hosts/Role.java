@@ -1,15 +1,17 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.tools.roles.ProcessRole;
+
 import java.util.Locale;
 
 /** A kind of process that a host runs as a service of the Debian package. */
 public enum Role
 {
-    NODE("cluster-node", "io.lockstep.node.NodeConfiguration", 20_006, "data.dir"),
-    GATEWAY("client-gateway/gateway", "io.lockstep.gateway.GatewayConfiguration", 3_001, "api.keys.file"),
-    BRIDGE("settlement-bridge", "io.lockstep.settlement.sink.SettlementConfiguration", 3_011, "journal.dir"),
-    FEED("client-gateway/gateway", "io.lockstep.gateway.feed.FeedConfiguration", 20_008, "data.dir"),
-    STANDBY("cluster-node", "io.lockstep.node.standby.StandbyConfiguration", 20_306, "data.dir");
+    NODE("cluster-node", "io.lockstep.node.NodeConfiguration", "data.dir"),
+    GATEWAY("client-gateway/gateway", "io.lockstep.gateway.GatewayConfiguration", "api.keys.file"),
+    BRIDGE("settlement-bridge", "io.lockstep.settlement.sink.SettlementConfiguration", "journal.dir"),
+    FEED("client-gateway/gateway", "io.lockstep.gateway.feed.FeedConfiguration", "data.dir"),
+    STANDBY("cluster-node", "io.lockstep.node.standby.StandbyConfiguration", "data.dir");
 
     final String module;
     final String configurationClass;
@@ -18,11 +20,11 @@ public enum Role
     /** The setting that names what the process keeps on disk. */
     final String dataKey;
 
-    Role(final String module, final String configurationClass, final int httpPort, final String dataKey)
+    Role(final String module, final String configurationClass, final String dataKey)
     {
         this.module = module;
         this.configurationClass = configurationClass;
-        this.httpPort = httpPort;
+        this.httpPort = ProcessRole.valueOf(name()).httpPort;
         this.dataKey = dataKey;
     }
 

@@ -61,12 +61,13 @@ public final class Instance
     private static final String GATEWAY_COUNT = "gateways";
     private static final String FIX_MARKER = DefaultsMarkers.FIX;
     private static final String TESTING_MARKER = "testing";
+    private static final String NO_OVERLAY_MARKER = "no-overlay";
     private static final String MARKET_DEPTH = "market-depth";
     /** Every directory entry that commands and processes create. {@link #delete()} removes only these. */
     private static final List<String> OWN_FILES = List.of(
         "cache", "config", "data", "disks", MARKER, "keys", "lib", "lock", "logs", "pids", "restore", "sandbox",
         "settings", "shm", EventArchiveLink.FILE, ScyllaLink.FILE, OwnStores.FILE, OwnStores.MADE_FILE,
-        FEED, FIX_MARKER, GATEWAY_COUNT, STANDBY, TESTING_MARKER, "tmp",
+        FEED, FIX_MARKER, GATEWAY_COUNT, STANDBY, TESTING_MARKER, NO_OVERLAY_MARKER, "tmp",
         DefaultsMarkers.GATEWAY, MARKET_DEPTH, "unfinished");
 
     /** The settings of the Debian package. */
@@ -297,6 +298,18 @@ public final class Instance
     public void setForTesting(final boolean isOn)
     {
         setMarker(TESTING_MARKER, isOn, Map.of());
+    }
+
+    /** Whether the processes are tuned for one small machine, in place of an installation's settings. */
+    public boolean hasOverlay()
+    {
+        return !Files.exists(dir.resolve(NO_OVERLAY_MARKER));
+    }
+
+    /** Takes effect at each process's next start. */
+    public void setOverlay(final boolean isOn)
+    {
+        setMarker(NO_OVERLAY_MARKER, !isOn, Map.of());
     }
 
     /** Whether a standby follows the nodes. */

@@ -155,17 +155,4 @@ public record OwnStores(Map<String, String> settings)
             (topicPrefix().isEmpty() ? "" : ", topics " + topicPrefix() + "*") :
             "your CQL store at " + settings.get(addressKey(store)) + ", keyspace " + keyspace()).toList();
     }
-
-    /**
-     * Replaces the embedded stores' lines in a process's configuration. Their tuning goes too: a short
-     * {@code cql.sync.ms}, for one, could lose rows on another server.
-     *
-     * @param isKnown the keys that the process has.
-     */
-    public String replaceIn(final String configuration, final Predicate<String> isKnown)
-    {
-        return configuration.lines().filter(Predicate.not(this::covers)).map((line) -> line + "\n")
-            .collect(Collectors.joining()) + new TreeMap<>(settings).entrySet().stream()
-            .filter((entry) -> isKnown.test(entry.getKey())).map((entry) -> entry + "\n").collect(Collectors.joining());
-    }
 }

@@ -1,11 +1,14 @@
 package io.lockstep.deploy.instance;
 
+import io.lockstep.tools.roles.NodeEndpoints;
+import io.lockstep.tools.roles.Placement;
+import io.lockstep.tools.roles.ProcessRole;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -26,11 +29,11 @@ public record PortLayout(
     String subnet)
 {
     /** Offset of the archive control port from a node's base port. */
-    public static final int ARCHIVE_OFFSET = 1;
+    public static final int ARCHIVE_OFFSET = NodeEndpoints.ARCHIVE_OFFSET;
     /** Offset of the cluster ingress port from a node's base port. */
-    public static final int INGRESS_OFFSET = 2;
+    public static final int INGRESS_OFFSET = NodeEndpoints.INGRESS_OFFSET;
     /** Offset of the HTTP port from a node's base port. */
-    public static final int HTTP_OFFSET = 6;
+    public static final int HTTP_OFFSET = NodeEndpoints.HTTP_OFFSET;
     /** Number of consecutive ports that {@link #from(int)} reserves. */
     public static final int SPAN = 40;
     /** The ports of the further gateways lie between the market's and the nodes'. */
@@ -38,7 +41,6 @@ public record PortLayout(
     /** Number of FIX ports of all gateways. They follow the {@link #SPAN}, and are bound only if FIX is on. */
     public static final int FIX_SPAN = 3 * MAX_GATEWAYS;
 
-    private static final int DEFAULT_FIX_PORT = 9000;
     private static final int MARKET_OFFSET = 6;
     private static final int NODE_COUNT = 3;
     private static final int DEFAULT_NODE_DISTANCE = 100;
@@ -57,7 +59,8 @@ public record PortLayout(
 
     public static PortLayout defaults()
     {
-        return new PortLayout(3001, 3011, 9093, 9094, 9042, 7000, nodesFrom(20_000, DEFAULT_NODE_DISTANCE));
+        return new PortLayout(ProcessRole.GATEWAY.httpPort, ProcessRole.BRIDGE.httpPort, 9093, 9094, 9042, 7000,
+            nodesFrom(ProcessRole.NODE.basePort, DEFAULT_NODE_DISTANCE));
     }
 
     /** A layout within the {@link #SPAN} ports that start at {@code first}. */
@@ -115,7 +118,7 @@ public record PortLayout(
     /** The first FIX port of a gateway, counted from 1. Beside the default HTTP port it is Binance's. */
     public int fixOrderEntry(final int number)
     {
-        return (defaults().gateway == gateway ? DEFAULT_FIX_PORT : gateway + SPAN) + 3 * (number - 1);
+        return (defaults().gateway == gateway ? Placement.FIX_PORT : gateway + SPAN) + 3 * (number - 1);
     }
 
     public int fixDropCopy(final int number)
@@ -160,29 +163,21 @@ public record PortLayout(
         return nodes.get(node) + HTTP_OFFSET;
     }
 
-    /** All nodes as {@code host:basePort}, in id order. */
-    public String clusterMembers()
+    public NodeEndpoints nodeEndpoints()
     {
-        return join(0, false);
+        return NodeEndpoints.of(IntStream.range(0, nodes.size()).mapToObj(this::nodeHost).toList(), nodes);
     }
 
     /** All ingress endpoints as {@code id=host:port}. */
     public String clusterIngress()
     {
-        return join(INGRESS_OFFSET, true);
+        return nodeEndpoints().ingress();
     }
 
     /** All archive control endpoints as {@code host:port}, in id order. */
     public String clusterArchives()
     {
-        return join(ARCHIVE_OFFSET, false);
-    }
-
-    private String join(final int offset, final boolean withId)
-    {
-        return IntStream.range(0, nodes.size())
-            .mapToObj((node) -> (withId ? node + "=" : "") + nodeHost(node) + ':' + (nodes.get(node) + offset))
-            .collect(Collectors.joining(","));
+        return nodeEndpoints().archives();
     }
 
     /** All ports, by process name. */

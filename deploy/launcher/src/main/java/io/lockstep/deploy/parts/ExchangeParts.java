@@ -1,25 +1,18 @@
 package io.lockstep.deploy.parts;
 
-import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.EventArchiveLink;
-import io.lockstep.deploy.instance.FixCertificates;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
-import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
-import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
-import io.lockstep.settings.PropertiesParser;
-import io.lockstep.util.UncheckedIo;
+import io.lockstep.tools.roles.ProcessRole;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+
+import static io.lockstep.deploy.parts.LocalPlacement.LOOPBACK;
 
 /**
  * Builds the configuration and command lines of Lockstep's processes (nodes, bridge, gateway, market simulator) and of
@@ -37,7 +30,6 @@ public final class ExchangeParts
      * which write with the plain Kafka and CQL clients.
      */
     private static final String BENCH_HEAP = "3g";
-    private static final String LOOPBACK = "127.0.0.1";
     static final String WARM_UP = "warm-up";
     static final int UNSAFE_WARNS_FROM_FEATURE = 24;
 
@@ -76,9 +68,18 @@ public final class ExchangeParts
             .options(options)
             .classesFrom(archives, Instance.NODE, 0 == node)
             .main(classpath("cluster-node"), "io.lockstep.node.ExchangeNode", config.toString());
-        return spec(name, command, settings.ports().nodeHost(node), settings.ports().nodeHttp(node), () ->
-            TextFile.writeProperties(
-                config, renderNode(instance, settings, node, tuning(hasStores)), instance.ownSettings(Instance.NODE)));
+        return spec(name, command, settings.ports().nodeHost(node), settings.ports().nodeHttp(node),
+            () -> writeConfig(ProcessRole.NODE, node, hasStores));
+    }
+
+    /** Writes the configuration of a process, with the operator's own settings last, and returns its path. */
+    private Path writeConfig(final ProcessRole role, final int index, final boolean hasStores)
+    {
+        final Path config = instance.config(LocalPlacement.name(role, index) + ".properties");
+        final LocalSettings settings =
+            new LocalSettings(instance.settings(), new SmallMachineOverlay(instance, hasStores));
+        TextFile.writeProperties(config, settings.text(role, index), instance.ownSettings(role.word()));
+        return config;
     }
 
     /** @param hasStores whether the stores also run on this machine. */
@@ -97,23 +98,7 @@ public final class ExchangeParts
             .options("-Xms64m", "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_FEED_HEAP", "512m"))
             .quickCompiler()
             .main(classpath("client-gateway/gateway"), "io.lockstep.gateway.feed.FeedServer", config.toString());
-        return spec(name, command, LOOPBACK, ports.feedHttp(index), () -> TextFile.writeProperties(config, """
-            feed.port=%d
-            cluster.ingress=%s
-            cluster.archives=%s
-            cluster.egress.host=%s
-            cluster.key.file=%s
-            data.dir=%s
-            aeron.dir=%s
-            %s""".formatted(ports.feed(index), ports.clusterIngress(), ports.clusterArchives(), ports.clientHost(),
-            instance.clusterKeyFile(Instance.FEED), instance.data(name), instance.aeronDir(name),
-            new EventArchiveLink(instance).setting()), instance.ownSettings(Instance.FEED)));
-    }
-
-    private static String renderFeedLookup(final Instance instance, final PortLayout ports)
-    {
-        return !instance.hasFeed() ? "" : "feed.status=127.0.0.1:%d,127.0.0.1:%d\nfeed.key.file=%s\n".formatted(
-            ports.feedHttp(0), ports.feedHttp(1), instance.clusterKeyFile(Instance.FEED));
+        return spec(name, command, LOOPBACK, ports.feedHttp(index), () -> writeConfig(ProcessRole.FEED, index, false));
     }
 
     public ProcessSpec standby()
@@ -127,19 +112,7 @@ public final class ExchangeParts
     /** Writes the configuration of the standby, and returns its path. */
     public Path writeStandbyConfig()
     {
-        final PortLayout ports = instance.settings().ports();
-        TextFile.writeProperties(standbyConfig(), """
-            cluster.members=%s
-            standby.host=%s
-            standby.port=%d
-            data.dir=%s
-            aeron.dir=%s
-            principals.file=%s
-            http.port=%d
-            """.formatted(ports.clusterMembers(), ports.clientHost(), ports.standby(), instance.data(Instance.STANDBY),
-            instance.aeronDir(Instance.STANDBY), instance.principalsFile(), ports.standbyHttp()) +
-            instance.defaultSettings(Instance.STANDBY), instance.ownSettings(Instance.STANDBY));
-        return standbyConfig();
+        return writeConfig(ProcessRole.STANDBY, 0, false);
     }
 
     private Path standbyConfig()
@@ -188,10 +161,7 @@ public final class ExchangeParts
     /** Writes the bridge's configuration, which its tools share, and returns its path. */
     public Path writeBridgeConfig()
     {
-        TextFile.writeProperties(bridgeConfig(),
-            OwnStores.of(instance).replaceIn(renderBridge(instance, instance.settings()), (key) -> true),
-            instance.ownSettings(Instance.BRIDGE));
-        return bridgeConfig();
+        return writeConfig(ProcessRole.BRIDGE, 0, true);
     }
 
     /** The command line of the verifier, which compares the nodes' events, Kafka and the database. */
@@ -232,8 +202,7 @@ public final class ExchangeParts
     /** The command line that benchmarks the bridge. The benchmark empties the instance's stores. */
     public List<String> settlementBenchCommand(final List<String> options)
     {
-        TextFile.writeProperties(
-            bridgeConfig(), renderBridge(instance, instance.settings()), instance.ownSettings(Instance.BRIDGE));
+        writeBridgeConfig();
         final List<String> arguments = new ArrayList<>(options);
         arguments.add(bridgeConfig().toString());
         return bridgeJava(BENCH_HEAP).options("-Dlogback.configurationFile=logback-bench.xml").main(
@@ -299,23 +268,8 @@ public final class ExchangeParts
             .classesFrom(archives, Instance.GATEWAY, 1 == number)
             .main(classpath("client-gateway/gateway"), "io.lockstep.gateway.GatewayServer",
                 config.toString());
-        return spec(name, command, LOOPBACK, settings.ports().gateway(number), () ->
-            TextFile.writeProperties(
-                config,
-                OwnStores.of(instance)
-                .replaceIn(renderGateway(instance, settings, number), StoreConnector::isGatewayKey) +
-                (instance.isForTesting() ? "testing=true\n" : "") +
-                renderFeedLookup(instance, settings.ports()) + instance.defaultSettings(Instance.GATEWAY) +
-                (instance.hasFix() ? renderFix(settings.ports(), number) : ""),
-                instance.ownSettings(Instance.GATEWAY)));
-    }
-
-    private String renderFix(final PortLayout ports, final int number)
-    {
-        final Path identity = FixCertificates.prepare(instance);
-        return "fix.order.entry.port=" + ports.fixOrderEntry(number) + "\nfix.drop.copy.port=" +
-            ports.fixDropCopy(number) + "\nfix.market.data.port=" + ports.fixMarketData(number) +
-            "\nfix.tls.certificate.file=" + identity + "\nfix.tls.key.file=" + identity + "\n";
+        return spec(name, command, LOOPBACK, settings.ports().gateway(number),
+            () -> writeConfig(ProcessRole.GATEWAY, number - 1, hasStores));
     }
 
     public ProcessSpec market()
@@ -366,61 +320,7 @@ public final class ExchangeParts
         return command;
     }
 
-    static String renderNode(
-        final Instance instance, final InstanceSettings settings, final int node, final NodeTuning tuning)
-    {
-        return """
-            node.id=%d
-            cluster.members=%s
-            data.dir=%s
-            aeron.dir=%s
-            profile=%s
-            idle=%s
-            group.commit.ms=%s
-            datagram.bytes=8192
-            http.host=%s
-            http.port=%d
-            principals.file=%s
-            start.requires.peers=%d
-            %s""".formatted(node, settings.ports().clusterMembers(), instance.data(Instance.node(node)),
-            instance.aeronDir(Instance.node(node)), settings.profile(), tuning.idle(), tuning.groupCommit(),
-            settings.ports().nodeHost(node), settings.ports().nodeHttp(node), instance.principalsFile(),
-            settings.ports().nodes().size() - 1, tuning.moreKeys() + new EventArchiveLink(instance).setting()) +
-            instance.defaultSettings(Instance.NODE);
-    }
-
-    static String renderGateway(final Instance instance, final InstanceSettings settings, final int number)
-    {
-        return """
-            http.host=127.0.0.1,localhost
-            http.port=%d
-            http.max.connections=4096
-            websocket.max.connections=2048
-            %saeron.dir=%s
-            api.keys.file=%s
-            model.file=%s
-            cql.contact=%s:%d
-            operations.processes=%s
-            operations.processes.file=%s
-            %s%s""".formatted(settings.ports().gateway(number), cluster(instance, settings.ports(), "gateway"),
-            instance.aeronDir(Instance.gateway(number)), instance.apiKeysFile(),
-            instance.modelFile(Instance.gateway(number)), settings.storeHost(1), settings.ports().cql(),
-            nodeEndpoints(settings.ports()), optionalProcessesFile(instance),
-            1 == number ? "" : "api.keys.import=false\n",
-            settings.marketSeed().isEmpty() ? "" :
-                "candles.synthetic.seed=" + settings.marketSeed().getAsLong() + "\n");
-    }
-
-    private static String nodeEndpoints(final PortLayout ports)
-    {
-        return IntStream.range(0, ports.nodes().size())
-            .mapToObj((node) -> ports.nodeHost(node) + ':' + ports.nodeHttp(node)).collect(Collectors.joining(","));
-    }
-
-    /**
-     * Lists the bridge and the standby for the operations page. They can be added to a running exchange, so they are in
-     * a file that a gateway reads again. It adds the feeds of {@code feed.status} itself.
-     */
+    /** Lists the bridge and the standby for the operations page. */
     static void writeOptionalProcesses(final Instance instance, final boolean hasBridge)
     {
         final PortLayout ports = instance.settings().ports();
@@ -433,12 +333,7 @@ public final class ExchangeParts
         {
             endpoints.add(LOOPBACK + ':' + ports.standbyHttp());
         }
-        TextFile.write(optionalProcessesFile(instance), String.join(",", endpoints));
-    }
-
-    private static Path optionalProcessesFile(final Instance instance)
-    {
-        return instance.config("optional-processes.txt");
+        TextFile.write(LocalSettings.optionalProcessesFile(instance), String.join(",", endpoints));
     }
 
     static String renderMarket(final Instance instance, final InstanceSettings settings)
@@ -458,53 +353,5 @@ public final class ExchangeParts
             instance.aeronDir(Instance.MARKET), settings.ports().gateway(), instance.apiKeyFile("ADMIN"),
             instance.traderKeys(), settings.marketSeed().orElseThrow(),
             instance.marketDepthSetting() + new EventArchiveLink(instance).setting());
-    }
-
-    /** Only the embedded Cassandra is known to accept large batches, and to store them within the timeout. */
-    private static boolean hasEmbeddedCassandra(final Instance instance)
-    {
-        final Path own = instance.ownSettings(Instance.BRIDGE);
-        final String ownText =
-            Files.exists(own) ? UncheckedIo.get(() -> Files.readString(own, StandardCharsets.ISO_8859_1)) : "";
-        return new ScyllaLink(instance).program().isEmpty() && !OwnStores.of(instance).has(Instance.CASSANDRA) &&
-            PropertiesParser.without(ownText, "cql.contact"::equals).length() >= ownText.length();
-    }
-
-    static String renderBridge(final Instance instance, final InstanceSettings settings)
-    {
-        return """
-            http.host=127.0.0.1
-            http.port=%d
-            %saeron.dir=%s
-            journal.dir=%s
-            operations.key.file=%s
-            kafka.bootstrap=%s:%d
-            kafka.replication=1
-            kafka.batch.interval.ms=40
-            cql.contact=%s:%d
-            cql.datacenter=datacenter1
-            cql.keyspace=trading
-            cql.keyspace.replication={'class':'SimpleStrategy','replication_factor':1}
-            cql.keyspace.options=
-            %scql.batch.interval.ms=150
-            cql.trades.interval.ms=60
-            cql.sync.ms=1000
-            """.formatted(settings.ports().bridge(), cluster(instance, settings.ports(), "bridge"),
-            instance.aeronDir(Instance.BRIDGE), instance.data("journal"), Credentials.operationsKeyFile(instance),
-            settings.storeHost(1), settings.ports().kafka(), settings.storeHost(1), settings.ports().cql(),
-            hasEmbeddedCassandra(instance) ?
-            "cql.batch.partitions=500\ncql.batch.bytes=200000\ncql.max.in.flight=4\nbatch.max.events=6000\n" :
-            "cql.batch.partitions=50\ncql.max.in.flight=8\nbatch.max.events=3000\n");
-    }
-
-    private static String cluster(final Instance instance, final PortLayout ports, final String principal)
-    {
-        return """
-            cluster.ingress=%s
-            cluster.archives=%s
-            cluster.egress.host=%s
-            cluster.key.file=%s
-            %s""".formatted(ports.clusterIngress(), ports.clusterArchives(), ports.clientHost(),
-            instance.clusterKeyFile(principal), new EventArchiveLink(instance).setting());
     }
 }

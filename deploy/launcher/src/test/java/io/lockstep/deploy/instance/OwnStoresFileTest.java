@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -46,8 +47,8 @@ class OwnStoresFileTest
         read("cql.contact=a:1;cql.key.file=cql.key").saveIn(instance);
 
         assertEquals(List.of("kafka", "node0"), instance.processNames().subList(0, 2));
-        assertEquals("kafka.bootstrap=b:2\ncql.contact=a:1\ncql.key.file=" + Path.of("cql.key").toAbsolutePath() + "\n",
-            OwnStores.of(instance).replaceIn("cql.contact=c:3\ncql.sync.ms=1\nkafka.bootstrap=b:2\n", (key) -> true));
+        assertEquals(Map.of("cql.contact", "a:1", "cql.key.file", Path.of("cql.key").toAbsolutePath().toString()),
+            OwnStores.of(instance).settings());
     }
 
     @Test

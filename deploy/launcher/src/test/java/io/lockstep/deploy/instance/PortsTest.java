@@ -84,7 +84,7 @@ class PortsTest
         assertEquals(9093, layout.kafka());
         assertEquals(9042, layout.cql());
         assertEquals(20106, layout.nodeHttp(1));
-        assertEquals("127.0.0.1:20000,127.0.0.1:20100,127.0.0.1:20200", layout.clusterMembers());
+        assertEquals("127.0.0.1:20000,127.0.0.1:20100,127.0.0.1:20200", layout.nodeEndpoints().members());
         assertEquals("0=127.0.0.1:20002,1=127.0.0.1:20102,2=127.0.0.1:20202", layout.clusterIngress());
         assertEquals("127.0.0.1:20001,127.0.0.1:20101,127.0.0.1:20201", layout.clusterArchives());
     }

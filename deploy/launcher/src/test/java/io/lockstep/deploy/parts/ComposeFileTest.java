@@ -2,8 +2,6 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.InstanceSettings;
-import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.json.Json;
 import org.junit.jupiter.api.Assumptions;
@@ -18,7 +16,6 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -268,32 +265,6 @@ class ComposeFileTest
         }
     }
 
-    @Test
-    void shouldConfigureWithTheKeysOfLocalMode() throws IOException
-    {
-        final Instance instance = new Instance(dir);
-        final InstanceSettings settings =
-            InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE);
-        for (int i = 0; i < 3; i++)
-        {
-            final Properties node = config("node" + i + ".properties");
-            final Set<String> expected =
-                new HashSet<>(keys(ExchangeParts.renderNode(instance, settings, i, NodeTuning.of(false, false, 2))));
-            assertTrue(expected.remove("datagram.bytes"), "only loopback takes larger datagrams than the default");
-            assertTrue(expected.remove("group.commit.ms"), "only nodes that share few cores batch their commands");
-            assertEquals(expected, node.stringPropertyNames());
-            assertEquals(Integer.toString(i), node.getProperty("node.id"));
-        }
-        for (int number = 1; number <= 2; number++)
-        {
-            final Set<String> expected = new HashSet<>(keys(ExchangeParts.renderGateway(instance, settings, number)));
-            assertTrue(expected.remove("operations.processes.file"), "only up adds processes to a running exchange");
-            assertEquals(expected, config(Instance.gateway(number) + ".properties").stringPropertyNames());
-        }
-        assertEquals(keys(ExchangeParts.renderBridge(instance, settings)),
-            config("bridge.properties").stringPropertyNames());
-    }
-
     /** A name on several networks may lead to an address that the nodes cannot reach. */
     @Test
     void shouldLetTheNodesAnswer() throws IOException
@@ -364,13 +335,6 @@ class ComposeFileTest
     {
         final Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
         return Json.asObject(yaml.load(Files.readString(COMPOSE.resolve(file))));
-    }
-
-    private static Set<String> keys(final String text) throws IOException
-    {
-        final Properties properties = new Properties();
-        properties.load(new StringReader(text));
-        return properties.stringPropertyNames();
     }
 
     private static Properties config(final String name) throws IOException

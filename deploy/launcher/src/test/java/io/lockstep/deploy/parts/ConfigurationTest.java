@@ -6,19 +6,34 @@ import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.tools.roles.NodeEndpoints;
+import io.lockstep.tools.roles.Placement;
+import io.lockstep.tools.roles.ProcessRole;
+import io.lockstep.tools.roles.RoleDescription;
+import io.lockstep.tools.roles.StoreEndpoints;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.yaml.snakeyaml.Yaml;
 
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import static io.lockstep.tools.roles.ProcessRole.BRIDGE;
+import static io.lockstep.tools.roles.ProcessRole.GATEWAY;
+import static io.lockstep.tools.roles.ProcessRole.NODE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,69 +44,95 @@ class ConfigurationTest
     private final InstanceSettings settings =
         InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE);
 
-    @Test
-    void shouldRenderEveryKeyOfANode() throws IOException
+    private Map<String, String> values(final Instance of, final ProcessRole role, final int index)
     {
-        final Properties node = load(ExchangeParts.renderNode(instance, settings, 2, NodeTuning.of(false, true, 2)));
-        assertEquals(Set.of("node.id", "cluster.members", "data.dir", "aeron.dir", "profile", "idle", "group.commit.ms",
-            "datagram.bytes", "http.host", "http.port", "principals.file", "start.requires.peers"),
-            node.stringPropertyNames());
-        assertEquals("2", node.getProperty("node.id"));
-        assertEquals("127.0.0.1:20000,127.0.0.1:20100,127.0.0.1:20200", node.getProperty("cluster.members"));
-        assertEquals("/srv/exchange/data/node2", node.getProperty("data.dir"));
-        assertTrue(node.getProperty("aeron.dir").matches("/dev/shm/lockstep-[0-9a-f]{10}-node2"));
-        assertEquals("durable", node.getProperty("profile"));
-        assertEquals("auto", node.getProperty("group.commit.ms"));
-        assertEquals("20206", node.getProperty("http.port"));
-        assertEquals("2", node.getProperty("start.requires.peers"));
-        assertEquals("/srv/exchange/keys/principals.properties", node.getProperty("principals.file"));
+        return new LocalSettings(settings, new SmallMachineOverlay(of, true, 2)).values(role, index);
     }
 
     @Test
-    void shouldGiveTheGatewayTheSeedOfAMarket() throws IOException
+    void shouldPlaceANodeOnLoopback()
     {
-        assertEquals(
-            "7", load(ExchangeParts.renderGateway(instance, settings.withMarket(7), 1)).get("candles.synthetic.seed"));
+        final Map<String, String> node = values(instance, NODE, 2);
+        assertEquals("2", node.get("node.id"));
+        assertEquals("127.0.0.1:20000,127.0.0.1:20100,127.0.0.1:20200", node.get("cluster.members"));
+        assertEquals("/srv/exchange/data/node2", node.get("data.dir"));
+        assertTrue(node.get("aeron.dir").matches("/dev/shm/lockstep-[0-9a-f]{10}-node2"));
+        assertEquals("durable", node.get("profile"));
+        assertEquals("127.0.0.1:20206", node.get("http.host") + ":" + node.get("http.port"));
+        assertEquals("2", node.get("start.requires.peers"));
+        assertEquals("/srv/exchange/keys/principals.properties", node.get("principals.file"));
     }
 
     @Test
-    void shouldRenderEveryKeyOfTheGateway() throws IOException
+    void shouldPlaceTheGatewayAndTheBridgeOnLoopback()
     {
-        final Properties gateway = load(ExchangeParts.renderGateway(instance, settings, 1));
-        assertEquals(Set.of("http.host", "http.port", "cluster.ingress", "cluster.archives",
-            "cluster.egress.host", "cluster.key.file",
-            "aeron.dir", "api.keys.file", "cql.contact", "http.max.connections", "websocket.max.connections",
-            "operations.processes", "operations.processes.file", "model.file"),
-            gateway.stringPropertyNames());
-        assertEquals("127.0.0.1:9042", gateway.getProperty("cql.contact"));
-        assertEquals("3001", gateway.getProperty("http.port"));
-        assertEquals("127.0.0.1:20006,127.0.0.1:20106,127.0.0.1:20206", gateway.getProperty("operations.processes"));
-        assertEquals("/srv/exchange/keys/gateway.key", gateway.getProperty("cluster.key.file"));
-        assertEquals("/srv/exchange/keys/api-keys.properties", gateway.getProperty("api.keys.file"));
-        assertEquals(
-            "0=127.0.0.1:20002,1=127.0.0.1:20102,2=127.0.0.1:20202", gateway.getProperty("cluster.ingress"));
+        final Map<String, String> gateway = values(instance, GATEWAY, 0);
+        assertEquals("127.0.0.1:9042", gateway.get("cql.contact"));
+        assertEquals("3001", gateway.get("http.port"));
+        assertEquals("127.0.0.1:20006,127.0.0.1:20106,127.0.0.1:20206", gateway.get("operations.processes"));
+        assertEquals("/srv/exchange/keys/gateway.key", gateway.get("cluster.key.file"));
+        assertEquals("/srv/exchange/keys/api-keys.properties", gateway.get("api.keys.file"));
+        assertEquals("0=127.0.0.1:20002,1=127.0.0.1:20102,2=127.0.0.1:20202", gateway.get("cluster.ingress"));
+        assertNull(gateway.get("api.keys.import"));
+        assertEquals("false", values(instance, GATEWAY, 1).get("api.keys.import"));
+        assertEquals("7", new LocalSettings(settings.withMarket(7), new SmallMachineOverlay(instance, true))
+            .values(GATEWAY, 0).get("candles.synthetic.seed"));
+
+        final Map<String, String> bridge = values(instance, BRIDGE, 0);
+        assertEquals("127.0.0.1:9093", bridge.get("kafka.bootstrap"));
+        assertEquals("127.0.0.1:9042", bridge.get("cql.contact"));
+        assertEquals("/srv/exchange/data/journal", bridge.get("journal.dir"));
+    }
+
+    /** Whatever is no address, path or count of replicas must be equal, or printed. */
+    @ParameterizedTest
+    @EnumSource(ProcessRole.class)
+    void shouldDifferFromAnInstallationOnlyInThePrintedOverlay(final ProcessRole role, @TempDir final Path directory)
+    {
+        final Instance saved = new Instance(directory);
+        saved.save(settings);
+        final Placement hosts = new Placement()
+        {
+            public NodeEndpoints nodes()
+            {
+                return NodeEndpoints.of(List.of("a", "b", "c"));
+            }
+
+            public StoreEndpoints stores()
+            {
+                return new LocalPlacement(saved, settings).stores();
+            }
+        };
+        final Map<String, String> installed = RoleDescription.settings(hosts, role, 0);
+        final Set<String> placed = new HashSet<>(
+            RoleDescription.placed(new LocalPlacement(saved, settings), role, 0).keySet());
+        placed.add("operations.processes.file");
+        installed.putAll(saved.defaults().settingsOf(role.word()));
+
+        for (final boolean hasOverlay : List.of(true, false))
+        {
+            saved.setOverlay(hasOverlay);
+            final String differences = new TreeMap<>(values(saved, role, 0)).entrySet().stream()
+                .filter((it) -> !placed.contains(it.getKey()) && !it.getValue().equals(installed.get(it.getKey())))
+                .map(String::valueOf).collect(Collectors.joining(" "));
+            assertEquals(hasOverlay && (NODE == role || BRIDGE == role), !differences.isEmpty(), differences);
+            assertEquals(differences.isEmpty() ? List.of() : List.of(role.word() + ": " + differences),
+                new SmallMachineOverlay(saved, true, 2).describe().stream()
+                .filter((line) -> line.startsWith(role.word())).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 4, false, auto", "true, 5, false,", "false, 2, false,", "true, 2, true,"})
+    void shouldCommitInGroupsOnlyBesideStoresOnFewCores(
+        final boolean hasStores, final int cores, final boolean isLowLatency, final String groupCommit)
+    {
+        assertEquals(groupCommit, new SmallMachineOverlay(instance, hasStores, cores)
+            .settings(NODE, settings.withLowLatency(isLowLatency)).get("group.commit.ms"));
     }
 
     @Test
-    void shouldRenderEveryKeyOfTheBridge() throws IOException
-    {
-        final Properties bridge = load(ExchangeParts.renderBridge(instance, settings));
-        assertEquals(Set.of("http.host", "http.port", "cluster.ingress", "cluster.archives",
-            "cluster.egress.host", "cluster.key.file",
-            "aeron.dir", "journal.dir", "operations.key.file", "kafka.bootstrap", "kafka.replication",
-            "kafka.batch.interval.ms",
-            "cql.contact", "cql.datacenter", "cql.keyspace", "cql.keyspace.replication", "cql.keyspace.options",
-            "cql.batch.partitions", "cql.batch.interval.ms", "cql.trades.interval.ms", "cql.max.in.flight",
-            "cql.batch.bytes", "batch.max.events", "cql.sync.ms"),
-            bridge.stringPropertyNames());
-        assertEquals("127.0.0.1:9093", bridge.getProperty("kafka.bootstrap"));
-        assertEquals("127.0.0.1:9042", bridge.getProperty("cql.contact"));
-        assertEquals(
-            "{'class':'SimpleStrategy','replication_factor':1}", bridge.getProperty("cql.keyspace.replication"));
-    }
-
-    @Test
-    void shouldSendLargeBatchesOnlyToTheEmbeddedCassandra(@TempDir final Path directory) throws IOException
+    void shouldRelyOnTheEmbeddedStoresOnlyWhereTheyRun(@TempDir final Path directory) throws IOException
     {
         final Instance embedded = new Instance(directory.resolve("embedded"));
         final Instance scylla = new Instance(directory.resolve("scylla"));
@@ -100,15 +141,16 @@ class ConfigurationTest
         Files.createDirectories(redirected.ownSettings(Instance.BRIDGE).getParent());
         Files.writeString(redirected.ownSettings(Instance.BRIDGE), "cql.contact=127.0.0.2:9042\n");
         final Instance own = new Instance(Files.createDirectory(directory.resolve("own")));
-        new OwnStores(Map.of("cql.contact", "127.0.0.2:9042")).saveIn(own);
+        new OwnStores(Map.of("cql.contact", "127.0.0.2:9042", "cql.max.in.flight", "3")).saveIn(own);
 
-        assertEquals("500", load(ExchangeParts.renderBridge(embedded, settings)).get("cql.batch.partitions"));
-        for (final Instance other : List.of(scylla, redirected, own))
-        {
-            final Properties bridge = load(ExchangeParts.renderBridge(other, settings));
-            assertEquals("50", bridge.get("cql.batch.partitions"));
-            assertNull(bridge.get("cql.batch.bytes"));
-        }
+        assertEquals(List.of("200000 1000", "40000 1000", "40000 10000", "40000 null"),
+            Stream.of(embedded, scylla, redirected, own).map((it) -> values(it, BRIDGE, 0))
+            .map((it) -> it.get("cql.batch.bytes") + " " + it.get("cql.sync.ms")).toList());
+        assertEquals("3", values(own, BRIDGE, 0).get("cql.max.in.flight"));
+        assertNull(values(own, BRIDGE, 0).get("cql.keyspace.replication"));
+        assertEquals("127.0.0.1:9093", values(own, BRIDGE, 0).get("kafka.bootstrap"));
+        assertEquals("127.0.0.2:9042", values(own, GATEWAY, 0).get("cql.contact"));
+        assertNull(values(own, GATEWAY, 0).get("cql.max.in.flight"));
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
-import io.lockstep.util.UncheckedIo;
+import io.lockstep.tools.roles.ProcessRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,8 +68,8 @@ class LocalExchangeTest
     void shouldListABridgeAndAStandbyForTheOperationsPageOnlyIfTheExchangeHasThem() throws IOException
     {
         final PortLayout ports = instance.settings().ports();
-        final Path list = Path.of(UncheckedIo.properties(ExchangeParts.renderGateway(instance, instance.settings(), 1))
-            .getProperty("operations.processes.file"));
+        final Path list = Path.of(new LocalSettings(instance.settings(), new SmallMachineOverlay(instance, true))
+            .values(ProcessRole.GATEWAY, 0).get("operations.processes.file"));
         exchange.up(Set.of());
         assertEquals("", Files.readString(list));
 

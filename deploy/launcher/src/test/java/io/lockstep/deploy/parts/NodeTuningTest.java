@@ -9,26 +9,22 @@ class NodeTuningTest
 {
     @ParameterizedTest
     @CsvSource({
-        "false, true,   4, backoff, auto, false",
-        "false, true,   5, backoff,    0, false",
-        "false, false,  2, backoff,    0, false",
-        "true,  true,  15, backoff,    0, false",
-        "true,  true,  16, yield,      0, false",
-        "true,  false,  2, yield,      0, false",
-        "true,  false, 27, yield,      0, false",
-        "true,  true,  28, spin,       0, true"})
+        "false, true,  28,      , false",
+        "true,  true,  15,      , false",
+        "true,  true,  16, yield, false",
+        "true,  false,  2, yield, false",
+        "true,  false, 27, yield, false",
+        "true,  true,  28, spin,  true"})
     void shouldKeepThreadsAwakeOnlyWhereTheyHaveCores(
         final boolean isLowLatency,
         final boolean hasStores,
         final int cores,
         final String idle,
-        final String groupCommit,
         final boolean isDedicated)
     {
         final NodeTuning tuning = NodeTuning.of(isLowLatency, hasStores, cores);
-        assertEquals(idle, tuning.idle());
-        assertEquals(groupCommit, tuning.groupCommit());
-        assertEquals(isDedicated, tuning.moreKeys().contains("threading=dedicated"));
+        assertEquals(idle, tuning.settings().get("idle"));
+        assertEquals(isDedicated, "dedicated".equals(tuning.settings().get("threading")));
         assertEquals(isLowLatency, !tuning.cost().isEmpty());
     }
 }

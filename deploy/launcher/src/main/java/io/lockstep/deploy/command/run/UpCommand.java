@@ -16,6 +16,7 @@ import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatusClient;
+import io.lockstep.deploy.parts.SmallMachineOverlay;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.StartGuard;
 import io.lockstep.deploy.process.AbortShutdownHook;
@@ -75,6 +76,11 @@ public final class UpCommand extends InstanceCommand
         description = "Tune the nodes for the lowest latency that this machine's cores allow, and print the cost in " +
             "processor time. It does not change the profile. The setting persists across restarts.")
     private Boolean isLowLatency;
+
+    @Option(names = "--overlay", arity = "0..1", paramLabel = "true|false",
+        description = "false: run the nodes and the bridge with the settings of an installation, without the tuning " +
+            "for one small machine that up prints. The setting persists across restarts. Default: true")
+    private Boolean hasOverlay;
 
     @Option(names = "--testing", arity = "0..1", paramLabel = "true|false",
         description = "Allow the command bad-day, which injects faults for one API key. Never use it with real " +
@@ -156,6 +162,7 @@ public final class UpCommand extends InstanceCommand
                 StartGuard.check(SourceTree.find(), instance, only.isEmpty() ? instance.processNames() : only);
             }
             final boolean changesTesting = changesTesting(instance, exchange);
+            final boolean changesOverlay = changesOverlay(instance, exchange);
             final Path newArchive = newEventArchive(instance, exchange);
             exchange.setUp(wanted(instance, exchange), defaults.release());
             if (stores.isAny())
@@ -169,6 +176,10 @@ public final class UpCommand extends InstanceCommand
             if (changesTesting)
             {
                 instance.setForTesting(isTesting);
+            }
+            if (changesOverlay)
+            {
+                instance.setOverlay(hasOverlay);
             }
             if (null != marketDepth && instance.setMarketDepth(marketDepth))
             {
@@ -232,6 +243,17 @@ public final class UpCommand extends InstanceCommand
         if (isChange && instance.exists() && exchange.runningNames().contains(Instance.GATEWAY))
         {
             throw new CommandFailure("the exchange in " + instance.dir() + " is running with --testing=" + !isTesting +
+                "; first stop it with: " + instance.command("down"));
+        }
+        return isChange;
+    }
+
+    private boolean changesOverlay(final Instance instance, final LocalExchange exchange)
+    {
+        final boolean isChange = null != hasOverlay && hasOverlay != instance.hasOverlay();
+        if (isChange && instance.exists() && !exchange.runningNames().isEmpty())
+        {
+            throw new CommandFailure("the exchange in " + instance.dir() + " is running with --overlay=" + !hasOverlay +
                 "; first stop it with: " + instance.command("down"));
         }
         return isChange;
@@ -336,6 +358,11 @@ public final class UpCommand extends InstanceCommand
         {
             out.println("latency  " + new ExchangeParts(SourceTree.find(), instance)
                 .tuning(exchange.runningNames().contains(Instance.BRIDGE)).cost());
+        }
+        if (started.contains(Instance.node(0)))
+        {
+            new SmallMachineOverlay(instance, exchange.runningNames().contains(Instance.BRIDGE)).describe()
+                .forEach((line) -> out.println("overlay  " + line));
         }
         if (instance.isForTesting())
         {

@@ -29,6 +29,7 @@ public final class SecuredStoreSetup
             cql.contact=%4$s
             cql.keyspace.replication=%5$s
             cql.key.file=%3$s
+            cql.sync.ms=1000
             """.formatted(KafkaPermissions.bootstrap(settings), settings.stores().brokers(),
             StoreUser.BRIDGE.keyFile(instance), contact, CqlPermissions.replication(instance)));
         exchange.writeSettings(Instance.GATEWAY, """
