@@ -1,6 +1,5 @@
 package io.lockstep.node;
 
-import io.lockstep.json.Json;
 import io.lockstep.node.integrity.CatchUpMarker;
 import io.lockstep.node.integrity.Finding;
 import io.lockstep.node.integrity.Finding.State;
@@ -9,15 +8,13 @@ import io.lockstep.node.integrity.TruncationGuard;
 import io.lockstep.node.integrity.Watermark;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.RestoreGuard;
-import io.lockstep.raft.Leadership;
-import io.lockstep.raft.RaftStatus;
 import io.lockstep.restore.NodeDataCopier;
+import io.lockstep.status.NodeStatus;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -127,9 +124,9 @@ final class DataGate
 
     private boolean isAheadOfLeader()
     {
-        final Map<String, Object> leader = leaderStatus();
+        final NodeStatus leader = leaderStatus();
         // RestoreGuard has the advice for another restore.
-        return null != leader && !RestoreGuard.isOfOtherRestore(dataDir, RaftStatus.of(leader).restoreId()) &&
+        return null != leader && !RestoreGuard.isOfOtherRestore(dataDir, leader.raft().restoreId()) &&
             (committedPosition(leader) < finding.committedPosition() ||
             null != finding.lastCommitted() &&
             finding.lastCommitted().isContradictedBy(NodeStorage.peersOf(configuration), RestoreGuard.id(dataDir)));
@@ -167,7 +164,7 @@ final class DataGate
     private String pollLost(final Finding loss)
     {
         storage.status().onDamage(DAMAGE_KEY, loss.description());
-        final Map<String, Object> leader = leaderStatus();
+        final NodeStatus leader = leaderStatus();
         final String obstacle = null == leader ? advice() : obstacleToCopy(leader, loss);
         if (null != obstacle)
         {
@@ -197,9 +194,9 @@ final class DataGate
             "It does not vote, and waits until the other nodes have a leader. If they cannot elect one, " + restore;
     }
 
-    private String obstacleToCopy(final Map<String, Object> leader, final Finding loss)
+    private String obstacleToCopy(final NodeStatus leader, final Finding loss)
     {
-        final String restoreId = RaftStatus.of(leader).restoreId();
+        final String restoreId = leader.raft().restoreId();
         if (RestoreGuard.isOfOtherRestore(dataDir, restoreId) ||
             committedPosition(leader) < loss.committedPosition())
         {
@@ -217,18 +214,17 @@ final class DataGate
     }
 
     /** The status of a leader that a majority follows without this node; null if there is none. */
-    private Map<String, Object> leaderStatus()
+    private NodeStatus leaderStatus()
     {
-        return Leadership.of(configuration.members().stream()
-            .map((member) -> member == configuration.self() ? "" : PeerHttpClient.get(member, "/status"))
-            .map((page) -> page.isEmpty() ? Map.<String, Object>of() : Json.asObject(Json.parse(page))).toList())
-            .confirmed().orElse(null);
+        return NodeStatus.leadership(configuration.members().stream()
+            .map((member) -> member == configuration.self() ? NodeStatus.SILENT : PeerHttpClient.status(member))
+            .toList()).confirmed().orElse(null);
     }
 
     /** The applied position of an earlier release's leader is as good, because it has applied its term's start. */
-    private static long committedPosition(final Map<String, Object> leader)
+    private static long committedPosition(final NodeStatus leader)
     {
-        return Math.max(Json.number(leader.get("commitPosition")), Json.number(leader.get("logPosition")));
+        return Math.max(leader.commitPosition(), leader.logPosition());
     }
 
     private void setAside()

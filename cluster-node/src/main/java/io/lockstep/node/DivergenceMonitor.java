@@ -2,6 +2,7 @@ package io.lockstep.node;
 
 import io.aeron.Aeron;
 import io.lockstep.service.status.ServiceStatus;
+import io.lockstep.status.NodeStatus;
 import io.lockstep.util.StoppableLoop;
 
 import java.io.FileNotFoundException;
@@ -169,9 +170,9 @@ final class DivergenceMonitor extends StoppableLoop
         catch (final FileNotFoundException ex)
         {
             hasAnyPeerAnswered = true;
-            // A node that waits to start has no status either. That of an earlier release lacks this field.
-            final String page = PeerHttpClient.get(configuration.members().get(id), "/status");
-            if (!page.isEmpty() && !page.contains("\"catchingUp\""))
+            // A node that waits to start has no status either.
+            final NodeStatus peer = PeerHttpClient.status(configuration.members().get(id));
+            if (peer.hasAnswered() && !peer.servesCheckpoints())
             {
                 quorum.onIncomparable(id);
             }

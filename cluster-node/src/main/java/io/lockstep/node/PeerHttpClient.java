@@ -1,5 +1,7 @@
 package io.lockstep.node;
 
+import io.lockstep.status.NodeStatus;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,6 +32,11 @@ public final class PeerHttpClient
             NodeLog.LOG.debug("no answer from {}{}", member.httpEndpoint(), path, ex);
             return "";
         }
+    }
+
+    public static NodeStatus status(final NodeConfiguration.Member member)
+    {
+        return NodeStatus.parse(get(member, "/status"));
     }
 
     /** @throws IOException if the node does not answer; a FileNotFoundException if it has no such page. */

@@ -258,8 +258,6 @@ class StandbyTest
 
             standby.await("the standby remembers", (status) -> StandbyState.DIVERGED == status.state());
             assertEquals(position, standby.status().logPosition());
-            assertTrue(standby.status().notReadyReason().startsWith("the cluster was restored or replaced"),
-                "the launcher stops waiting at these words");
             assertTrue(standby.status().notReadyReason().contains("promote"), "the copy has what the cluster lost");
 
             cluster.stop(0);

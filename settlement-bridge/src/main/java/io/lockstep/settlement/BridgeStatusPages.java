@@ -112,6 +112,7 @@ final class BridgeStatusPages
                 generator.writeNumberField("ageMs", ageMs(sink.status(), position));
                 generator.writeStringField("state", sink.status().state().name());
                 generator.writeStringField("error", sink.status().error());
+                generator.writeNumberField("haltedEventSeq", sink.status().haltedEventSeq());
                 if (!sink.status().product().isEmpty())
                 {
                     generator.writeStringField("store", sink.status().product());

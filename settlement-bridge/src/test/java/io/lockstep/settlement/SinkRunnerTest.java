@@ -602,6 +602,7 @@ class SinkRunnerTest
             await().atMost(20, TimeUnit.SECONDS).until(() -> SinkStatus.State.HALTED == sink.status.state());
             assertEquals("event " + (known + 1) + " is of schema 2, template 999, which this version does not know: " +
                 "it must be upgraded to go on", sink.status.error());
+            assertEquals(known + 1, sink.status.haltedEventSeq());
             assertEquals(known, sink.eventSeq());
         }
     }
@@ -762,6 +763,7 @@ class SinkRunnerTest
         start();
         awaitState(second, SinkStatus.State.HALTED);
         assertEquals("event 77: poison; remove the cause and resume, or skip it", second.status.error());
+        assertEquals(77, second.status.haltedEventSeq());
         assertEquals(76, second.eventSeq());
         orders(second).issue(SinkCommands.Command.SKIP, "77 as the store's makers say");
         awaitEvent(second, 200);

@@ -2,13 +2,11 @@ package io.lockstep.node.standby;
 
 import io.lockstep.feature.Feature;
 import io.lockstep.raft.RaftStatus;
+import io.lockstep.status.NodeStatus;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * One answer of a node's {@code /status}. The node made it between the two times, which are those of
@@ -33,8 +31,6 @@ record NodeReport(
     boolean isFenced,
     boolean isSuperseded)
 {
-    private static final Pattern FIELD = Pattern.compile("\"(\\w+)\":\"?([^\",}]*)");
-
     /**
      * Returns null if the text is not a node's status.
      *
@@ -43,41 +39,36 @@ record NodeReport(
     static NodeReport parse(
         final int nodeId, final String json, final long requestedNs, final long receivedNs, final NodeReport previous)
     {
-        final Map<String, String> fields = new HashMap<>();
-        FIELD.matcher(json).results().forEach((field) -> fields.put(field.group(1), field.group(2)));
-        try
-        {
-            final RaftStatus raft = RaftStatus.of(fields);
-            final long commitPosition = Long.parseLong(fields.get("commitPosition"));
-            return new NodeReport(
-                nodeId,
-                requestedNs,
-                receivedNs,
-                raft,
-                commitPosition,
-                null != previous && previous.raft.equals(raft) && previous.commitPosition < commitPosition ?
-                    dateCommit(fields, requestedNs, previous.requestedNs) : OptionalLong.empty(),
-                fields.containsKey("tickAgeMs"),
-                Long.parseLong(fields.get("eventPosition")),
-                Long.parseLong(fields.get("snapshotLogPosition")),
-                Integer.parseInt(fields.getOrDefault("featureLevel", "0")),
-                Boolean.parseBoolean(fields.get("payoutFence")),
-                "SUPERSEDED".equals(fields.get("closure")));
-        }
-        catch (final NumberFormatException ex)
+        final NodeStatus status = NodeStatus.parse(json);
+        if (!status.hasPositions())
         {
             return null;
         }
+
+        final RaftStatus raft = status.raft();
+        return new NodeReport(
+            nodeId,
+            requestedNs,
+            receivedNs,
+            raft,
+            status.commitPosition(),
+            null != previous && previous.raft.equals(raft) && previous.commitPosition < status.commitPosition() ?
+                dateCommit(status, requestedNs, previous.requestedNs) : OptionalLong.empty(),
+            status.tickAgeMs().isPresent(),
+            status.eventPosition(),
+            status.snapshotLogPosition(),
+            status.featureLevel(),
+            status.hasPayoutFence(),
+            NodeStatus.Closure.SUPERSEDED == status.closure());
     }
 
     /**
      * After a pause or a slow fsync, a deposed leader can still commit what its followers acknowledged long ago. So a
      * commit counts as no newer than the last applied tick.
      */
-    private static OptionalLong dateCommit(
-        final Map<String, String> fields, final long requestedNs, final long previousNs)
+    private static OptionalLong dateCommit(final NodeStatus status, final long requestedNs, final long previousNs)
     {
-        final long tickAgeNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(fields.getOrDefault("tickAgeMs", "0")));
+        final long tickAgeNs = TimeUnit.MILLISECONDS.toNanos(status.tickAgeMs().orElse(0));
         return tickAgeNs < 0 ?
             OptionalLong.empty() : OptionalLong.of(requestedNs - Math.max(tickAgeNs, requestedNs - previousNs));
     }

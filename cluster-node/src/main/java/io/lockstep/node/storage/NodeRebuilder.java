@@ -10,6 +10,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.status.NodeStatus;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.IoUtil;
 import org.agrona.collections.MutableLong;
@@ -27,8 +28,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Copies the latest snapshot, the log and the recorded events from another node into an empty data directory. Backups
@@ -43,7 +42,6 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /** Long enough for an election and for several of the backup's retries, which are 30 s apart. */
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
-    private static final Pattern LOG_POSITION = Pattern.compile("\"logPosition\":(\\d+)");
 
     private final AtomicReference<ClusterMember> source = new AtomicReference<>();
     private final StorageContext storage;
@@ -94,7 +92,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         {
             return new RebuildReporter(nodeId, 0);
         }
-        final List<String> statuses = storage.askPeers("/status");
+        final List<NodeStatus> statuses = storage.peerStatuses();
         final long endPosition = logPosition(statuses);
         if (canCopy(statuses))
         {
@@ -109,12 +107,11 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     }
 
     /** A node serves a copy only outside an election. Peers that form a quorum will end theirs without this node. */
-    static boolean canCopy(final List<String> statuses)
+    static boolean canCopy(final List<NodeStatus> statuses)
     {
-        final List<String> sources = statuses.stream()
-            .filter((status) -> !status.isEmpty() && !status.contains("\"snapshotLogPosition\":-1,")).toList();
+        final List<NodeStatus> sources = statuses.stream().filter(NodeStatus::mayHaveSnapshot).toList();
         return sources.size() > (statuses.size() + 1) / 2 ||
-            sources.stream().anyMatch((status) -> status.contains("\"ready\":true"));
+            sources.stream().anyMatch((node) -> node.raft().isJoined());
     }
 
     /**
@@ -155,7 +152,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
             awaitLog(snapshotPosition);
             copyEvents(source.get().archiveEndpoint());
             // The log must reach at least as far as the events, or it would appear to have lost commands.
-            awaitLog(logPosition(storage.askPeers("/status")));
+            awaitLog(logPosition(storage.peerStatuses()));
         }
         finally
         {
@@ -199,10 +196,9 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         return position.get();
     }
 
-    private static long logPosition(final List<String> statuses)
+    private static long logPosition(final List<NodeStatus> statuses)
     {
-        return statuses.stream().map(LOG_POSITION::matcher)
-            .filter(Matcher::find).mapToLong((found) -> Long.parseLong(found.group(1))).max().orElse(0);
+        return statuses.stream().mapToLong(NodeStatus::logPosition).reduce(0, Math::max);
     }
 
     /** Copies the events recorded so far. Log replay regenerates later ones. */

@@ -2,11 +2,10 @@ package io.lockstep.node.storage;
 
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.restore.RestoreManifest;
+import io.lockstep.status.NodeStatus;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Keeps nodes with different histories out of one cluster. Raft cannot: the logs of two restores have the same terms
@@ -17,8 +16,6 @@ public final class RestoreGuard
 {
     /** The page at which a node serves its manifest; blank if it was never restored. */
     public static final String PAGE = "/restore";
-
-    private static final Pattern RESTORE_ID = Pattern.compile("\"restoreId\":(?:null|\"([^\"]*)\")");
 
     private RestoreGuard()
     {
@@ -70,12 +67,10 @@ public final class RestoreGuard
     public static void requireSameHistory(final StorageContext storage)
     {
         final String own = id(storage.dataDir());
-        for (final String status : storage.askPeers("/status"))
+        for (final NodeStatus peer : storage.peerStatuses())
         {
-            final Matcher found = RESTORE_ID.matcher(status);
-            // An older release has no such field, and cannot run a restored exchange.
-            final String other = found.find() ? found.group(1) : "";
-            if (!status.isEmpty() && null != other && !own.equals(other))
+            final String other = peer.restoreId().orElse(own);
+            if (!own.equals(other))
             {
                 throw new IllegalStateException("this node has " + describe(own) + ", but a running node has " +
                     describe(other) + ". Stop all nodes, and install the same prepared backup on each");

@@ -3,6 +3,7 @@ package io.lockstep.node.storage;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
+import io.lockstep.status.NodeStatus;
 
 import java.io.File;
 import java.nio.file.Path;
@@ -35,4 +36,10 @@ public interface StorageContext
 
     /** Fetches a page from each peer's status server. The text is empty for a peer that does not answer. */
     List<String> askPeers(String path);
+
+    /** The status of each peer, including those that do not answer. */
+    default List<NodeStatus> peerStatuses()
+    {
+        return askPeers("/status").stream().map(NodeStatus::parse).toList();
+    }
 }

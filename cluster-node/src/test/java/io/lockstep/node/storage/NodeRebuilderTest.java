@@ -2,6 +2,7 @@ package io.lockstep.node.storage;
 
 import io.lockstep.node.DetachedArchive;
 import io.lockstep.node.NodeConfiguration;
+import io.lockstep.status.NodeStatus;
 import io.lockstep.testing.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,9 +21,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NodeRebuilderTest
 {
-    private static final String READY = "{\"ready\":true,\"snapshotLogPosition\":64,";
-    private static final String ELECTING = "{\"ready\":false,\"snapshotLogPosition\":64,";
-    private static final String NO_SNAPSHOT = "{\"ready\":true,\"snapshotLogPosition\":-1,";
+    private static final NodeStatus READY = NodeStatus.parse("{\"ready\":true,\"snapshotLogPosition\":64}");
+    private static final NodeStatus ELECTING = NodeStatus.parse("{\"ready\":false,\"snapshotLogPosition\":64}");
+    private static final NodeStatus NO_SNAPSHOT = NodeStatus.parse("{\"ready\":true,\"snapshotLogPosition\":-1}");
 
     @Test
     void shouldFailWhileNoNodeRuns() throws IOException
@@ -55,9 +56,9 @@ class NodeRebuilderTest
     @Test
     void shouldCopyFromPeersThatCanServeASnapshotWithoutThisNode()
     {
-        assertTrue(NodeRebuilder.canCopy(List.of(READY, "")));
+        assertTrue(NodeRebuilder.canCopy(List.of(READY, NodeStatus.SILENT)));
         assertTrue(NodeRebuilder.canCopy(List.of(ELECTING, ELECTING)));
-        assertFalse(NodeRebuilder.canCopy(List.of(ELECTING, "")));
+        assertFalse(NodeRebuilder.canCopy(List.of(ELECTING, NodeStatus.SILENT)));
         assertFalse(NodeRebuilder.canCopy(List.of(NO_SNAPSHOT, NO_SNAPSHOT)));
     }
 }

@@ -10,7 +10,7 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
-import io.lockstep.deploy.parts.BridgeStatus;
+import io.lockstep.deploy.parts.BridgeStatusClient;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SinkControlClient;
@@ -375,7 +375,8 @@ class EventArchiveTest
     private void awaitStores(final long eventSeq)
     {
         await("the stores have event " + eventSeq, () ->
-            Arrays.stream(new BridgeStatus(instance).storedSeqs("kafka", "cql")).allMatch((seq) -> seq >= eventSeq));
+            Arrays.stream(new BridgeStatusClient(instance).storedSeqs("kafka", "cql"))
+                .allMatch((seq) -> seq >= eventSeq));
     }
 
     private void awaitLog(final String process, final String regex)

@@ -1,6 +1,7 @@
 package io.lockstep.preflight;
 
 import io.lockstep.settings.Endpoint;
+import io.lockstep.status.NodeStatus;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
  */
 record StatusProbe(boolean isReady, long aheadMs)
 {
+    private static final String STATUS_PAGE = "/status";
     private static final long DATE_STEP_MS = 1_000;
     private static final int MAX_PAGE_BYTES = 65_536;
 
@@ -27,7 +29,7 @@ record StatusProbe(boolean isReady, long aheadMs)
     {
         try
         {
-            return ask(status, "/status", "\"nodeId\":", timeoutMs);
+            return ask(status, STATUS_PAGE, timeoutMs);
         }
         catch (final FileNotFoundException ex)
         {
@@ -40,7 +42,7 @@ record StatusProbe(boolean isReady, long aheadMs)
     {
         try
         {
-            return ask(status, "/standing", "", timeoutMs);
+            return ask(status, "/standing", timeoutMs);
         }
         catch (final FileNotFoundException ex)
         {
@@ -48,8 +50,7 @@ record StatusProbe(boolean isReady, long aheadMs)
         }
     }
 
-    /** @param mark the text by which a node's page is known. */
-    private static StatusProbe ask(final Endpoint status, final String path, final String mark, final int timeoutMs)
+    private static StatusProbe ask(final Endpoint status, final String path, final int timeoutMs)
         throws FileNotFoundException
     {
         try
@@ -62,10 +63,11 @@ record StatusProbe(boolean isReady, long aheadMs)
             try (InputStream body = connection.getInputStream())
             {
                 final long receivedMs = System.currentTimeMillis();
-                final String page = new String(body.readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8);
+                final NodeStatus node =
+                    NodeStatus.parse(new String(body.readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8));
                 final long dateMs = connection.getDate();
-                return 0 == dateMs || !page.contains(mark) ? null : new StatusProbe(
-                    page.contains("\"ready\":true"),
+                return 0 == dateMs || STATUS_PAGE.equals(path) && node.nodeId() < 0 ? null : new StatusProbe(
+                    node.raft().isJoined(),
                     Math.max(0, dateMs - receivedMs) + Math.min(0, dateMs + DATE_STEP_MS - sentMs));
             }
             finally

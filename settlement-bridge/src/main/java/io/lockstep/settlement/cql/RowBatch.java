@@ -154,8 +154,8 @@ final class RowBatch
         final String name = value.name();
         return switch (name)
         {
-            case "SBE_UNKNOWN", "NON_REPRESENTABLE", "NULL_VAL" -> throw new SinkHaltedException("event " + eventSeq +
-                " has a " + value.getDeclaringClass().getSimpleName() +
+            case "SBE_UNKNOWN", "NON_REPRESENTABLE", "NULL_VAL" -> throw new SinkHaltedException(eventSeq,
+                "event " + eventSeq + " has a " + value.getDeclaringClass().getSimpleName() +
                 " which this version does not know: it must be upgraded to go on");
             default -> name;
         };

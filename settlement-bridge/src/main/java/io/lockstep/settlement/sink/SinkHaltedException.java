@@ -9,8 +9,23 @@ public final class SinkHaltedException extends RuntimeException
 
     private static final long serialVersionUID = 1L;
 
+    private final long eventSeq;
+
     public SinkHaltedException(final String message)
     {
+        this(0, message);
+    }
+
+    /** @param eventSeq the event that cannot be written, and that an operator may skip. */
+    public SinkHaltedException(final long eventSeq, final String message)
+    {
         super(message);
+        this.eventSeq = eventSeq;
+    }
+
+    /** Returns 0 if no single event is the cause. */
+    long eventSeq()
+    {
+        return eventSeq;
     }
 }

@@ -187,9 +187,13 @@ public final class SinkRunner extends StoppableLoop
             {
                 onJournalDamaged(ex);
             }
-            catch (final SinkHaltedException | UnknownEventException ex)
+            catch (final SinkHaltedException ex)
             {
-                halt(ex.getMessage());
+                halt(ex.getMessage(), ex.eventSeq());
+            }
+            catch (final UnknownEventException ex)
+            {
+                halt(ex.getMessage(), null == heldBack ? 0 : heldBack.eventSeq());
             }
             catch (final TailHaltedException ex)
             {
@@ -199,7 +203,7 @@ public final class SinkRunner extends StoppableLoop
                     commands.done(SinkCommands.Command.RESET);
                 }
                 halt("the nodes' recording does not continue from the store's position (" + RebuildGuard.REMEDY +
-                    "): " + ex.getMessage());
+                    "): " + ex.getMessage(), 0);
             }
             catch (final Exception ex)
             {
@@ -208,7 +212,7 @@ public final class SinkRunner extends StoppableLoop
             catch (final Throwable ex)
             {
                 LOG.error("sink {} failed", sink.name(), ex);
-                halt(describe(ex));
+                halt(describe(ex), 0);
             }
         }
         closeAll();
@@ -379,7 +383,7 @@ public final class SinkRunner extends StoppableLoop
         {
             if (SinkStatus.State.HALTED != status.state())
             {
-                halt(refusal);
+                halt(refusal, 0);
             }
             status.halted(refusal);
             stage = Stage.REFUSED;
@@ -398,11 +402,11 @@ public final class SinkRunner extends StoppableLoop
         pause(backoffNs);
     }
 
-    private void halt(final String reason)
+    private void halt(final String reason, final long eventSeq)
     {
         closeAll();
         stage = Stage.HALTED;
-        status.halted(reason);
+        status.halted(reason, eventSeq);
         LOG.error("ALARM sink {} halted: {}", sink.name(), reason);
     }
 
@@ -671,7 +675,7 @@ public final class SinkRunner extends StoppableLoop
             requireNothingInFlight(last.eventSeq(), ex);
             if (1 == batch.size())
             {
-                throw new SinkHaltedException(
+                throw new SinkHaltedException(last.eventSeq(),
                     "event " + last.eventSeq() + ": " + ex.getMessage() + "; remove the cause and resume, or skip it");
             }
             oneByOneUntil = last.eventSeq();

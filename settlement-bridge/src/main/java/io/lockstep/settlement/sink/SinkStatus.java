@@ -32,6 +32,7 @@ public final class SinkStatus
     private volatile String product = "";
     private volatile SinkPosition position;
     private volatile SinkPosition synced;
+    private volatile long haltedEventSeq;
     private volatile long eventTimeMs;
     private volatile long tradesEventSeq = NO_TRADES;
     private final Histogram eventAges = new Histogram();
@@ -77,6 +78,12 @@ public final class SinkStatus
 
     public void halted(final String reason)
     {
+        halted(reason, 0);
+    }
+
+    void halted(final String reason, final long eventSeq)
+    {
+        haltedEventSeq = eventSeq;
         error = reason;
         state = State.HALTED;
     }
@@ -167,6 +174,12 @@ public final class SinkStatus
     public State state()
     {
         return state;
+    }
+
+    /** Returns the event at which the sink has halted, or 0 if it has not, or if no single event is the cause. */
+    public long haltedEventSeq()
+    {
+        return State.HALTED == state ? haltedEventSeq : 0;
     }
 
     /** Returns the reason why the sink is not running, or an empty string. */

@@ -3,10 +3,9 @@ package io.lockstep.deploy.cluster;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
-import io.lockstep.json.Json;
-import io.lockstep.raft.Leadership;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.SettingsException;
+import io.lockstep.status.NodeStatus;
 import org.agrona.collections.MutableInteger;
 
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -70,9 +68,9 @@ public final class LeaderMove
         {
             throw rejection(NONE == leader ? "an election is running; try again" : "there is no other node");
         }
-        final Map<String, Object> before = status(leader);
+        final NodeStatus before = status(leader);
         final int target = choose(leader, before, to);
-        final long termId = Json.number(before.get("leadershipTermId"));
+        final long termId = before.appliedTermId();
         final Path file = dataDir.resolve("move-leader-to-" + target);
         create(file);
         final int next = awaitLeaderAfter(termId, timeoutMs);
@@ -107,7 +105,7 @@ public final class LeaderMove
         }
     }
 
-    private int choose(final int leader, final Map<String, Object> leaders, final Integer to)
+    private int choose(final int leader, final NodeStatus leaders, final Integer to)
     {
         final List<String> reasons = new ArrayList<>();
         for (int i = 1; i < nodeCount(); i++)
@@ -131,10 +129,10 @@ public final class LeaderMove
     }
 
     /** Returns null if the follower has all that the leader had. */
-    private static String lag(final Map<String, Object> follower, final Map<String, Object> leader)
+    private static String lag(final NodeStatus follower, final NodeStatus leader)
     {
-        final long bytes = Json.number(leader.get("commitPosition")) - Json.number(follower.get("commitPosition"));
-        final long events = Json.number(leader.get("eventSeq")) - Json.number(follower.get("eventSeq"));
+        final long bytes = leader.commitPosition() - follower.commitPosition();
+        final long events = leader.eventSeq() - follower.eventSeq();
         return bytes > 0 ? bytes + " bytes of the log" : events > 0 ? events + " events" : null;
     }
 
@@ -169,14 +167,14 @@ public final class LeaderMove
     /** A service reports a term once a quorum has committed its start, so such a leader takes commands. */
     private int leaderAfter(final long termId)
     {
-        final List<Map<String, Object>> pages = IntStream.range(0, nodeCount()).mapToObj(this::status).toList();
-        return Leadership.ofIds(pages).confirmed()
-            .filter((node) -> Json.number(pages.get(node).get("leadershipTermId")) > termId).orElse(NONE);
+        final List<NodeStatus> pages = IntStream.range(0, nodeCount()).mapToObj(this::status).toList();
+        return NodeStatus.leadershipById(pages).confirmed()
+            .filter((node) -> pages.get(node).appliedTermId() > termId).orElse(NONE);
     }
 
-    private Map<String, Object> status(final int node)
+    private NodeStatus status(final int node)
     {
-        return get(node, "/status").fields();
+        return new NodeStatus(get(node, "/status").fields());
     }
 
     private StatusPageClient.Answer get(final int node, final String path)

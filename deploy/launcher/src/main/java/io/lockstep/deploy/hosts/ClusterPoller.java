@@ -2,6 +2,7 @@ package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.StatusPageClient.Contact;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
@@ -40,7 +41,7 @@ public final class ClusterPoller
     public static void requireAnyAnswer(final List<ClusterProcess> processes)
     {
         final SystemStatus status = poll(processes);
-        if (status.entries().stream().allMatch((entry) -> entry.reason().startsWith(NO_ANSWER)))
+        if (status.entries().stream().allMatch((entry) -> Contact.ANSWERED != entry.contact()))
         {
             throw new CommandFailure("no process of the cluster answers: " + status.notReady() + "; run each bundle " +
                 "on its host, and check that --operator of cluster init admits this machine");
@@ -50,7 +51,7 @@ public final class ClusterPoller
     /** Whether nothing listens at the process's port. A slow process has accepted the connection. */
     static boolean isDown(final SystemStatus.Entry entry)
     {
-        return entry.reason().startsWith(NO_ANSWER) && !entry.reason().contains("Read timed out");
+        return Contact.NONE == entry.contact();
     }
 
     private static SystemStatus.Entry poll(final ClusterProcess process)
@@ -59,7 +60,8 @@ public final class ClusterPoller
         final Map<String, Object> page = 0 == ready.code() ? Map.of() :
             StatusPageClient.get(process.uri(), "/status", UnverifiedTls::apply).fields();
         return new SystemStatus.Entry(
-            process.name(), process.host(), 0, process.uri().getPort(), reason(process, ready, page), page, true);
+            process.name(), process.host(), 0, process.uri().getPort(), reason(process, ready, page), page, true,
+            ready.contact());
     }
 
     private static String reason(

@@ -14,6 +14,7 @@ import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
+import io.lockstep.status.NodeStatus;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ public final class HostRestorer
 
     private void stopSourceNode(final LogPoint before)
     {
-        final long applied = others.leaderPosition("logPosition");
+        final long applied = others.leaderPosition(NodeStatus::logPosition);
         if (null != before && applied >= before.position())
         {
             throw new CommandFailure("--before: the cluster is running, and has applied its log up to " + applied +

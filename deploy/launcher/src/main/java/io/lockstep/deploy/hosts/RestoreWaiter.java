@@ -5,17 +5,17 @@ import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.WaitReporter;
-import io.lockstep.json.Json;
 import io.lockstep.raft.Leadership;
-import io.lockstep.raft.RaftStatus;
+import io.lockstep.status.BridgeStatus;
+import io.lockstep.status.NodeStatus;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,30 +41,30 @@ final class RestoreWaiter
     }
 
     /** A number of the leader's status, or -1. If no majority tells who leads, it is the highest of any claimant. */
-    long leaderPosition(final String field)
+    long leaderPosition(final ToLongFunction<NodeStatus> field)
     {
-        return claimants().mapToLong((page) -> Json.number(page.get(field))).max().orElse(-1);
+        return claimants().mapToLong(field).max().orElse(-1);
     }
 
     /** Only restored nodes can elect a leader with this id, so its claim holds unless a majority follows another. */
     boolean isRunning(final String id)
     {
-        return claimants().anyMatch((page) -> id.equals(page.get("restoreId")));
+        return claimants().anyMatch((node) -> id.equals(node.raft().restoreId()));
     }
 
-    private Stream<Map<String, Object>> claimants()
+    private Stream<NodeStatus> claimants()
     {
-        return leadership().claimants().stream().filter((page) -> RaftStatus.of(page).isJoined());
+        return leadership().claimants().stream().filter((node) -> node.raft().isJoined());
     }
 
-    private Optional<Map<String, Object>> confirmedLeader(final String id)
+    private Optional<NodeStatus> confirmedLeader(final String id)
     {
-        return leadership().confirmed().filter((page) -> id.equals(page.get("restoreId")));
+        return leadership().confirmed().filter((node) -> id.equals(node.raft().restoreId()));
     }
 
-    private Leadership<Map<String, Object>> leadership()
+    private Leadership<NodeStatus> leadership()
     {
-        return Leadership.of(poll(Role.NODE).map(SystemStatus.Entry::page).toList());
+        return NodeStatus.leadership(poll(Role.NODE).map(SystemStatus.Entry::node).toList());
     }
 
     /** Once the restored nodes run, a process that answers has been started again, and a late host must not wait. */
@@ -76,7 +76,7 @@ final class RestoreWaiter
     void awaitNoOtherHistory(final String id)
     {
         await(() -> isRunning(id) ? "" : hostsOf(poll(Role.NODE)
-            .filter((node) -> node.page().get("restoreId") instanceof String other && !id.equals(other))));
+            .filter((entry) -> !id.equals(entry.node().restoreId().orElse(id)))));
     }
 
     private static String hostsOf(final Stream<SystemStatus.Entry> entries)
@@ -88,9 +88,8 @@ final class RestoreWaiter
     /** If the old nodes still run, the journal takes all their events, so that the record lacks none. */
     void awaitJournal(final ClusterProcess bridge)
     {
-        final long last = leaderPosition("eventSeq");
-        final LongSupplier journaled =
-            () -> Json.number(Json.asObject(poll(bridge).page().get("journal")).get("eventSeq"));
+        final long last = leaderPosition(NodeStatus::eventSeq);
+        final LongSupplier journaled = () -> poll(bridge).bridge().stage(BridgeStatus.JOURNAL).eventSeq();
         for (long reached = journaled.getAsLong(); reached < last; reached = journaled.getAsLong())
         {
             final long before = reached;
@@ -116,7 +115,7 @@ final class RestoreWaiter
 
     void awaitOpen(final String id)
     {
-        await(() -> confirmedLeader(id).filter((page) -> "NONE".equals(page.get("closure"))).isPresent() ?
+        await(() -> confirmedLeader(id).filter((node) -> NodeStatus.Closure.NONE == node.closure()).isPresent() ?
             "" : "the command open, after which this bridge starts");
     }
 

@@ -1,6 +1,9 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.process.Readiness;
+import io.lockstep.status.BridgeStatus;
+import io.lockstep.status.StandbyStatus;
+import java.util.Map;
 
 /** Probes the {@code /readyz} endpoint of a Lockstep process. */
 record HttpReadinessProbe(String host, int port) implements Readiness
@@ -19,6 +22,9 @@ record HttpReadinessProbe(String host, int port) implements Readiness
     @Override
     public boolean isFinal(final String reason)
     {
-        return reason.contains(" HALTED: ") || reason.startsWith("the cluster was restored or replaced");
+        final Map<String, Object> page = StatusPageClient.get(host, port, "/status").fields();
+        // If the state has changed since the reason was read, the next probe has the reason that is worth printing.
+        return (new BridgeStatus(page).needsOperator() || new StandbyStatus(page).hasDiverged()) &&
+            reason.equals(reasonNotReady());
     }
 }

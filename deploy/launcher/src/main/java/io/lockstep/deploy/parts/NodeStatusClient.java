@@ -2,7 +2,8 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
-import io.lockstep.raft.Leadership;
+import io.lockstep.status.NodeStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -22,21 +23,36 @@ public final class NodeStatusClient
     /** The fields of a node's status page; empty if the node does not respond. */
     public Map<String, Object> of(final int node)
     {
+        return status(node).fields();
+    }
+
+    public NodeStatus status(final int node)
+    {
         final PortLayout ports = instance.settings().ports();
-        return StatusPageClient.get(ports.nodeHost(node), ports.nodeHttp(node), "/status").fields();
+        return StatusPageClient.node(ports.nodeHost(node), ports.nodeHttp(node));
     }
 
     /** The likeliest leader's node id, or {@link #NO_LEADER}. */
     public int leader()
     {
-        final int count = instance.settings().ports().nodes().size();
-        return Leadership.ofIds(IntStream.range(0, count).mapToObj(this::of).toList()).likeliest().orElse(NO_LEADER);
+        return NodeStatus.leadershipById(all()).likeliest().orElse(NO_LEADER);
+    }
+
+    /** The likeliest leader's status; a silent one if there is no leader. */
+    public NodeStatus ofLeader()
+    {
+        return NodeStatus.leadership(all()).likeliest().orElse(NodeStatus.SILENT);
     }
 
     /** Whether a leader reports the exchange as closed. */
     boolean isClosed()
     {
-        final int leader = leader();
-        return NO_LEADER != leader && !"NONE".equals(of(leader).getOrDefault("closure", "NONE"));
+        final NodeStatus leader = ofLeader();
+        return leader.hasAnswered() && NodeStatus.Closure.NONE != leader.closure();
+    }
+
+    private List<NodeStatus> all()
+    {
+        return IntStream.range(0, instance.settings().ports().nodes().size()).mapToObj(this::status).toList();
     }
 }

@@ -108,6 +108,6 @@ public final class SnapshotRequester
 
     private long position(final int node)
     {
-        return nodes.of(node).get("snapshotLogPosition") instanceof Number number ? number.longValue() : NONE;
+        return nodes.status(node).snapshotLogPosition();
     }
 }

@@ -3,9 +3,12 @@ package io.lockstep.deploy.parts;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.deploy.parts.StatusPageClient.Contact;
 import io.lockstep.deploy.process.Readiness;
 import io.lockstep.deploy.process.Supervisor;
 import io.lockstep.json.Json;
+import io.lockstep.status.BridgeStatus;
+import io.lockstep.status.NodeStatus;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,8 +32,30 @@ public final class SystemStatus
      * @param wanted false if the exchange was started without it.
      */
     public record Entry(
-        String name, String host, long pid, int port, String reason, Map<String, Object> page, boolean wanted)
+        String name, String host, long pid, int port, String reason, Map<String, Object> page, boolean wanted,
+        Contact contact)
     {
+        /** A process that is ready or has a page has answered. */
+        public Entry(
+            final String name, final String host, final long pid, final int port, final String reason,
+            final Map<String, Object> page, final boolean wanted)
+        {
+            this(name, host, pid, port, reason, page, wanted,
+                reason.isEmpty() || !page.isEmpty() ? Contact.ANSWERED : Contact.NONE);
+        }
+
+        /** The page of a node. */
+        public NodeStatus node()
+        {
+            return new NodeStatus(page);
+        }
+
+        /** The page of a bridge. */
+        public BridgeStatus bridge()
+        {
+            return new BridgeStatus(page);
+        }
+
         public boolean ready()
         {
             return reason.isEmpty();

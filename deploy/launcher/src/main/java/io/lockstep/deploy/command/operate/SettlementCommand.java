@@ -4,10 +4,11 @@ import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SinkControlClient;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
-import io.lockstep.deploy.process.Progress;
-import io.lockstep.deploy.process.Supervisor;
+import io.lockstep.status.BridgeStatus;
+import io.lockstep.status.BridgeStatus.Stage;
+import io.lockstep.status.BridgeStatus.State;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,7 +60,8 @@ public final class SettlementCommand extends BaseCommand
     {
         final Instance instance = existing(instanceOption);
         new SinkControlClient(instance).give(store.word(), "pause", reason);
-        final boolean paused = Await.until(PAUSED_WITHIN_MS, () -> note(instance, store.word()).startsWith("PAUSED"));
+        final boolean paused =
+            Await.until(PAUSED_WITHIN_MS, () -> State.PAUSED == stage(instance, store.word()).state());
         report(instance, store.word(), paused);
         return paused ? 0 : 1;
     }
@@ -104,9 +106,8 @@ public final class SettlementCommand extends BaseCommand
         @Mixin final Confirmation confirmation)
     {
         final Instance instance = existing(instanceOption);
-        final String note = note(instance, store.word());
-        require(note.startsWith("HALTED event " + eventSeq + " ") || note.startsWith("HALTED event " + eventSeq + ":"),
-            store.word() + " has not halted at event " + eventSeq + ": " + note);
+        final Stage stage = stage(instance, store.word());
+        require(stage.isHaltedAt(eventSeq), store.word() + " has not halted at event " + eventSeq + ": " + note(stage));
         require(!reason.isBlank() && reason.indexOf('\n') < 0, "--reason must be one line of text");
         requireYes(confirmation, "leave event " + eventSeq + " out of " + store.word() + " permanently");
         return order(instance, store.word(), "skip", eventSeq + " " + reason.strip());
@@ -171,34 +172,39 @@ public final class SettlementCommand extends BaseCommand
         if (isDone)
         {
             // Until the bridge has reconnected to the store, its status still shows the state before the request.
-            Await.until(CONNECTED_WITHIN_MS, () -> note(instance, sink).startsWith("RUNNING"));
+            Await.until(CONNECTED_WITHIN_MS, () -> State.RUNNING == stage(instance, sink).state());
         }
         return exitCode(isDone, report(instance, sink, isDone));
     }
 
-    private String report(final Instance instance, final String sink, final boolean done)
+    private State report(final Instance instance, final String sink, final boolean done)
     {
         final PrintWriter out = out();
-        final String note = done ? note(instance, sink) : "";
-        out.println(done ? sink + ": " + note :
+        final Stage stage = stage(instance, sink);
+        out.println(done ? sink + ": " + note(stage) :
             "the request stays pending until the bridge carries it out (see: " + instance.command("status") + ")");
         out.flush();
-        return note;
+        return stage.state();
     }
 
     /**
      * A request counts as failed if the sink is halted afterwards: the store may have rejected the request, or the
      * cause of an earlier halt may persist.
      */
-    static int exitCode(final boolean done, final String note)
+    static int exitCode(final boolean done, final State state)
     {
-        return done && !note.startsWith("HALTED") ? 0 : 1;
+        return done && State.HALTED != state ? 0 : 1;
     }
 
-    private static String note(final Instance instance, final String sink)
+    private static Stage stage(final Instance instance, final String sink)
     {
-        return new SystemStatus(instance, new Supervisor(instance.pids(), new Progress(System.out))).hops().stream()
-            .filter((hop) -> sink.equals(hop.name())).map(SystemStatus.Hop::note).findFirst()
-            .orElse("the bridge does not respond");
+        return new BridgeStatus(StatusPageClient.get(instance.settings().ports().bridge(), "/status").fields())
+            .stage(sink);
+    }
+
+    private static String note(final Stage stage)
+    {
+        return State.UNKNOWN == stage.state() ?
+            "the bridge does not respond" : (stage.state() + " " + stage.error()).strip();
     }
 }

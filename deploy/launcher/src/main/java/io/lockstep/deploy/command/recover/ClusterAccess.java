@@ -14,9 +14,9 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.net.ReplyPorts;
 import io.lockstep.net.UdpSettings;
-import io.lockstep.raft.Leadership;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
+import io.lockstep.status.NodeStatus;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.Reply;
 import org.agrona.collections.MutableReference;
@@ -28,7 +28,6 @@ import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
@@ -59,13 +58,14 @@ final class ClusterAccess
     private String reason;
 
     /** The status page of the leader that a majority of a bridge's nodes follows. */
-    static Map<String, Object> leaderStatus(final ProcessProperties bridge)
+    static NodeStatus leaderStatus(final ProcessProperties bridge)
     {
         final List<Endpoint> archives = bridge.get("cluster.archives", Rule.endpoints());
-        final MutableReference<Map<String, Object>> leader = new MutableReference<>();
+        final MutableReference<NodeStatus> leader = new MutableReference<>();
         final BooleanSupplier isFound = () ->
         {
-            Leadership.of(archives.stream().map(ClusterAccess::status).toList()).confirmed().ifPresent(leader::set);
+            NodeStatus.leadership(archives.stream().map(ClusterAccess::status).toList()).confirmed()
+                .ifPresent(leader::set);
             return null != leader.get();
         };
         Await.require(ELECTION_TIMEOUT_MS, isFound, () -> "no majority of the nodes reports a leader at /status on " +
@@ -73,15 +73,15 @@ final class ClusterAccess
         return leader.get();
     }
 
-    private static Map<String, Object> status(final Endpoint archive)
+    private static NodeStatus status(final Endpoint archive)
     {
-        return StatusPageClient.get(archive.host(), archive.port() + STATUS_PORT_OFFSET, "/status").fields();
+        return StatusPageClient.node(archive.host(), archive.port() + STATUS_PORT_OFFSET);
     }
 
     /** Empty if the exchange was never restored. */
-    static String restoreId(final Map<String, Object> status)
+    static String restoreId(final NodeStatus status)
     {
-        return status.get("restoreId") instanceof String id ? id : "";
+        return status.restoreId().orElse("");
     }
 
     ProcessProperties bridge()

@@ -5,7 +5,7 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.instance.OwnStores;
-import io.lockstep.deploy.parts.BridgeStatus;
+import io.lockstep.deploy.parts.BridgeStatusClient;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatusClient;
@@ -28,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -168,21 +167,19 @@ public final class LocalRestore
     /** If the old nodes still run, the journal takes all their events first, so that the record lacks none. */
     private void completeJournal()
     {
-        final NodeStatusClient nodes = new NodeStatusClient(instance);
-        final int leader = nodes.leader();
-        final Map<String, Object> status = NodeStatusClient.NO_LEADER == leader ? Map.of() : nodes.of(leader);
-        if (status.get("eventSeq") instanceof Number last)
+        final long last = new NodeStatusClient(instance).ofLeader().eventSeq();
+        if (last >= 0)
         {
             if (!exchange.runningNames().contains(Instance.BRIDGE))
             {
                 exchange.start(Instance.BRIDGE);
             }
-            final BridgeStatus bridge = new BridgeStatus(instance);
+            final BridgeStatusClient bridge = new BridgeStatusClient(instance);
             long journaled = 0;
-            while (journaled < last.longValue())
+            while (journaled < last)
             {
                 final long before = journaled;
-                final long wanted = Math.min(last.longValue(), before + 1_000_000);
+                final long wanted = Math.min(last, before + 1_000_000);
                 Await.until(JOURNAL_STALL_MS, () -> bridge.storedSeqs("journal")[0] >= wanted);
                 journaled = bridge.storedSeqs("journal")[0];
                 progress.say("the journal has " + journaled + " of the old nodes' " + last + " events");

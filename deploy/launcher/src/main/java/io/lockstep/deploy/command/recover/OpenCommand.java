@@ -6,17 +6,17 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.ProcessProperties;
-import io.lockstep.json.Json;
 import io.lockstep.sbe.IdFloor;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.proof.RestoreToken;
+import io.lockstep.status.NodeStatus;
+import io.lockstep.status.NodeStatus.Closure;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** The {@code open} command: ends a closure, unless a restore has left something to correct. */
@@ -60,14 +60,14 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
     public Integer call()
     {
         final ProcessProperties bridge = cluster.bridge();
-        final Map<String, Object> status = ClusterAccess.leaderStatus(bridge);
-        final boolean isRestored = ClosureReason.RESTORE.name().equals(status.get("closure"));
-        final boolean isPaused = ClosureReason.OPERATOR.name().equals(status.get("closure"));
+        final NodeStatus status = ClusterAccess.leaderStatus(bridge);
+        final boolean isRestored = Closure.RESTORE == status.closure();
+        final boolean isPaused = Closure.OPERATOR == status.closure();
         if (isWithoutTrading && !isRestored && !isPaused)
         {
-            throw new CommandFailure("--no-trading: the closure must be RESTORE, not " + status.get("closure"));
+            throw new CommandFailure("--no-trading: the closure must be RESTORE, not " + status.closure());
         }
-        if (!isForced && ClosureReason.SUPERSEDED.name().equals(status.get("closure")))
+        if (!isForced && Closure.SUPERSEDED == status.closure())
         {
             throw new CommandFailure("another site was promoted in place of this one" + OR_FORCE);
         }
@@ -86,7 +86,7 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
             // A token is spent by the opening. Without one, the cluster decides whether the next steps need it.
             UncheckedIo.get(() -> RestoreToken.read(BridgeRestore.lossDir(bridge)))
                 .ifPresent((token) -> client.send((commands) -> commands.claimRestore(token)));
-            if (isWithoutStandby && Boolean.TRUE.equals(status.get("payoutFence")))
+            if (isWithoutStandby && status.hasPayoutFence())
             {
                 cluster.send(client, (commands) -> commands.setPayoutFence(false));
             }
@@ -112,12 +112,12 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
     }
 
     /** Until the floor has passed, a new withdrawal looks like the copy of one whose verdict was lost. */
-    private void awaitPayouts(final Map<String, Object> status)
+    private void awaitPayouts(final NodeStatus status)
     {
         final long nowMs = System.currentTimeMillis();
         // The opening has unlocked the keys, if nothing did so before.
-        final long waitMs = Boolean.TRUE.equals(status.get("keysLocked")) ? MAX_CLOCK_LEAD_MS :
-            Math.min(MAX_CLOCK_LEAD_MS, Math.max(0, Json.number(status.get("payoutFloorMs"))) - nowMs);
+        final long waitMs = status.areKeysLocked() ? MAX_CLOCK_LEAD_MS :
+            Math.min(MAX_CLOCK_LEAD_MS, Math.max(0, status.payoutFloorMs()) - nowMs);
         if (waitMs <= 0)
         {
             return;
@@ -132,9 +132,9 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
         }
     }
 
-    private void advise(final Map<String, Object> status)
+    private void advise(final NodeStatus status)
     {
-        final boolean hasFence = Boolean.TRUE.equals(status.get("payoutFence"));
+        final boolean hasFence = status.hasPayoutFence();
         if (!ClusterAccess.restoreId(status).isEmpty())
         {
             out().println(OLD_SITE);
@@ -144,9 +144,9 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
             out().println("withdrawals are answered only while a standby follows; to go on without one: " +
                 "lockstep admin lift-fence --reason TEXT");
         }
-        if (Json.number(status.get("unconfirmedHolds")) > 0)
+        if (status.unconfirmedHolds() > 0)
         {
-            out().println(status.get("unconfirmedHolds") + " inherited holds wait. Settle those that were paid, " +
+            out().println(status.unconfirmedHolds() + " inherited holds wait. Settle those that were paid, " +
                 "and then run: lockstep admin confirm-holds");
         }
     }

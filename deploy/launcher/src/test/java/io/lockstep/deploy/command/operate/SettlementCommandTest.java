@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.operate;
 
+import io.lockstep.status.BridgeStatus.State;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -9,10 +10,10 @@ class SettlementCommandTest
 {
     @ParameterizedTest
     @CsvSource({
-        "true, RUNNING, 0", "true, PAUSED, 0", "true, HALTED event 7: no earlier ones, 1",
-        "false, '', 1"})
-    void shouldTellByItsExitCodeWhetherTheStoreObeyed(final boolean done, final String note, final int exitCode)
+        "true, RUNNING, 0", "true, PAUSED, 0", "true, HALTED, 1",
+        "false, UNKNOWN, 1"})
+    void shouldTellByItsExitCodeWhetherTheStoreObeyed(final boolean done, final State state, final int exitCode)
     {
-        assertEquals(exitCode, SettlementCommand.exitCode(done, note));
+        assertEquals(exitCode, SettlementCommand.exitCode(done, state));
     }
 }
