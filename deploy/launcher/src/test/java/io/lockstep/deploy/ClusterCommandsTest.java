@@ -1,5 +1,6 @@
 package io.lockstep.deploy;
 
+import io.lockstep.deploy.instance.DirectoryTree;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -8,11 +9,13 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +26,10 @@ class ClusterCommandsTest
     private static final String INIT = "cluster init --node n0=192.0.2.10 --node n1=192.0.2.11 --node n2=192.0.2.12 " +
         "--gateway n0 --bridge n1 ";
     private static final String VALID = INIT + "--dir DIR/x --kafka kafka:9092 --cql scylla:9042 ";
+    private static final String AGAIN = "cluster init --dir DIR/x ";
+    private static final String TLS = "--set gateway.http.tls.certificate.file=/etc/lockstep/chain.pem " +
+        "--set gateway.http.tls.key.file=/etc/lockstep/key.pem";
+    private static final String FILE = "x/cluster.properties";
 
     @TempDir
     private Path dir;
@@ -36,6 +43,7 @@ class ClusterCommandsTest
         VALID + "--package DIR/text.deb | is not a complete Debian package",
         VALID + "--package DIR/nosuch.deb | there is no such file",
         INIT + "--dir DIR/text.deb --kafka kafka:9092 --cql scylla:9042 | --dir: must be a directory",
+        "cluster init --dir DIR/x --gateway g=192.0.2.20 | --node, --bridge, --kafka, --cql: required",
         "cluster join DIR/nosuch | there is no such file",
         "cluster replace --dir DIR --node n0 | --dir: must be the directory",
         "preflight nosuch | ROLE: must be",
@@ -70,6 +78,109 @@ class ClusterCommandsTest
         run(2, "cluster replace --dir DIR/x --node n2 --with n3=192.0.2");
 
         assertTrue(Files.exists(dir.resolve("x/genesis.properties")));
+    }
+
+    @Test
+    void shouldKeepWhatARepeatedRunOmits() throws IOException
+    {
+        run(0, VALID + TLS + " --fix --wireguard --replication 2 --feed f=192.0.2.40 --monitor 192.0.2.7");
+        final String before = description();
+
+        final String output = run(0, VALID + "--client 192.0.2.8");
+
+        assertEquals(before, description().replace("admit.client=192.0.2.8\n", ""));
+        assertTrue(output.contains("admit.client: (none) -> 192.0.2.8\n"), output);
+        assertTrue(output.contains("--remove set.gateway.http.tls.key.file"), output);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "--client 192.0.2.9 | admit.client: 192.0.2.7,192.0.2.8 -> 192.0.2.7,192.0.2.8,192.0.2.9",
+        "--remove admit.client=192.0.2.7/32 | admit.client: 192.0.2.7,192.0.2.8 -> 192.0.2.8",
+        "--remove admit.client --client 192.0.2.9 | admit.client: 192.0.2.7,192.0.2.8 -> 192.0.2.9",
+        "--gateway n2 | hosts.gateway: n0 -> n0,n2",
+        "--bridge n1=192.0.2.19 | address.n1: 192.0.2.11 -> 192.0.2.19",
+        "--cql other:9042 | cql: scylla:9042 -> other:9042",
+        "--remove fix | fix: true -> (none)",
+        "--fix=false | fix: true -> (none)",
+        "--set gateway.http.port=81 | set.gateway.http.port: 80 -> 81",
+        "--remove set.gateway.http.port | set.gateway.http.port: 80 -> (none)",
+        "WHOLE --client 192.0.2.8 | admit.client: 192.0.2.7,192.0.2.8 -> 192.0.2.8"})
+    void shouldChangeAndShowOnlyTheKeyThatIsGiven(final String options, final String change)
+    {
+        run(0, VALID + "--client 192.0.2.7 --client 192.0.2.8 --fix --set gateway.http.port=80");
+
+        final String output = run(0, options.startsWith("WHOLE ") ? options.replace("WHOLE ", VALID) : AGAIN + options);
+
+        assertEquals(List.of(change), output.lines().filter((line) -> line.contains(" -> ")).toList());
+    }
+
+    @Test
+    void shouldShowAnEditOfTheDescriptionAndKeepItsComments() throws IOException
+    {
+        run(0, VALID);
+        Files.writeString(dir.resolve(FILE), description() + "# The proxy\nadmit.client=192.0.2.7\n");
+
+        assertTrue(run(0, AGAIN).contains("admit.client: (none) -> 192.0.2.7\n"));
+
+        assertTrue(description().contains("# The proxy"));
+        assertFalse(run(0, AGAIN).contains(" -> "));
+    }
+
+    @Test
+    void shouldNotTakeTheFirstSitesHostsToAnother() throws IOException
+    {
+        run(0, VALID + TLS + " --feed f=192.0.2.40 --standby s=192.0.2.50");
+        DirectoryTree.delete(dir.resolve("x/bundles"));
+        Files.delete(dir.resolve("x/nodes.properties"));
+
+        run(0, VALID.replace("192.0.2.1", "192.0.2.6"));
+
+        assertFalse(description().contains("hosts.feed") || description().contains("hosts.standby"), description());
+        assertTrue(description().contains("set.gateway.http.tls.key.file"), description());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "cql= | admit.clients=192.0.2.7;cql= | admit.clients: unknown key",
+        "cql= | admit.client=nobody;cql= | admit.client: must be an IPv4",
+        "cql= | cql=a:1;cql= | cql: occurs twice",
+        "cql= | #cql= | cql: missing",
+        "cql= | fix=yes;cql= | fix: must be true or false, not yes",
+        "cql= | set.node.node.id=1;cql= | set.node.node.id: this key follows from the hosts",
+        "cql= | set.gateway.http.prot=1;cql= | did you mean http.port",
+        "cql= | tunnel.n0=10.0.0.1;cql= | tunnel.n0: must be an address of its own",
+        "cql= | hosts.standby=n0,n1;cql= | hosts.standby: must be one host, not 2",
+        "replication=3 | replication=three | replication: must be a whole number, not three",
+        "n0,n1,n2 | n0,n1 | hosts.node: must name a host 3 times, not 2",
+        "n0,n1,n2 | n1,n0,n2 | keep the order n0, n1, n2",
+        "192.0.2.12 | 127.0.0.1 | address.n2: n2 has the address 127.0.0.1",
+        "chain.id= | chain.id=1;# | chain.id: must stay"})
+    void shouldRejectABadEditBeforeItWrites(final String old, final String edited, final String reason)
+        throws IOException
+    {
+        run(0, VALID);
+        final byte[] bundle = Files.readAllBytes(dir.resolve("x/bundles/n0.bundle"));
+        Files.writeString(dir.resolve(FILE), description().replace(old, edited.replace(';', '\n')));
+
+        final String output = run(2, AGAIN);
+
+        assertTrue(output.contains(reason), output);
+        assertArrayEquals(bundle, Files.readAllBytes(dir.resolve("x/bundles/n0.bundle")));
+    }
+
+    @Test
+    void shouldRejectTheRemovalOfWhatIsNotThere()
+    {
+        run(0, VALID + "--client 192.0.2.7");
+
+        assertTrue(run(2, AGAIN + "--remove client").contains("must be one of admit.client, "));
+        assertTrue(run(2, AGAIN + "--remove admit.client=192.0.2.8").contains("has 192.0.2.7, but not 192.0.2.8"));
+    }
+
+    private String description() throws IOException
+    {
+        return Files.readString(dir.resolve(FILE));
     }
 
     @Test

@@ -24,6 +24,8 @@ public final class ClusterDescription
     static final String ADOPTED = "adopted";
     static final String PACKAGE = "package";
     static final String SPARED_UDP = "spare-udp";
+    /** Only read. The tunnel addresses are written in its place. */
+    static final String WIREGUARD = "wireguard";
     /** Key prefixes, which a host's name, a role or an audience follows. */
     static final String ADDRESS = "address.";
     static final String TUNNEL = "tunnel.";
@@ -52,7 +54,7 @@ public final class ClusterDescription
 
     String text()
     {
-        return HostFiles.format("Written by lockstep cluster init. To change it, run that command again.", values);
+        return HostFiles.format("Edit this file in the --dir of lockstep cluster init, not on a host.", values);
     }
 
     String get(final String key)
@@ -105,7 +107,7 @@ public final class ClusterDescription
         return below(TUNNEL);
     }
 
-    List<String> networks(final Audience audience)
+    public List<String> networks(final Audience audience)
     {
         return list(ADMIT + audience.word());
     }
@@ -119,6 +121,11 @@ public final class ClusterDescription
     SetUpDefaults defaults()
     {
         return SetUpDefaults.fromStored(values).orElse(isAdopted() ? SetUpDefaults.ADOPTED : SetUpDefaults.IMPLIED);
+    }
+
+    public Optional<Path> debianPackage()
+    {
+        return Optional.ofNullable(values.get(PACKAGE)).map(Path::of);
     }
 
     boolean hasFix()

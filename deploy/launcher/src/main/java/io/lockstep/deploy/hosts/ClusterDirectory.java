@@ -8,18 +8,22 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.Rule;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The operator's directory of a cluster: its description, all its keys, and the bundles. Not thread-safe. */
 public final class ClusterDirectory
@@ -42,7 +46,27 @@ public final class ClusterDirectory
         return instance.dir().resolve("bundles").resolve(host + ".bundle");
     }
 
-    /** Keeps the keys and the chain id that the directory has. */
+    /**
+     * Lays options over the stored description, and writes the bundles.
+     *
+     * @param removals each {@code KEY}, or {@code KEY=ITEM} for one item of a list.
+     */
+    public ClusterDescription change(final DescriptionBuilder options, final List<String> removals)
+    {
+        if (!Files.isRegularFile(file()))
+        {
+            DescriptionMerger.requireWhole(options.given(), instance.dir() + " has no " + ClusterDescription.FILE);
+            if (!removals.isEmpty())
+            {
+                throw new UsageFailure("--remove: " + instance.dir() + " has no " + ClusterDescription.FILE);
+            }
+            return init(options);
+        }
+        return init(DescriptionReader.check(
+            file(), new DescriptionMerger(stored().values(), options.given()).merge(removals, out)));
+    }
+
+    /** Replaces the whole description. It keeps the keys and the chain id that the directory has. */
     public ClusterDescription init(final DescriptionBuilder options)
     {
         return describe(options, false);
@@ -54,8 +78,9 @@ public final class ClusterDirectory
         {
             throw new UsageFailure("--dir: must be a directory, but " + instance.dir() + " is a file");
         }
-        final ClusterDescription previous =
-            ClusterDescription.in(instance.dir()).orElse(new ClusterDescription(Map.of()));
+        final ClusterDescription stored = Files.exists(file()) ? stored() : new ClusterDescription(Map.of());
+        final ClusterDescription rendered = stored.values().isEmpty() ? stored : rendered().orElse(stored);
+        final ClusterDescription previous = withHostsOf(rendered, stored);
         final boolean isNewExchange =
             previous.values().isEmpty() && !instance.exists() && !Files.exists(instance.principalsFile());
         options.adopted(previous.values().isEmpty() ? !isNewExchange : previous.isAdopted());
@@ -66,6 +91,10 @@ public final class ClusterDirectory
             checkOverrides(cluster, role);
         }
         warnAboutLoopbackStores(cluster);
+        if (!rendered.values().isEmpty())
+        {
+            KeyChanges.between(rendered.values(), cluster.values()).forEach(out);
+        }
         if (isReplacement)
         {
             // The exchange has run, and the new host may have a gateway that does not know it.
@@ -85,7 +114,11 @@ public final class ClusterDirectory
         assembler.writeFixTrust();
         // The keys exist nowhere else yet.
         DurableFiles.syncTree(keys());
-        DurableFiles.write(instance.dir().resolve(ClusterDescription.FILE), cluster.text());
+        if (!cluster.values().equals(stored.values()))
+        {
+            // Otherwise the operator's comments stay.
+            DurableFiles.write(file(), cluster.text());
+        }
         site.saveNodes(cluster);
 
         final String deb = cluster.values().get(ClusterDescription.PACKAGE);
@@ -123,13 +156,70 @@ public final class ClusterDirectory
      */
     public ClusterDescription replace(final String node, final String replacement, final Path deb)
     {
-        final ClusterDescription cluster = ClusterDescription.in(instance.dir()).orElseThrow(() -> new UsageFailure(
-            "--dir: must be the directory of lockstep cluster init, but " + instance.dir() + " has no " +
-            ClusterDescription.FILE));
+        final Map<String, String> values = stored().values();
+        values.putAll(new DescriptionBuilder().debianPackage(deb).given());
+        final ClusterDescription cluster =
+            DescriptionReader.check(file(), values).build(values.get(ClusterDescription.CHAIN_ID), stored());
         final String same = node + "=" + cluster.values().get(ClusterDescription.ADDRESS + node);
-        final DescriptionBuilder options =
-            DescriptionBuilder.replacing(cluster, node, Objects.toString(replacement, same)).debianPackage(deb);
-        return describe(options, true);
+        return describe(DescriptionBuilder.replacing(cluster, node, Objects.toString(replacement, same)), true);
+    }
+
+    private Path file()
+    {
+        return instance.dir().resolve(ClusterDescription.FILE);
+    }
+
+    private ClusterDescription stored()
+    {
+        if (!Files.isRegularFile(file()))
+        {
+            throw new UsageFailure("--dir: must be the directory of lockstep cluster init, but " + instance.dir() +
+                " has no " + ClusterDescription.FILE);
+        }
+        return new ClusterDescription(DescriptionReader.values(file()));
+    }
+
+    /** The description from which the bundles were last written. The stored one may have been edited since. */
+    private Optional<ClusterDescription> rendered()
+    {
+        final File[] bundles = bundle("any").getParent().toFile().listFiles((dir, name) -> name.endsWith(".bundle"));
+        final Comparator<File> newestFirst = Comparator.comparingLong(File::lastModified).reversed();
+        return Stream.ofNullable(bundles).flatMap(Stream::of).sorted(newestFirst).map(File::toPath)
+            .flatMap(ClusterDirectory::descriptionIn).findFirst();
+    }
+
+    private static Stream<ClusterDescription> descriptionIn(final Path bundle)
+    {
+        try
+        {
+            return Stream.of(Bundle.read(bundle).cluster());
+        }
+        catch (final CommandFailure ex)
+        {
+            // A damaged bundle is written again.
+            return Stream.empty();
+        }
+    }
+
+    /** An edit of the file must not hide which host had which role, or which exchange this is. */
+    private ClusterDescription withHostsOf(final ClusterDescription rendered, final ClusterDescription stored)
+    {
+        final Map<String, String> values = stored.values();
+        final String chain = rendered.values().get(ClusterDescription.CHAIN_ID);
+        if (!Objects.equals(chain, values.get(ClusterDescription.CHAIN_ID)))
+        {
+            throw new UsageFailure(ClusterDescription.CHAIN_ID + ": must stay " + chain + ", not " +
+                values.get(ClusterDescription.CHAIN_ID) + "; use another --dir for a new exchange (" + file() + ")");
+        }
+        values.keySet().removeIf((key) -> key.startsWith(ClusterDescription.HOSTS));
+        rendered.values().forEach((key, value) ->
+        {
+            if (key.startsWith(ClusterDescription.HOSTS))
+            {
+                values.put(key, value);
+            }
+        });
+        return new ClusterDescription(values);
     }
 
     private Path keys()
@@ -176,7 +266,7 @@ public final class ClusterDirectory
 
     private void createKeys(final ClusterDescription cluster)
     {
-        if (!Files.exists(instance.principalsFile()) && Files.exists(instance.dir().resolve(ClusterDescription.FILE)))
+        if (!Files.exists(instance.principalsFile()) && Files.exists(file()))
         {
             throw new CommandFailure(instance.principalsFile() + " is missing, and new keys would lock the hosts " +
                 "out of each other; restore " + keys() + ", or use another --dir for a new exchange");

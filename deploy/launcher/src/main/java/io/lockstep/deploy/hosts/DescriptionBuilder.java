@@ -23,6 +23,7 @@ public final class DescriptionBuilder
 {
     private static final int NODE_COUNT = 3;
     private static final int MAX_REPLICATION = 9;
+    private static final String DEFAULT_REPLICATION = "3";
     private static final int MAX_PORT = 65_535;
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,199})(?:=(.*))?");
     private static final Pattern SETTING = Pattern.compile("([a-z]+)\\.([a-z0-9.]+)=(.*)");
@@ -34,7 +35,8 @@ public final class DescriptionBuilder
     private final Map<String, String> values = new HashMap<>();
     /** The address that was given for each name, or null. */
     private final Map<String, String> addresses = new HashMap<>();
-    private boolean hasWireGuard;
+    /** "true" or "false" for each switch that was given. */
+    private final Map<String, String> switches = new HashMap<>();
 
     /** Starts from a description, in which a node gets another name or address. It keeps its id and tunnel address. */
     static DescriptionBuilder replacing(final ClusterDescription cluster, final String node, final String replacement)
@@ -66,7 +68,7 @@ public final class DescriptionBuilder
         }
         if (Role.NODE == role && NODE_COUNT != names.size())
         {
-            throw new UsageFailure("--node: must be given " + NODE_COUNT + " times, not " + names.size());
+            throw new UsageFailure("--node: must name a host " + NODE_COUNT + " times, not " + names.size());
         }
         return put(HOSTS + role.word(), names);
     }
@@ -85,6 +87,10 @@ public final class DescriptionBuilder
             throw new UsageFailure(host.group(1) + " has two addresses, " + known + " and " + host.group(2) +
                 "; give it one");
         }
+        if (null != host.group(2))
+        {
+            Addresses.ofHost(host.group(1), host.group(2));
+        }
         return host.group(1);
     }
 
@@ -94,18 +100,26 @@ public final class DescriptionBuilder
             networks.stream().map((network) -> Addresses.network("--" + audience.word(), network)).toList());
     }
 
-    public DescriptionBuilder stores(final String kafka, final String cql, final int replication)
+    /** Each argument may be null, which leaves its key as it is. */
+    public DescriptionBuilder stores(final String kafka, final String cql, final Integer replication)
     {
-        if (replication < 1 || replication > MAX_REPLICATION)
+        if (null != replication)
         {
-            throw new UsageFailure("--replication: must be from 1 to " + MAX_REPLICATION + ", not " + replication);
+            if (replication < 1 || replication > MAX_REPLICATION)
+            {
+                throw new UsageFailure("--replication: must be from 1 to " + MAX_REPLICATION + ", not " + replication);
+            }
+            values.put(ClusterDescription.REPLICATION, replication.toString());
         }
-        values.put(ClusterDescription.REPLICATION, Integer.toString(replication));
         return endpoints(ClusterDescription.KAFKA, kafka).endpoints(ClusterDescription.CQL, cql);
     }
 
     private DescriptionBuilder endpoints(final String key, final String text)
     {
+        if (null == text)
+        {
+            return this;
+        }
         final List<Endpoint> endpoints = Rule.endpoints().parse(text);
         if (null == endpoints)
         {
@@ -116,6 +130,7 @@ public final class DescriptionBuilder
 
     public DescriptionBuilder fix(final boolean isOn)
     {
+        switches.put(ClusterDescription.FIX, Boolean.toString(isOn));
         return put(ClusterDescription.FIX, isOn ? List.of("true") : List.of());
     }
 
@@ -126,7 +141,7 @@ public final class DescriptionBuilder
 
     public DescriptionBuilder wireGuard(final boolean isOn)
     {
-        hasWireGuard = isOn;
+        switches.put(ClusterDescription.WIREGUARD, Boolean.toString(isOn));
         return this;
     }
 
@@ -185,10 +200,20 @@ public final class DescriptionBuilder
         return this;
     }
 
+    /** The options so far, as keys of a description. The address is empty for a name that was given without one. */
+    Map<String, String> given()
+    {
+        final Map<String, String> given = new HashMap<>(values);
+        given.putAll(switches);
+        addresses.forEach((name, address) -> given.put(ADDRESS + name, null == address ? "" : address));
+        return given;
+    }
+
     /** @param previous the description that this one replaces; it may be empty. */
     ClusterDescription build(final String chainId, final ClusterDescription previous)
     {
         values.put(ClusterDescription.CHAIN_ID, chainId);
+        values.putIfAbsent(ClusterDescription.REPLICATION, DEFAULT_REPLICATION);
         final Map<String, String> names = new HashMap<>();
         new ClusterDescription(values).hosts().forEach((name) ->
         {
@@ -208,7 +233,7 @@ public final class DescriptionBuilder
         }
         final ClusterDescription cluster = new ClusterDescription(values);
         requireSameIds(cluster.hosts(Role.NODE), previous.hosts(Role.NODE));
-        if (hasWireGuard)
+        if (Boolean.parseBoolean(switches.get(ClusterDescription.WIREGUARD)))
         {
             // A single address that talks to the nodes gets a tunnel too, because they listen only there.
             final List<String> peers = Stream.concat(cluster.hosts().stream(),

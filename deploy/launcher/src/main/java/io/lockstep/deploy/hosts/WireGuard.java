@@ -26,9 +26,9 @@ final class WireGuard
     static final String UNIT = "wg-quick@" + INTERFACE + ".service";
     /** The largest multiple of 32 that fits the tunnel's MTU with the IP and UDP headers. */
     static final String DATAGRAM_BYTES = "1376";
+    static final String NETWORK = "10.213.87.";
 
     private static final int MTU_BYTES = 1_420;
-    private static final String NETWORK = "10.213.87.";
     private static final int MAX_PEERS = 254;
     private static final String X25519 = "X25519";
     private static final BigInteger BASE_POINT = BigInteger.valueOf(9);
@@ -41,6 +41,11 @@ final class WireGuard
     {
         this.cluster = cluster;
         this.keys = keys;
+    }
+
+    static boolean isTunnelAddress(final String address)
+    {
+        return IntStream.rangeClosed(1, MAX_PEERS).anyMatch((number) -> address.equals(NETWORK + number));
     }
 
     /** Peers keep the addresses that they have. A new peer gets none that was in use just before. */

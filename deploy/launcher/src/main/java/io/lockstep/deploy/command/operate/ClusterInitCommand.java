@@ -2,6 +2,7 @@ package io.lockstep.deploy.command.operate;
 
 import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.hosts.Audience;
+import io.lockstep.deploy.hosts.ClusterDescription;
 import io.lockstep.deploy.hosts.ClusterDirectory;
 import io.lockstep.deploy.hosts.DescriptionBuilder;
 import io.lockstep.deploy.hosts.Role;
@@ -13,14 +14,16 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The {@code cluster init} command: describes a cluster, and writes its keys and bundles. */
 @Command(
     name = "init",
     sortOptions = false,
     abbreviateSynopsis = true,
-    description = "Describe a cluster, and write one bundle for each host. To change the cluster, run it again with " +
-        "all options: it keeps the keys and the chain id. A host may have several roles.")
+    description = "Describe a cluster, and write one bundle for each host. The first run needs --node, " +
+        "--gateway, --bridge, --kafka and --cql. A later run takes only the options that change, keeps all others, " +
+        "and shows each changed key. A host may have several roles.")
 final class ClusterInitCommand extends BaseCommand implements Runnable
 {
     private static final String HOST = "NAME[=IP]";
@@ -30,15 +33,15 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
         description = "Directory for the description, the keys and the bundles. Keep it secret, and back it up.")
     private Path dir;
 
-    @Option(names = "--node", required = true, paramLabel = HOST,
+    @Option(names = "--node", paramLabel = HOST,
         description = "A node's host; three times, in the order of ids. A name without an address is resolved now.")
-    private List<String> nodes;
+    private List<String> nodes = new ArrayList<>();
 
-    @Option(names = "--gateway", required = true, paramLabel = HOST, description = "A gateway's host; repeatable.")
-    private List<String> gateways;
+    @Option(names = "--gateway", paramLabel = HOST, description = "A gateway's host; repeatable.")
+    private List<String> gateways = new ArrayList<>();
 
-    @Option(names = "--bridge", required = true, paramLabel = HOST, description = "A bridge's host; repeatable.")
-    private List<String> bridges;
+    @Option(names = "--bridge", paramLabel = HOST, description = "A bridge's host; repeatable.")
+    private List<String> bridges = new ArrayList<>();
 
     @Option(names = "--feed", paramLabel = HOST, description = "A feed's host; repeatable.")
     private List<String> feeds = new ArrayList<>();
@@ -46,15 +49,14 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
     @Option(names = "--standby", paramLabel = HOST, description = "The standby's host, at another site.")
     private String standby;
 
-    @Option(names = "--kafka", required = true, paramLabel = "HOST:PORT,...", description = "Kafka's brokers.")
+    @Option(names = "--kafka", paramLabel = "HOST:PORT,...", description = "Kafka's brokers.")
     private String kafka;
 
-    @Option(names = "--cql", required = true, paramLabel = "HOST:PORT,...", description = "The CQL store's servers.")
+    @Option(names = "--cql", paramLabel = "HOST:PORT,...", description = "The CQL store's servers.")
     private String cql;
 
-    @Option(names = "--replication", paramLabel = "N", defaultValue = "3",
-        description = "Replication factor in both stores. Default: ${DEFAULT-VALUE}")
-    private int replication;
+    @Option(names = "--replication", paramLabel = "N", description = "Replication factor in both stores. Default: 3")
+    private Integer replication;
 
     @Option(names = "--operator", paramLabel = NETWORK,
         description = "Admit these addresses to ingress, archive, all status ports and the gateways; repeatable.")
@@ -84,10 +86,10 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
     @Option(names = "--fix",
         description = "Serve FIX, with fix-certificate.pem and fix-key.pem of DIR/keys. Without them, certificates " +
             "are generated, and clients must trust DIR/keys/fix/ca.pem.")
-    private boolean hasFix;
+    private Boolean hasFix;
 
     @Option(names = "--wireguard", description = "Encrypt the traffic between the hosts with WireGuard.")
-    private boolean hasWireGuard;
+    private Boolean hasWireGuard;
 
     @Option(names = "--package", paramLabel = "FILE.deb",
         description = "Put the package into each bundle, so that 'sh NAME.bundle' installs it and joins.")
@@ -98,22 +100,34 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
             "FILE, the bundle carries that file.")
     private List<String> settings = new ArrayList<>();
 
+    @Option(names = "--remove", paramLabel = "KEY[=ITEM]",
+        description = "Remove a key of DIR/cluster.properties, or one item of its list; repeatable. Examples: " +
+            "set.gateway.http.port, admit.client=192.0.2.7, hosts.feed, fix, wireguard.")
+    private List<String> removals = new ArrayList<>();
+
     @Override
     public void run()
     {
-        final DescriptionBuilder options = new DescriptionBuilder()
-            .hosts(Role.NODE, nodes).hosts(Role.GATEWAY, gateways).hosts(Role.BRIDGE, bridges).hosts(Role.FEED, feeds)
+        final DescriptionBuilder options = new DescriptionBuilder();
+        if (!nodes.isEmpty())
+        {
+            options.hosts(Role.NODE, nodes);
+        }
+        Optional.ofNullable(hasFix).ifPresent(options::fix);
+        Optional.ofNullable(hasWireGuard).ifPresent(options::wireGuard);
+        options.hosts(Role.GATEWAY, gateways).hosts(Role.BRIDGE, bridges).hosts(Role.FEED, feeds)
             .hosts(Role.STANDBY, null == standby ? List.of() : List.of(standby))
             .admit(Audience.OPERATOR, operators).admit(Audience.CLIENT, clients).admit(Audience.CONSUMER, consumers)
             .admit(Audience.SBE_CLIENT, sbeClients).admit(Audience.MONITOR, monitors)
-            .stores(kafka, cql, replication).spareUdp(sparedUdp).fix(hasFix).wireGuard(hasWireGuard).debianPackage(deb);
+            .stores(kafka, cql, replication).spareUdp(sparedUdp).debianPackage(deb);
         settings.forEach(options::set);
         final PrintWriter out = out();
-        new ClusterDirectory(dir, out::println).init(options);
+        final ClusterDescription cluster = new ClusterDirectory(dir, out::println).change(options, removals);
         out.println("Copy each bundle to its host, and run there as root: " +
-            (null == deb ? "lockstep cluster join NAME.bundle" : "sh NAME.bundle"));
+            (cluster.debianPackage().isEmpty() ? "lockstep cluster join NAME.bundle" : "sh NAME.bundle"));
         out.println("In a running cluster, do one host at a time, and wait until lockstep status passes.");
-        out.println(operators.isEmpty() ? "Without --operator, only the cluster's hosts reach the status ports." :
+        out.println(cluster.networks(Audience.OPERATOR).isEmpty() ?
+            "Without --operator, only the cluster's hosts reach the status ports." :
             "Then check the exchange with: " + new Instance(dir).command("smoke"));
         out.flush();
     }

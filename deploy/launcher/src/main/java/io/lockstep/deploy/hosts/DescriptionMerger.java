@@ -1,0 +1,155 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.process.UsageFailure;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import static io.lockstep.deploy.hosts.ClusterDescription.ADDRESS;
+import static io.lockstep.deploy.hosts.ClusterDescription.ADMIT;
+import static io.lockstep.deploy.hosts.ClusterDescription.HOSTS;
+import static io.lockstep.deploy.hosts.ClusterDescription.PACKAGE;
+import static io.lockstep.deploy.hosts.DescriptionReader.items;
+
+/** Lays the options of {@code cluster init} over a stored description. An omitted key stays. Not thread-safe. */
+final class DescriptionMerger
+{
+    private static final String NODES = HOSTS + Role.NODE.word();
+    private static final List<String> FIRST_RUN_KEYS = List.of(NODES, HOSTS + Role.GATEWAY.word(),
+        HOSTS + Role.BRIDGE.word(), ClusterDescription.KAFKA, ClusterDescription.CQL);
+
+    private final SortedMap<String, String> values;
+    private final Map<String, String> given;
+    /** Whether the options describe a whole cluster, which is the only form that 0.7.0 takes. */
+    private final boolean isWhole;
+
+    /** @param given see {@link DescriptionBuilder#given}. */
+    DescriptionMerger(final Map<String, String> stored, final Map<String, String> given)
+    {
+        this.values = new TreeMap<>(stored);
+        this.given = given;
+        this.isWhole = given.keySet().containsAll(FIRST_RUN_KEYS);
+    }
+
+    /** @param why says why these options are needed. */
+    static void requireWhole(final Map<String, String> given, final String why)
+    {
+        final List<String> missing = FIRST_RUN_KEYS.stream().filter((key) -> !given.containsKey(key))
+            .map((key) -> "--" + key.replace(HOSTS, "")).toList();
+        if (!missing.isEmpty())
+        {
+            throw new UsageFailure(String.join(", ", missing) + ": required, because " + why);
+        }
+    }
+
+    /** @param removals each {@code KEY}, or {@code KEY=ITEM} for one item of a list. */
+    SortedMap<String, String> merge(final List<String> removals, final Consumer<String> out)
+    {
+        final boolean isOtherSite = isWhole && Collections.disjoint(nodesIn(values), nodesIn(given));
+        removals.forEach(this::remove);
+        if (isOtherSite)
+        {
+            // The description is a copy, and its hosts keep serving the first site.
+            values.keySet().removeIf((key) -> key.startsWith(HOSTS));
+        }
+        if (isWhole && !given.containsKey(PACKAGE) && values.containsKey(PACKAGE) &&
+            Files.notExists(Path.of(values.get(PACKAGE))))
+        {
+            values.remove(PACKAGE);
+        }
+        given.forEach(this::put);
+        if (isWhole)
+        {
+            values.forEach((key, value) -> reportKept(key, value, out));
+        }
+        return values;
+    }
+
+    private static List<String> nodesIn(final Map<String, String> description)
+    {
+        return items(description.getOrDefault(NODES, "")).stream().map((name) ->
+            description.getOrDefault(ADDRESS + name, "").isEmpty() ? resolved(name) : description.get(ADDRESS + name))
+            .toList();
+    }
+
+    private static String resolved(final String name)
+    {
+        return Addresses.ofHost(name, null);
+    }
+
+    private void remove(final String removal)
+    {
+        final String[] parts = removal.split("=", 2);
+        final String key = parts[0];
+        if (ClusterDescription.WIREGUARD.equals(removal))
+        {
+            values.put(key, "false");
+            return;
+        }
+        if (!values.containsKey(key))
+        {
+            throw new UsageFailure("--remove: must be one of " + String.join(", ",
+                values.keySet().stream().filter(DescriptionMerger::isOptional).toList()) + ", not " + key);
+        }
+        final List<String> rest = new ArrayList<>(2 == parts.length ? items(values.get(key)) : List.of());
+        if (2 == parts.length && !rest.removeIf(parts[1].replaceFirst("/32$", "")::equals))
+        {
+            throw new UsageFailure("--remove: " + key + " has " + values.get(key) + ", but not " + parts[1]);
+        }
+        values.compute(key, (same, old) -> rest.isEmpty() ? null : String.join(",", rest));
+    }
+
+    private void put(final String key, final String value)
+    {
+        if (key.startsWith(ADDRESS) && value.isEmpty())
+        {
+            // A name without an address is resolved again only if the whole cluster is described.
+            values.compute(key, (same, old) -> isWhole ? null : old);
+        }
+        else if (isExtended(key))
+        {
+            values.put(key, String.join(",",
+                Stream.concat(items(values.getOrDefault(key, "")).stream(), items(value).stream()).distinct().toList()));
+        }
+        else
+        {
+            values.put(key, value);
+        }
+    }
+
+    /** A script for 0.7.0 withdraws a network or a host by giving the whole cluster with a shorter list. */
+    private boolean isExtended(final String key)
+    {
+        final boolean isList = key.startsWith(ADMIT) || ClusterDescription.SPARED_UDP.equals(key) ||
+            key.startsWith(HOSTS) && !NODES.equals(key) && !(HOSTS + Role.STANDBY.word()).equals(key);
+        return isList && (!isWhole || "0.8".equals(values.get("defaults")));
+    }
+
+    private void reportKept(final String key, final String value, final Consumer<String> out)
+    {
+        if (!isOptional(key) || value.equals(given.get(key)))
+        {
+            return;
+        }
+        if (!given.containsKey(key))
+        {
+            out.accept("kept: " + key + "; to remove it, add: --remove " + key);
+            return;
+        }
+        items(value).stream().filter((item) -> !items(given.get(key)).contains(item))
+            .forEach((item) -> out.accept("kept: " + item + "; to remove it, add: --remove " + key + "=" + item));
+    }
+
+    private static boolean isOptional(final String key)
+    {
+        return Stream.of(HOSTS, ADMIT, ClusterDescription.SET, ClusterDescription.SPARED_UDP, ClusterDescription.FIX,
+            PACKAGE).anyMatch(key::startsWith) && !NODES.equals(key);
+    }
+}
