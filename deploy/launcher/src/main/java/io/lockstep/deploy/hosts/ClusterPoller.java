@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 /** Reads the status pages of processes on other hosts. Stateless. */
 public final class ClusterPoller
 {
+    static final String NO_GENESIS = "no genesis yet";
+
     private static final String NO_ANSWER = "no answer: ";
 
     private ClusterPoller()
@@ -72,6 +74,6 @@ public final class ClusterPoller
             final String body = ready.body().strip();
             return 0 == ready.code() ? NO_ANSWER + body : body.isEmpty() ? "HTTP " + ready.code() : body;
         }
-        return Role.NODE == process.role() && 0 == Json.number(page.get("eventSeq")) ? "no genesis yet" : "";
+        return Role.NODE == process.role() && 0 == Json.number(page.get("eventSeq")) ? NO_GENESIS : "";
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -75,10 +76,36 @@ public final class HostJoiner
         }
     }
 
-    /** Starts the host's processes, and does not wait until they are ready. */
-    public void start()
+    /** Starts the host's processes, and does not wait until they are ready. Returns those that it has (re)started. */
+    public List<Role> start()
     {
-        bundle.roles().forEach((role) -> converge(role.unit(), "restart", inputsOf(role)));
+        final List<Role> started = new ArrayList<>();
+        for (final Role role : bundle.roles())
+        {
+            if (converge(role.unit(), "restart", inputsOf(role)))
+            {
+                started.add(role);
+            }
+        }
+        return started;
+    }
+
+    boolean isRunning(final Role role)
+    {
+        return system.run(SYSTEMCTL, "is-active", role.unit()).isSuccess();
+    }
+
+    boolean hasFailed(final Role role)
+    {
+        return system.run(SYSTEMCTL, "is-failed", role.unit()).isSuccess();
+    }
+
+    /** Whether {@link #install} and {@link #start} would restart a running process. */
+    boolean wouldRestart(final Role role)
+    {
+        final Map<Path, String> pending = new HashMap<>();
+        bundle.files().forEach((path, content) -> pending.put(at(path), content.text()));
+        return isRunning(role) && !Digest.of(inputsOf(role), pending).equals(state.get(role.unit()));
     }
 
     public boolean hasChanged()
@@ -210,8 +237,11 @@ public final class HostJoiner
         return paths.stream().map(this::at).toList();
     }
 
-    /** @param renewal the verb of systemctl that makes a running unit use changed inputs. */
-    private void converge(final String unit, final String renewal, final List<Path> inputs)
+    /**
+     * @param renewal the verb of systemctl that makes a running unit use changed inputs.
+     * @return whether the unit was started or renewed.
+     */
+    private boolean converge(final String unit, final String renewal, final List<Path> inputs)
     {
         if (!system.run(SYSTEMCTL, "is-enabled", unit).isSuccess())
         {
@@ -221,19 +251,22 @@ public final class HostJoiner
         final String cure = FIREWALL_UNIT.equals(unit) ?
             "The firewall needs the package nftables, and in a container CAP_NET_ADMIN." : "";
         final String digest = Digest.of(inputs);
-        if (!system.run(SYSTEMCTL, "is-active", unit).isSuccess())
+        final boolean isActive = system.run(SYSTEMCTL, "is-active", unit).isSuccess();
+        final boolean isCurrent = digest.equals(state.get(unit));
+        if (!isActive)
         {
             system.run(SYSTEMCTL, "reset-failed", unit);
             system.activate("restart", unit, cure);
             report("started " + unit);
         }
-        else if (!digest.equals(state.get(unit)))
+        else if (!isCurrent)
         {
             system.activate(renewal, unit, cure);
             report(renewal + "ed " + unit);
         }
         state.put(unit, digest);
         saveState();
+        return !isActive || !isCurrent;
     }
 
     private void saveState()

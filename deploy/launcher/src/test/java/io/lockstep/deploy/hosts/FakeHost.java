@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** A temporary root with the package's files, and a systemd that only keeps records. */
 final class FakeHost implements HostSystem
@@ -17,6 +18,8 @@ final class FakeHost implements HostSystem
     final Set<String> enabled = new HashSet<>();
     final Set<String> addresses = new HashSet<>();
     String failingAction = "";
+    /** Runs after each of the actions. */
+    Consumer<String> onAction = (action) -> {};
 
     private final Set<String> active = new HashSet<>();
     private final Path root;
@@ -87,12 +90,19 @@ final class FakeHost implements HostSystem
                 return new Result(enabled.contains(unit), "");
             case "is-active":
                 return new Result(active.contains(unit), "");
+            case "is-failed":
+                return new Result(false, "");
+            case "node":
+                actions.add(command[2]);
+                onAction.accept(command[2]);
+                break;
             case "enable":
                 enabled.add(unit);
                 break;
             case "start", "restart", "reload":
                 active.add(unit);
                 actions.add(action);
+                onAction.accept(action);
                 break;
             case "stop", "disable":
                 active.remove(unit);

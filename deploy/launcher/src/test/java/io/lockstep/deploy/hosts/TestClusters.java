@@ -40,6 +40,20 @@ final class TestClusters
         return Files.writeString(dir.resolve("lockstep.deb"), archive);
     }
 
+    /**
+     * A poll of a cluster at feature level 8.
+     *
+     * @param down names the hosts whose processes are not ready, separated by spaces.
+     */
+    static ClusterHealth health(final ClusterDescription cluster, final String leader, final String down)
+    {
+        final List<ClusterHealth.Fault> faults = ClusterProcess.of(cluster).stream()
+            .filter((process) -> List.of(down.split(" ")).contains(process.host()))
+            .map((process) -> new ClusterHealth.Fault(process.host(), process.role(), "down")).toList();
+        final boolean hasAnswer = faults.stream().filter(ClusterHealth.Fault::isNode).count() < 3;
+        return new ClusterHealth(faults, leader, hasAnswer ? 8 : ClusterHealth.UNKNOWN, hasAnswer, true);
+    }
+
     static ClusterDirectory directory(final Path dir)
     {
         return new ClusterDirectory(dir, (line) -> {});

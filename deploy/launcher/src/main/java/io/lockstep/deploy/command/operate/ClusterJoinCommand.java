@@ -2,7 +2,7 @@ package io.lockstep.deploy.command.operate;
 
 import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.hosts.Bundle;
-import io.lockstep.deploy.hosts.HostJoiner;
+import io.lockstep.deploy.hosts.GuardedJoiner;
 import io.lockstep.deploy.hosts.HostSystem;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine;
@@ -19,7 +19,8 @@ import java.nio.file.Path;
     name = "join",
     description = "Install this host's bundle, load its firewall, start its services, and run the preflight check. " +
         "Run it as root, on the hosts in any order. A repeated run restarts only what a changed bundle or package " +
-        "affects.")
+        "affects, and waits until that is ready. A running node restarts only if both others are ready, and hands " +
+        "the leadership over first.")
 final class ClusterJoinCommand extends BaseCommand implements Runnable
 {
     @Parameters(paramLabel = "BUNDLE", description = "This host's file from DIR/bundles of cluster init.")
@@ -28,6 +29,14 @@ final class ClusterJoinCommand extends BaseCommand implements Runnable
     @Option(names = "--no-start",
         description = "Start or restart no Lockstep process. Use it before a restore, and at a standby site.")
     private boolean isHeld;
+
+    @Option(names = "--force",
+        description = "Restart the node although another is not ready. Trading stops until this one is back.")
+    private boolean isForced;
+
+    /** A bundle's script passes the version of its package, before it installs that. */
+    @Option(names = "--before-install", hidden = true)
+    private String version;
 
     static void requireRoot()
     {
@@ -47,20 +56,35 @@ final class ClusterJoinCommand extends BaseCommand implements Runnable
         }
         final PrintWriter out = out();
         final Bundle bundle = Bundle.read(file);
-        final HostJoiner joiner = new HostJoiner(HostSystem.LOCAL, bundle, out::println);
-        joiner.install();
-        if (!isHeld)
+        final GuardedJoiner joiner = new GuardedJoiner(HostSystem.LOCAL, bundle, out::println);
+        if (null != version)
         {
-            joiner.start();
+            joiner.prepareForPackage(mode());
+            out.flush();
+            return;
         }
+        final String notReady = joiner.join(mode());
         out.flush();
         // It fails no join, because a peer's firewall may not know this host until that peer has its new bundle.
         if (0 != new CommandLine(new PreflightCommand()).setOut(out).execute())
         {
             out.println("warning: a check failed. Repeat it once all hosts have their bundles: lockstep preflight");
         }
+        if (!notReady.isEmpty())
+        {
+            out.println("not ready yet: " + notReady);
+        }
         out.println(bundle.host() + (joiner.hasChanged() ? " has joined" : " is up to date") +
             (isHeld ? "; no process was started" : "; see the cluster with: lockstep status"));
         out.flush();
+    }
+
+    private GuardedJoiner.Mode mode()
+    {
+        if (isHeld)
+        {
+            return GuardedJoiner.Mode.HELD;
+        }
+        return isForced ? GuardedJoiner.Mode.FORCED : GuardedJoiner.Mode.GUARDED;
     }
 }
