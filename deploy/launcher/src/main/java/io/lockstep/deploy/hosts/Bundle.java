@@ -135,7 +135,7 @@ public record Bundle(SortedMap<String, Content> files)
     }
 
     /** @param deb the package to carry, or null. */
-    void write(final Path file, final Path deb)
+    void write(final Path file, final DebianPackage deb)
     {
         final Path unfinished = DurableFiles.unfinished(file);
         DirectoryTree.delete(unfinished);
@@ -148,7 +148,7 @@ public record Bundle(SortedMap<String, Content> files)
             out.write(script.getBytes(UTF_8));
             if (null != deb)
             {
-                Files.copy(deb, out);
+                Files.copy(deb.file(), out);
             }
             out.write(zip);
         }

@@ -26,10 +26,14 @@ final class BundleAssembler
     private final ClusterDescription cluster;
     private final Path keys;
     private final boolean offersGenesis;
+    private final Release release;
     private final Map<String, ServerIdentity> fixIdentities = new TreeMap<>();
 
-    BundleAssembler(final ClusterDescription cluster, final Path keys, final boolean offersGenesis)
+    /** @param release that of the package. Its processes must accept the settings. */
+    BundleAssembler(
+        final ClusterDescription cluster, final Path keys, final boolean offersGenesis, final Release release)
     {
+        this.release = release;
         this.cluster = cluster;
         this.keys = keys;
         this.offersGenesis = offersGenesis;
@@ -86,7 +90,7 @@ final class BundleAssembler
     /** A process gets a key only if its settings name that file. */
     private void addRole(final Map<String, Content> files, final String host, final Role role)
     {
-        final Map<String, String> settings = RoleSettings.of(cluster, host, role);
+        final Map<String, String> settings = release.adapt(role, RoleSettings.of(cluster, host, role));
         if (Role.GATEWAY == role && offersGenesis)
         {
             settings.putIfAbsent("genesis.chain.id", cluster.get(ClusterDescription.CHAIN_ID));

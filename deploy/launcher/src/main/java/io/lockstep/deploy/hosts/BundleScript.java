@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** The shell script at the start of a bundle. It installs the package that follows it, and joins. Stateless. */
 final class BundleScript
@@ -46,11 +45,27 @@ final class BundleScript
           tail -n +LINE "$0" | head -c %2$d > "$deb"
           chmod 644 "$deb"
           [ "$(sha256sum < "$deb")" = "$sum  -" ] || fail "$0 is damaged; copy it again"
-          get --reinstall "$deb"
+        %3$s  get --reinstall --allow-downgrades "$deb"
           echo "$sum" > /etc/lockstep/package.sha256
           rm -rf "$folder"
         fi
         command -v nft > /dev/null || get nftables
+        """;
+    /** The checks precede the package, which replaces the jars of running processes. They need a release with them. */
+    private static final String GUARD = """
+          if command -v lockstep > /dev/null; then
+            guard=lockstep
+            if dpkg --compare-versions "$(dpkg-query -W -f '${Version}' lockstep)" lt %s; then
+              %s
+            fi
+            "$guard" cluster join --before-install=%s "$@" -- "$0"
+          fi
+        """;
+    /** The temporary folder may forbid execution. */
+    private static final String GUARD_OF_PACKAGE = "dpkg-deb -x \"$deb\" \"$folder/new\"; guard=unpacked; " +
+        "unpacked() { bash \"$folder/new/usr/share/lockstep/bin/lockstep\" \"$@\"; }";
+    private static final String DROP_FORCE = """
+        for option; do shift; [ "$option" = --force ] || set -- "$@" "$option"; done
         """;
     private static final String JOIN = """
         command -v lockstep > /dev/null || fail "install the package first: apt install ./lockstep_VERSION_all.deb"
@@ -76,14 +91,23 @@ final class BundleScript
      * @param zipBytes the size of the archive that ends the bundle.
      */
     static String text(
-        final String host, final String address, final Path deb, final boolean hasTunnel, final int zipBytes)
+        final String host, final String address, final DebianPackage deb, final boolean hasTunnel, final int zipBytes)
         throws IOException
     {
-        final String install = null == deb ? "" : INSTALL.formatted(Digest.of(List.of(deb)), Files.size(deb)) +
-            (hasTunnel ? "command -v wg-quick > /dev/null || get wireguard-tools\n" : "");
+        final String install = null == deb ? "" : install(deb, hasTunnel);
         final String script = START.formatted(host) + CHECK_ADDRESS.formatted(host, address) + install + JOIN;
         final String rest = script.replace("+LINE", "+" + (CHECK_SIZE.lines().count() + script.lines().count() + 1));
         final long scriptBytes = (CHECK_SIZE.formatted(0) + rest).getBytes(StandardCharsets.UTF_8).length;
-        return CHECK_SIZE.formatted(scriptBytes + (null == deb ? 0 : Files.size(deb)) + zipBytes) + rest;
+        return CHECK_SIZE.formatted(scriptBytes + (null == deb ? 0 : Files.size(deb.file())) + zipBytes) + rest;
+    }
+
+    private static String install(final DebianPackage deb, final boolean hasTunnel) throws IOException
+    {
+        final boolean isUnguarded = deb.release().isBefore(Release.FIRST_GUARDED);
+        final String guard = GUARD.formatted(
+            Release.FIRST_GUARDED.version(), isUnguarded ? "guard=true" : GUARD_OF_PACKAGE, deb.release().version());
+        return INSTALL.formatted(deb.sum(), Files.size(deb.file()), guard) +
+            (hasTunnel ? "command -v wg-quick > /dev/null || get wireguard-tools\n" : "") +
+            (isUnguarded ? DROP_FORCE : "");
     }
 }

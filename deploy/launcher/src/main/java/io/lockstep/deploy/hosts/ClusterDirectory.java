@@ -105,7 +105,10 @@ public final class ClusterDirectory
         {
             site.offerGenesis(cluster);
         }
-        final BundleAssembler assembler = new BundleAssembler(cluster, keys(), site.offersGenesis(cluster));
+        final DebianPackage deb = cluster.debianPackage().map(DebianPackage::of).orElse(null);
+        final Release release = null == deb ? Release.UNKNOWN : deb.release();
+        warnAboutUnknownKeys(cluster, release);
+        final BundleAssembler assembler = new BundleAssembler(cluster, keys(), site.offersGenesis(cluster), release);
         final Map<String, Bundle> bundles = new LinkedHashMap<>();
         cluster.hosts().forEach((host) -> bundles.put(host, assembler.bundleOf(host)));
         bundles.values().stream().flatMap((bundle) -> bundle.filesExpectedOnHost().entrySet().stream()).distinct()
@@ -121,12 +124,10 @@ public final class ClusterDirectory
         }
         site.saveNodes(cluster);
 
-        final String deb = cluster.values().get(ClusterDescription.PACKAGE);
-        final String packageSum = null == deb ? "" : Digest.of(List.of(Path.of(deb)));
         bundles.forEach((host, bundle) ->
         {
-            final String change = change(host, bundle, packageSum);
-            bundle.write(bundle(host), null == deb ? null : Path.of(deb));
+            final String change = change(host, bundle, null == deb ? "" : deb.sum());
+            bundle.write(bundle(host), deb);
             out.accept(bundle(host) + ": " + cluster.address(host) + ", " +
                 bundle.roles().stream().map(Role::word).collect(Collectors.joining("+")) + "; " + change);
         });
@@ -251,6 +252,18 @@ public final class ClusterDirectory
         }
         SettingsCheck.requireValid(role, RoleSettings.of(cluster, cluster.hosts(role).get(0), role));
         RoleSettings.requireReachable(cluster, role);
+    }
+
+    /** They stay in the description, and return with the next upgrade. */
+    private void warnAboutUnknownKeys(final ClusterDescription cluster, final Release release)
+    {
+        for (final Role role : Role.values())
+        {
+            final Map<String, String> known = release.adapt(role, cluster.overrides(role));
+            cluster.overrides(role).keySet().stream().filter((key) -> !known.containsKey(key)).forEach((key) ->
+                out.accept("warning: release " + release.version() + " has no setting " + role.word() + "." + key +
+                ", so the bundles leave it out"));
+        }
     }
 
     /** Only a warning, because a store may run on the one host that uses it. No host's own address is loopback. */

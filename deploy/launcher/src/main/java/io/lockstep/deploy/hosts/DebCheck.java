@@ -2,6 +2,7 @@ package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.settings.SettingsException;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -19,20 +21,25 @@ final class DebCheck
     private static final String MAGIC = "!<arch>\n";
     private static final int HEADER_BYTES = 60;
     private static final Pattern HEADER = Pattern.compile("(.{16}).{32}(\\d{1,10}) *`\n");
+    private static final int MAX_CONTROL_BYTES = 1 << 20;
+    private static final Pattern VERSION = Pattern.compile("(?m)^Version: (\\d[\\w.+~-]*)$");
 
     private DebCheck()
     {
     }
 
-    static void requireComplete(final Path file)
+    /** Returns the release that the package states. */
+    static Release requireComplete(final Path file)
     {
         try (InputStream in = Files.newInputStream(file))
         {
-            if (!isComplete(in))
+            final byte[] control = controlIfComplete(in);
+            if (null == control)
             {
                 throw new UsageFailure("--package: " + file + " is not a complete Debian package; name " +
                     "lockstep_VERSION_all.deb, or copy it again");
             }
+            return releaseOf(control, file);
         }
         catch (final IOException ex)
         {
@@ -40,35 +47,60 @@ final class DebCheck
         }
     }
 
-    private static boolean isComplete(final InputStream in) throws IOException
+    /** Returns the compressed archive of the control files, or null. */
+    private static byte[] controlIfComplete(final InputStream in) throws IOException
     {
         if (!MAGIC.equals(read(in, MAGIC.length())))
         {
-            return false;
+            return null;
         }
+        byte[] control = new byte[0];
         for (boolean isFirst = true; ; isFirst = false)
         {
             final Matcher header = HEADER.matcher(read(in, HEADER_BYTES));
             if (!header.matches() || isFirst != header.group(1).startsWith("debian-binary"))
             {
-                return false;
+                return null;
             }
             final long sizeBytes = Long.parseLong(header.group(2));
             try
             {
-                in.skipNBytes(sizeBytes);
+                if (header.group(1).startsWith("control.tar") && sizeBytes <= MAX_CONTROL_BYTES)
+                {
+                    control = in.readNBytes((int)sizeBytes);
+                }
+                else
+                {
+                    in.skipNBytes(sizeBytes);
+                }
             }
             catch (final EOFException ex)
             {
-                return false;
+                return null;
             }
             if (header.group(1).startsWith("data.tar"))
             {
-                return true;
+                return control;
             }
             // Headers start at even offsets.
             read(in, (int)(sizeBytes % 2));
         }
+    }
+
+    private static Release releaseOf(final byte[] control, final Path file)
+    {
+        String text;
+        try (InputStream tar = new GZIPInputStream(new ByteArrayInputStream(control)))
+        {
+            text = read(tar, MAX_CONTROL_BYTES);
+        }
+        catch (final IOException ex)
+        {
+            // The build uses gzip. A package that was repacked may have a compression that Java lacks.
+            text = HostSystem.LOCAL.run("dpkg-deb", "--field", file.toAbsolutePath().toString()).output();
+        }
+        final Matcher version = VERSION.matcher(text);
+        return version.find() ? new Release(version.group(1)) : Release.UNKNOWN;
     }
 
     private static String read(final InputStream in, final int bytes) throws IOException

@@ -227,9 +227,11 @@ public final class DescriptionBuilder
             values.put(ADDRESS + name, address);
         });
         final String deb = values.get(ClusterDescription.PACKAGE);
-        if (null != deb)
+        final Release release = null == deb ? Release.UNKNOWN : DebCheck.requireComplete(Path.of(deb));
+        if (release.isBefore(Release.FIRST_WITH_BUNDLES))
         {
-            DebCheck.requireComplete(Path.of(deb));
+            throw new UsageFailure("--package: must be release " + Release.FIRST_WITH_BUNDLES.version() +
+                " or later, which can run a bundle, not " + release.version());
         }
         final ClusterDescription cluster = new ClusterDescription(values);
         requireSameIds(cluster.hosts(Role.NODE), previous.hosts(Role.NODE));

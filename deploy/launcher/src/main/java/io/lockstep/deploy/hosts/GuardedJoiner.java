@@ -58,8 +58,12 @@ public final class GuardedJoiner
     }
 
     /** The checks that must precede the installation of another package, which replaces a running node's jars. */
-    public void prepareForPackage(final Mode mode)
+    public void prepareForPackage(final Release release, final Mode mode)
     {
+        if (release.lacksALevel() && Files.exists(at(HostFiles.IDENTITY)))
+        {
+            requireLevel(release, mode);
+        }
         if (Mode.GUARDED == mode && bundle.roles().contains(Role.NODE) && joiner.isRunning(Role.NODE))
         {
             releaseNode();
@@ -97,6 +101,21 @@ public final class GuardedJoiner
     public boolean hasChanged()
     {
         return joiner.hasChanged();
+    }
+
+    private void requireLevel(final Release release, final Mode mode)
+    {
+        final long level = watcher.await(ClusterWatcher.GRACE_MS,
+            (health) -> ClusterHealth.UNKNOWN == health.featureLevel() ? "a node's answer" : "").featureLevel();
+        if (!release.objectionTo(level).isEmpty())
+        {
+            throw new CommandFailure(release.objectionTo(level) + ". Nothing was changed");
+        }
+        if (ClusterHealth.UNKNOWN == level && Mode.GUARDED == mode)
+        {
+            throw new CommandFailure("release " + release.version() + " cannot run every feature level, and no node " +
+                "reports the exchange's. If it was not raised since the upgrade, add --force. Nothing was changed");
+        }
     }
 
     private void releaseNode()

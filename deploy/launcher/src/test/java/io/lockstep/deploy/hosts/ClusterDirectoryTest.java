@@ -254,6 +254,26 @@ class ClusterDirectoryTest
     }
 
     @Test
+    void shouldGiveAnEarlierReleaseOnlyTheKeysThatItKnows() throws IOException
+    {
+        final List<String> lines = new ArrayList<>();
+        new ClusterDirectory(dir, lines::add).init(full().debianPackage(TestClusters.deb(dir, "0.7.0"))
+            .set("node.scrub.mb.per.second=1").set("gateway.defaults=0.8"));
+
+        final Map<String, String> node = Bundle.read(directory(dir).bundle("n0")).properties(Role.NODE.settingsFile());
+        assertEquals("0", node.get("node.id"));
+        assertNull(node.get("scrub.mb.per.second"));
+        assertTrue(lines.toString().contains("0.7.0 has no setting node.scrub.mb.per.second"), lines.toString());
+        final Map<String, String> gateway =
+            Bundle.read(directory(dir).bundle("g1")).properties(Role.GATEWAY.settingsFile());
+        assertNull(gateway.get("defaults"));
+        assertEquals("reject", gateway.get("fix.contradictions"));
+
+        final Path tooEarly = TestClusters.deb(dir, "0.1.0~SNAPSHOT");
+        assertFails("must be release 0.7.0 or later", () -> directory(dir).init(full().debianPackage(tooEarly)));
+    }
+
+    @Test
     void shouldRejectATruncatedPackage() throws IOException
     {
         final Path deb = TestClusters.deb(dir);

@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.lockstep.deploy.hosts.TestClusters.full;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -71,7 +73,7 @@ class GuardedJoinerTest
         final GuardedJoiner joiner = joiner(changed());
 
         for (final Runnable step : List.<Runnable>of(
-            () -> joiner.prepareForPackage(Mode.GUARDED), () -> joiner.join(Mode.GUARDED)))
+            () -> joiner.prepareForPackage(Release.UNKNOWN, Mode.GUARDED), () -> joiner.join(Mode.GUARDED)))
         {
             final String message = assertThrows(CommandFailure.class, step::run).getMessage();
             assertTrue(message.contains("lacks " + lack + ". Repair"), message);
@@ -136,6 +138,35 @@ class GuardedJoinerTest
             assertThrows(CommandFailure.class, () -> joiner(changed()).join(Mode.GUARDED)).getMessage();
 
         assertTrue(message.startsWith("not ready after the restart: the node on n0"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "8  | 0.7.0 | GUARDED | ''",
+        "9  | 0.8.0 | GUARDED | ''",
+        "9  | 0.7.0 | GUARDED | knows feature levels up to 8, but the exchange is at level 9",
+        "9  | 0.7.0 | FORCED  | knows feature levels up to 8, but the exchange is at level 9",
+        "-1 | 0.7.0 | GUARDED | add --force",
+        "-1 | 0.7.0 | FORCED  | ''"})
+    void shouldTakeAnEarlierPackageOnlyUntilTheLevelIsRaised(
+        final long level, final String version, final Mode mode, final String objection)
+    {
+        final Bundle bundle = bundle(full());
+        host.join(bundle);
+        final ClusterHealth health = new ClusterHealth(List.of(), "n1", level, true, true);
+        final GuardedJoiner joiner =
+            new GuardedJoiner(host, bundle, new ClusterWatcher(() -> health, (line) -> {}, 0), (line) -> {});
+        final Executable step = () -> joiner.prepareForPackage(new Release(version), mode);
+
+        if (objection.isEmpty())
+        {
+            assertDoesNotThrow(step);
+        }
+        else
+        {
+            final String message = assertThrows(CommandFailure.class, step).getMessage();
+            assertTrue(message.contains(objection), message);
+        }
     }
 
     private Bundle changed()

@@ -57,6 +57,24 @@ class ShellScriptsTest
     }
 
     @Test
+    void shouldAskTheInstalledReleaseBeforeItInstallsAnEarlierOne() throws Exception
+    {
+        TestClusters.directory(dir).init(TestClusters.full().debianPackage(TestClusters.deb(dir, "0.7.0")));
+        final String bundle = TestClusters.directory(dir).bundle("n0").toString();
+        stub("id", "echo 0");
+        stub("ip", "exit 127");
+        stub("dpkg-query", "echo 0.8.0");
+        stub("dpkg", "exit 1");
+        stub("apt-get", "echo \"apt-get $*\"; exit 1");
+
+        stub("lockstep", "echo \"$*\"; exit 1");
+        assertEquals("cluster join --before-install=0.7.0 --force -- " + bundle + "\n", run("sh", bundle, "--force"));
+
+        stub("lockstep", "");
+        assertTrue(run("sh", bundle).contains("--allow-downgrades"));
+    }
+
+    @Test
     void shouldGiveTheRunWithTheLentKeyAHomeBesideThatKey() throws Exception
     {
         stub("install", "");

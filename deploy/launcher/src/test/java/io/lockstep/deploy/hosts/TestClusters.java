@@ -1,9 +1,14 @@
 package io.lockstep.deploy.hosts;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.GZIPOutputStream;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** Descriptions for tests. No test sends anything to their addresses. */
 final class TestClusters
@@ -38,6 +43,20 @@ final class TestClusters
             archive.append(String.format("%-48s%-10s`\n2.0\n", member, "3"));
         }
         return Files.writeString(dir.resolve("lockstep.deb"), archive);
+    }
+
+    /** Writes an archive that also states a version, as a package's control file does. */
+    static Path deb(final Path dir, final String version) throws IOException
+    {
+        final ByteArrayOutputStream control = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(control))
+        {
+            gzip.write(("Package: lockstep\nVersion: " + version + "\n").getBytes(ISO_8859_1));
+        }
+        final String header = "%-48s%-10s`\n";
+        return Files.writeString(dir.resolve("lockstep_" + version + ".deb"), Files.readString(deb(dir)).replace(
+            header.formatted("control.tar.gz", 3) + "2.0\n", header.formatted("control.tar.gz", control.size()) +
+            control.toString(ISO_8859_1) + "\n".repeat(control.size() % 2)), ISO_8859_1);
     }
 
     /**

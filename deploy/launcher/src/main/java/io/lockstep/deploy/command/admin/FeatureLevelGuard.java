@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.admin;
 
+import io.lockstep.deploy.hosts.Release;
 import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
@@ -12,9 +13,6 @@ import java.util.List;
 /** Says which programs a feature level needs, and stops a raise that would make a node diverge. Stateless. */
 final class FeatureLevelGuard
 {
-    /** The first release whose servers know a level, by level. */
-    private static final List<String> SERVERS =
-        List.of("0.1.0", "0.3.0", "0.3.0", "0.3.0", "0.4.0", "0.6.0", "0.6.0", "0.6.0", "0.7.0", "0.8.0");
     /** The first release whose client knows every event of a level, by level. */
     private static final List<String> CONSUMERS =
         List.of("0.1.0", "0.3.0", "0.3.0", "0.3.0", "0.4.0", "0.4.0", "0.6.0", "0.6.0", "0.6.0", "0.6.0");
@@ -39,7 +37,8 @@ final class FeatureLevelGuard
             throw new CommandFailure("LEVEL: must be 0 to " + FeatureLevel.LATEST + " with this release, not " + given);
         }
         err.println("Feature level " + level + " cannot be undone. Upgrade these programs before you raise it:");
-        err.println("  to " + SERVERS.get(level) + " or later: nodes, standbys, gateways, feeds and bridges");
+        err.println("  to " + Release.firstWith(level).version() +
+            " or later: nodes, standbys, gateways, feeds and bridges");
         err.println("  to the client of " + CONSUMERS.get(level) +
             " or later: your consumers of the event stream, the event archive and engine.outputs");
         err.println("Programs that trade over SBE, FIX or HTTP need no upgrade.");

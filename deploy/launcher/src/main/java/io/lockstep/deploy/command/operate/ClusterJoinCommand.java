@@ -4,6 +4,7 @@ import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.hosts.Bundle;
 import io.lockstep.deploy.hosts.GuardedJoiner;
 import io.lockstep.deploy.hosts.HostSystem;
+import io.lockstep.deploy.hosts.Release;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -59,7 +60,7 @@ final class ClusterJoinCommand extends BaseCommand implements Runnable
         final GuardedJoiner joiner = new GuardedJoiner(HostSystem.LOCAL, bundle, out::println);
         if (null != version)
         {
-            joiner.prepareForPackage(mode());
+            joiner.prepareForPackage(new Release(version), mode());
             out.flush();
             return;
         }
