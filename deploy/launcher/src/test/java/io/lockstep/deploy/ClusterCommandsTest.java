@@ -44,6 +44,7 @@ class ClusterCommandsTest
         VALID + "--package DIR/nosuch.deb | there is no such file",
         INIT + "--dir DIR/text.deb --kafka kafka:9092 --cql scylla:9042 | --dir: must be a directory",
         "cluster init --dir DIR/x --gateway g=192.0.2.20 | --node, --bridge, --kafka, --cql: required",
+        "cluster apply --dir DIR/x | --dir: must be the directory",
         "cluster join DIR/nosuch | there is no such file",
         "cluster replace --dir DIR --node n0 | --dir: must be the directory",
         "preflight nosuch | ROLE: must be",

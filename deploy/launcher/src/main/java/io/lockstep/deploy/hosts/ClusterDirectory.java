@@ -31,10 +31,23 @@ public final class ClusterDirectory
     private final Instance instance;
     private final SiteRecord site;
     private final Consumer<String> out;
+    private final Consumer<String> changes;
+
+    /** A description with its bundles, by host and nodes first. The package may be null. */
+    record Rendering(ClusterDescription cluster, Map<String, Bundle> bundles, DebianPackage deb)
+    {
+    }
 
     /** @param out gets the lines for the operator. */
     public ClusterDirectory(final Path dir, final Consumer<String> out)
     {
+        this(dir, out, out);
+    }
+
+    /** @param changes gets, in place of {@code out}, what has changed since the bundles were last written. */
+    ClusterDirectory(final Path dir, final Consumer<String> out, final Consumer<String> changes)
+    {
+        this.changes = changes;
         // The keys have the names and places of a local instance's, which "keys --create" also writes.
         this.instance = new Instance(dir);
         this.site = new SiteRecord(instance.dir());
@@ -69,10 +82,31 @@ public final class ClusterDirectory
     /** Replaces the whole description. It keeps the keys and the chain id that the directory has. */
     public ClusterDescription init(final DescriptionBuilder options)
     {
-        return describe(options, false);
+        return describe(options, false, true).cluster();
     }
 
-    private ClusterDescription describe(final DescriptionBuilder options, final boolean isReplacement)
+    /**
+     * Checks the stored description, and completes it.
+     *
+     * @param deb null to keep the package.
+     */
+    ClusterDescription read(final Path deb)
+    {
+        return storedOptions(deb).build(stored().get(ClusterDescription.CHAIN_ID), stored());
+    }
+
+    /** Makes the bundles of the stored description. */
+    Rendering render(final Path deb, final boolean isWritten)
+    {
+        return describe(storedOptions(deb), false, isWritten);
+    }
+
+    private DescriptionBuilder storedOptions(final Path deb)
+    {
+        return DescriptionReader.check(file(), stored().values()).debianPackage(deb);
+    }
+
+    private Rendering describe(final DescriptionBuilder options, final boolean isReplacement, final boolean isWritten)
     {
         if (Files.isRegularFile(instance.dir()))
         {
@@ -93,7 +127,7 @@ public final class ClusterDirectory
         warnAboutLoopbackStores(cluster);
         if (!rendered.values().isEmpty())
         {
-            KeyChanges.between(rendered.values(), cluster.values()).forEach(out);
+            KeyChanges.between(rendered.values(), cluster.values()).forEach(changes);
         }
         if (isReplacement)
         {
@@ -114,6 +148,21 @@ public final class ClusterDirectory
         bundles.values().stream().flatMap((bundle) -> bundle.filesExpectedOnHost().entrySet().stream()).distinct()
             .forEach((file) -> out.accept("warning: " + file.getKey() + ": no bundle carries " + file.getValue() +
                 ", because it is not in " + keys() + "; put it there, unless the hosts have their own"));
+        final Rendering rendering = new Rendering(cluster, bundles, deb);
+        if (isWritten)
+        {
+            write(rendering, assembler, previous, stored);
+        }
+        return rendering;
+    }
+
+    private void write(
+        final Rendering rendering, final BundleAssembler assembler, final ClusterDescription previous,
+        final ClusterDescription stored)
+    {
+        final ClusterDescription cluster = rendering.cluster();
+        final Map<String, Bundle> bundles = rendering.bundles();
+        final DebianPackage deb = rendering.deb();
         assembler.writeFixTrust();
         // The keys exist nowhere else yet.
         DurableFiles.syncTree(keys());
@@ -128,7 +177,7 @@ public final class ClusterDirectory
         {
             final String change = change(host, bundle, null == deb ? "" : deb.sum());
             bundle.write(bundle(host), deb);
-            out.accept(bundle(host) + ": " + cluster.address(host) + ", " +
+            changes.accept(bundle(host) + ": " + cluster.address(host) + ", " +
                 bundle.roles().stream().map(Role::word).collect(Collectors.joining("+")) + "; " + change);
         });
         writeGuestTunnels(cluster, assembler);
@@ -146,7 +195,6 @@ public final class ClusterDirectory
             out.accept("The keys were adopted, so no gateway starts a new exchange. If this one has never run, " +
                 "start it with: lockstep admin genesis " + cluster.get(ClusterDescription.CHAIN_ID));
         }
-        return cluster;
     }
 
     /**
@@ -157,12 +205,10 @@ public final class ClusterDirectory
      */
     public ClusterDescription replace(final String node, final String replacement, final Path deb)
     {
-        final Map<String, String> values = stored().values();
-        values.putAll(new DescriptionBuilder().debianPackage(deb).given());
-        final ClusterDescription cluster =
-            DescriptionReader.check(file(), values).build(values.get(ClusterDescription.CHAIN_ID), stored());
+        final ClusterDescription cluster = read(deb);
         final String same = node + "=" + cluster.values().get(ClusterDescription.ADDRESS + node);
-        return describe(DescriptionBuilder.replacing(cluster, node, Objects.toString(replacement, same)), true);
+        return describe(DescriptionBuilder.replacing(cluster, node, Objects.toString(replacement, same)), true, true)
+            .cluster();
     }
 
     private Path file()

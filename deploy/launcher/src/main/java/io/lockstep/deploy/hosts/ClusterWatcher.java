@@ -1,6 +1,5 @@
 package io.lockstep.deploy.hosts;
 
-import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.WaitReporter;
 import java.util.List;
@@ -32,11 +31,8 @@ final class ClusterWatcher
     /** @param processes all nodes first. */
     static ClusterWatcher of(final List<ClusterProcess> processes, final Consumer<String> out)
     {
-        return new ClusterWatcher(() ->
-        {
-            final SystemStatus status = ClusterPoller.poll(processes);
-            return ClusterHealth.of(processes, status);
-        }, out, Await.TIMEOUT_MS);
+        return new ClusterWatcher(
+            () -> ClusterHealth.of(processes, ClusterPoller.poll(processes)), out, Await.TIMEOUT_MS);
     }
 
     ClusterHealth poll()

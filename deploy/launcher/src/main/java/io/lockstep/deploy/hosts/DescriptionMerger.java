@@ -115,8 +115,8 @@ final class DescriptionMerger
         }
         else if (isExtended(key))
         {
-            values.put(key, String.join(",",
-                Stream.concat(items(values.getOrDefault(key, "")).stream(), items(value).stream()).distinct().toList()));
+            final Stream<String> stored = items(values.getOrDefault(key, "")).stream();
+            values.put(key, String.join(",", Stream.concat(stored, items(value).stream()).distinct().toList()));
         }
         else
         {

@@ -58,7 +58,7 @@ public record Release(String version)
     /** Why this release cannot run an exchange at a feature level; empty if it can. */
     String objectionTo(final long featureLevel)
     {
-        final int latest = (int)IntStream.range(0, BY_LEVEL.size()).filter((it) -> !isBefore(firstWith(it))).count() - 1;
+        final long latest = IntStream.range(0, BY_LEVEL.size()).filter((it) -> !isBefore(firstWith(it))).count() - 1;
         return featureLevel <= latest || !lacksALevel() ? "" : "the package is release " + version + ", which knows " +
             "feature levels up to " + latest + ", but the exchange is at level " + featureLevel + ". A level cannot " +
             "be lowered, so only the restore of an earlier backup leads back";

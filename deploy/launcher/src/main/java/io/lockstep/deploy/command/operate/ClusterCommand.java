@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
     name = "cluster",
     mixinStandardHelpOptions = true,
     description = "Set up an exchange on several hosts, change it, or replace a node.",
-    subcommands = {ClusterInitCommand.class, ClusterJoinCommand.class, ClusterReplaceCommand.class})
+    subcommands = {
+        ClusterInitCommand.class, ClusterApplyCommand.class, ClusterJoinCommand.class, ClusterReplaceCommand.class})
 public final class ClusterCommand
 {
 }

@@ -123,9 +123,9 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
         settings.forEach(options::set);
         final PrintWriter out = out();
         final ClusterDescription cluster = new ClusterDirectory(dir, out::println).change(options, removals);
-        out.println("Copy each bundle to its host, and run there as root: " +
+        out.println("Carry it out over ssh with: " + new Instance(dir).command("cluster apply"));
+        out.println("Or copy each bundle to its host, and run there as root, one host at a time: " +
             (cluster.debianPackage().isEmpty() ? "lockstep cluster join NAME.bundle" : "sh NAME.bundle"));
-        out.println("In a running cluster, do one host at a time, and wait until lockstep status passes.");
         out.println(cluster.networks(Audience.OPERATOR).isEmpty() ?
             "Without --operator, only the cluster's hosts reach the status ports." :
             "Then check the exchange with: " + new Instance(dir).command("smoke"));

@@ -59,8 +59,8 @@ final class ClusterReplaceCommand extends BaseCommand implements Runnable
         else
         {
             new ClusterDirectory(newHost.dir, out::println).replace(newHost.node, newHost.replacement, newHost.deb);
-            out.println("Switch the old host off for good. Run the bundle on the new host; its node copies the data " +
-                "once it reaches both others.");
+            out.println("Switch the old host off for good, and run lockstep cluster apply.");
+            out.println("Or run the bundle on the new host; its node copies the data once it reaches both others.");
             out.println("Then run each changed bundle on its host, the other two nodes last and one at a time. " +
                 "Trading pauses while a node restarts for a changed node.properties.");
         }
