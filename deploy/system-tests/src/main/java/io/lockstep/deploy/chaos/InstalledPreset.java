@@ -41,11 +41,23 @@ final class InstalledPreset extends Preset
         installed = (ChaosOptions.Installed)options.preset();
         final FaultPlan own = plan(FaultPlan.Column.INSTALLED, installed.isLight() && null != options.only() ?
             new ChaosFault[]{ChaosFault.CONNECTIONS_CUT} : new ChaosFault[0]);
-        plan = null == installed.release() || null != options.only() ? own : own.with(ChaosFault.UPGRADED);
+        plan = null == installed.release() || null != options.only() ? own :
+            own.without(ChaosFault::needsSsh).with(ChaosFault.UPGRADED);
         if (plan.has(ChaosFault.UPGRADED) && (null == installed.release() ||
             plan.numbers().get(ChaosFault.UPGRADED) > 1))
         {
             throw new ParameterException(spec.commandLine(), "--only: upgraded needs --release, and must be 1");
+        }
+        if (plan.has(ChaosFault.ROLLED_BACK) && (null == installed.release() || plan.has(ChaosFault.UPGRADED) ||
+            plan.numbers().get(ChaosFault.ROLLED_BACK) > 1))
+        {
+            throw new ParameterException(
+                spec.commandLine(), "--only: rolled-back needs --release, must be 1, and excludes upgraded");
+        }
+        if (needsSsh() && null != installed.release() && !plan.has(ChaosFault.ROLLED_BACK))
+        {
+            throw new ParameterException(
+                spec.commandLine(), "--only: with --release, a fault of cluster apply needs rolled-back too");
         }
     }
 
@@ -63,7 +75,16 @@ final class InstalledPreset extends Preset
             existing("--release", installed.release());
         }
         DebianRoot.prepare(progress);
+        if (needsSsh())
+        {
+            DebianRoot.prepareSsh(progress);
+        }
         return reason;
+    }
+
+    private boolean needsSsh()
+    {
+        return plan.numbers().keySet().stream().anyMatch(ChaosFault::needsSsh);
     }
 
     private Path deb()
@@ -98,6 +119,10 @@ final class InstalledPreset extends Preset
     {
         final InstalledTopology topology =
             new InstalledTopology(instance, exchange, progress, deb(), installed.release());
+        if (needsSsh())
+        {
+            topology.useSsh(plan.has(ChaosFault.ROLLED_BACK));
+        }
         if (options.isShort())
         {
             // Ten JVMs share the cores, and C2 would compete with them.
@@ -127,7 +152,7 @@ final class InstalledPreset extends Preset
 
     private boolean checkHosts(final InstalledTopology topology)
     {
-        if (null != installed.release() && !plan.has(ChaosFault.UPGRADED))
+        if (null != installed.release() && !plan.has(ChaosFault.UPGRADED) && !plan.has(ChaosFault.ROLLED_BACK))
         {
             return true;
         }

@@ -2,6 +2,7 @@ package io.lockstep.deploy.chaos.fault;
 
 import io.lockstep.deploy.chaos.topology.Facility;
 
+import java.util.EnumSet;
 import java.util.Locale;
 
 /** Every fault of the harness. */
@@ -120,6 +121,16 @@ public enum ChaosFault
     NODE_REPLACED(Facility.PACKAGE),
     /** An operator upgrades all hosts from a release, one at a time. */
     UPGRADED(Facility.PACKAGE),
+    /** An operator edits a setting of the nodes, and runs {@code cluster apply}. */
+    SETTING_CHANGED(Facility.PACKAGE),
+    /** The same for a customer's network. */
+    CUSTOMER_ADMITTED(Facility.PACKAGE),
+    /** The same for the gateways' certificate. */
+    CERTIFICATE_RENEWED(Facility.PACKAGE),
+    /** An operator tries to change the nodes while one is down. */
+    CHANGE_REJECTED(Facility.PACKAGE),
+    /** An operator upgrades from a release with {@code cluster apply}, goes back, and upgrades again. */
+    ROLLED_BACK(Facility.PACKAGE),
     /** A command stops all nodes, and an operator follows the runbook. */
     FATAL_COMMAND(Facility.PACKAGE),
     /** All nodes and their data are destroyed, and an operator promotes the standby. */
@@ -148,6 +159,12 @@ public enum ChaosFault
     public Facility facility()
     {
         return facility;
+    }
+
+    /** Whether it runs {@code cluster apply}. */
+    public boolean needsSsh()
+    {
+        return EnumSet.range(SETTING_CHANGED, ROLLED_BACK).contains(this);
     }
 
     public String words()

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -60,11 +61,16 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         leader-paused           0 0   2 1    0 0
         gateway-killed          0 0   1 1    2 0
         second-gateway-killed   0 0   1 1    2 0
-        connections-cut         0 0   4 1   10 0
+        connections-cut         0 0   4 1    6 0
         feed-killed             0 0   1 1    2 0
         both-feeds-killed       0 0   1 1    1 0
         leader-moved            0 0   0 0    5 1
         node-replaced           0 0   0 0    2 0
+        setting-changed         0 0   0 0    1 0
+        customer-admitted       0 0   0 0    1 0
+        certificate-renewed     0 0   0 0    1 0
+        change-rejected         0 0   0 0    1 0
+        rolled-back             0 0   0 0    0 0
         fatal-command           0 0   0 0    0 0
         upgraded                0 0   0 0    0 0
         """;
@@ -141,6 +147,13 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         return new FaultPlan(more);
     }
 
+    public FaultPlan without(final Predicate<ChaosFault> kind)
+    {
+        final Map<ChaosFault, Integer> fewer = new EnumMap<>(numbers);
+        fewer.keySet().removeIf(kind);
+        return new FaultPlan(fewer);
+    }
+
     /**
      * The faults that the topology allows, in random order. An upgrade comes first. Faults for which the nodes must be
      * started in a special way stay together, at either end.
@@ -152,7 +165,8 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         faults.removeIf((fault) -> !topology.reasonLacking(fault.facility()).isEmpty());
         Collections.shuffle(faults, random);
         faults.sort(Comparator.comparingInt((fault) -> Facility.CLOCKS == fault.facility() ? 1 :
-            ChaosFault.UPGRADED == fault || Facility.LONG_LEADER_TIMEOUT == fault.facility() ? -1 : 0));
+            ChaosFault.UPGRADED == fault || ChaosFault.ROLLED_BACK == fault ||
+            Facility.LONG_LEADER_TIMEOUT == fault.facility() ? -1 : 0));
         return faults;
     }
 

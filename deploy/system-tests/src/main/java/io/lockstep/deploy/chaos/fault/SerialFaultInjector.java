@@ -98,6 +98,11 @@ public final class SerialFaultInjector implements FaultInjector
             case CPU_STARVED -> withoutExit(SerialFaultInjector::starve);
             case LEADER_MOVED -> withoutExit(() -> moveLeader((InstalledTopology)topology));
             case NODE_REPLACED -> replaceFollower((InstalledTopology)topology);
+            case SETTING_CHANGED -> ((InstalledTopology)topology).changes().changeSetting();
+            case CUSTOMER_ADMITTED -> ((InstalledTopology)topology).changes().admitCustomer();
+            case CERTIFICATE_RENEWED -> ((InstalledTopology)topology).changes().renewCertificate();
+            case CHANGE_REJECTED -> ((InstalledTopology)topology).changes().changeWithNodeDown();
+            case ROLLED_BACK -> ((InstalledTopology)topology).upgradeAndRollBack(recovery::awaitRecovery);
             // Its restore ends the history that this round checks, so the preset injects it after the checks.
             case FATAL_COMMAND -> List.of();
             case UPGRADED ->

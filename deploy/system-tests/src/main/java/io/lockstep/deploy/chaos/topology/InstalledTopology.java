@@ -7,6 +7,7 @@ import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.WaitReporter;
 import io.lockstep.util.UncheckedIo;
@@ -53,6 +54,10 @@ public final class InstalledTopology extends Topology
     private final TestNetwork network;
     private final Map<String, SystemdHost> hosts = new LinkedHashMap<>();
     private final Set<String> stopped = new HashSet<>();
+    private SshAccess ssh;
+    private ChangeRunner changes;
+    /** Whether the release is installed without bundles, as 0.6.0 must be. */
+    private boolean isByHand;
 
     /**
      * @param instance runs the stores, and holds the hosts' files.
@@ -67,6 +72,7 @@ public final class InstalledTopology extends Topology
         this.progress = progress;
         this.deb = deb;
         this.release = release;
+        isByHand = null != release;
         share = instance.dir().resolve("disks").resolve("share");
         exchangeDir = new Instance(share.resolve("exchange"));
         commands = new CommandRunner(instance.log("machines"));
@@ -78,6 +84,31 @@ public final class InstalledTopology extends Topology
     public void addJavaOption(final String option)
     {
         hosts.values().forEach((host) -> host.addJavaOption(option));
+    }
+
+    /**
+     * Gives the hosts sshd, and installs them with {@code cluster apply}. Call it before the start.
+     *
+     * @param hasBundles whether the release, if there is one, can be installed from its own bundles.
+     */
+    public void useSsh(final boolean hasBundles)
+    {
+        isByHand &= !hasBundles;
+        ssh = new SshAccess(share.resolveSibling("ssh"), commands);
+        changes = new ChangeRunner(this, exchangeDir, ssh, commands, progress);
+        hosts.values().forEach(SystemdHost::addSshLayer);
+    }
+
+    /** Needs {@link #useSsh}. */
+    public ChangeRunner changes()
+    {
+        return changes;
+    }
+
+    /** Returns the processes that may have restarted. */
+    public List<String> upgradeAndRollBack(final Runnable awaitRecovery)
+    {
+        return changes.upgradeAndRollBack(release, deb, awaitRecovery);
     }
 
     @Override
@@ -97,49 +128,70 @@ public final class InstalledTopology extends Topology
         {
             host.create(hostsFile(host.name()));
             host.boot();
+            Optional.ofNullable(ssh).ifPresent((access) -> access.open(host));
         });
         progress.say("booted " + String.join(", ", hosts.keySet()));
         stores.up(Set.copyOf(Instance.STORES));
-        if (null == release)
-        {
-            describeCluster();
-            Endpoints.addFollower(exchangeDir);
-            describeCluster();
-            onEachHost(this::join);
-            progress.say("installed with one command, and one bundle on each host");
-        }
-        else
+        if (isByHand)
         {
             installRelease();
         }
-        awaitReady(statusPages().keySet());
-        if (null == release)
-        {
-            smoke();
-        }
         else
+        {
+            installBundles();
+        }
+        awaitReady(statusPages().keySet());
+        if (isByHand)
         {
             ReleaseInstaller.runSmokeTest(host(Instance.GATEWAY));
         }
+        else
+        {
+            smoke();
+        }
         progress.say("the smoke test has passed: a trade is settled");
+    }
+
+    /** A release describes the cluster itself, so that the upgrade starts from what it has stored. */
+    private void installBundles()
+    {
+        Optional.ofNullable(changes).ifPresent(ChangeRunner::issueCertificates);
+        String program = LauncherScript.program();
+        if (null != release)
+        {
+            final Path unpacked = share.resolveSibling("release");
+            commands.run("dpkg-deb", "-x", release.toString(), unpacked.toString());
+            program = unpacked.resolve("usr/share/lockstep/bin/lockstep").toString();
+        }
+        describeCluster(program, null == release ? deb : release);
+        Endpoints.addFollower(exchangeDir);
+        if (null != changes && null == release)
+        {
+            changes.apply("the install");
+            return;
+        }
+        describeCluster(program, null == release ? deb : release);
+        onEachHost(this::join);
+        progress.say("installed with one command, and one bundle on each host");
     }
 
     /** Debian's installer maps a host's own name to loopback. A release cannot run with that line. */
     private String hostsFile(final String own)
     {
         return "127.0.0.1 localhost\n" + hosts.keySet().stream().map((name) ->
-            (null == release && name.equals(own) ? "127.0.1.1" : network.address(name)) + " " + name + "\n")
+            (!isByHand && name.equals(own) ? "127.0.1.1" : network.address(name)) + " " + name + "\n")
             .collect(Collectors.joining());
     }
 
-    private void describeCluster()
+    private void describeCluster(final String program, final Path carried)
     {
-        final List<String> arguments = new ArrayList<>(List.of("cluster", "init", "--dir", exchangeDir.dir().toString(),
+        final List<String> arguments = new ArrayList<>(List.of(program, "cluster", "init",
+            "--dir", exchangeDir.dir().toString(),
             "--kafka", storeAddress(instance.settings().ports().kafka()),
             "--cql", storeAddress(instance.settings().ports().cql()), "--replication", "1", "--fix",
             "--operator", TestNetwork.CLIENT + "/32", "--sbe-client", TestNetwork.CLIENT + "/32",
-            "--package", deb.toString(), "--set", "bridge.operations.key.file=/etc/lockstep/cashier.key"));
-        if (null != release)
+            "--package", carried.toString(), "--set", "bridge.operations.key.file=/etc/lockstep/cashier.key"));
+        if (isByHand)
         {
             // The clients go on trusting the certificate that was installed by hand.
             Stream.of("certificate", "key").forEach((kind) -> arguments.addAll(
@@ -147,7 +199,7 @@ public final class InstalledTopology extends Topology
         }
         InstalledProcess.ALL.forEach((process) ->
             arguments.addAll(List.of("--" + process.role(), process.host() + "=" + network.address(process.host()))));
-        commands.lockstep(arguments.toArray(String[]::new));
+        commands.run(arguments);
     }
 
     private static String storeAddress(final int port)
@@ -187,7 +239,7 @@ public final class InstalledTopology extends Topology
         {
             throw new CommandFailure("the fault 'upgraded' needs --release");
         }
-        describeCluster();
+        describeCluster(LauncherScript.program(), deb);
         commands.run("install", "-m", "644", deb.toString(), share.resolve("new.deb").toString());
         final List<String> left = new ArrayList<>(hosts.keySet());
         while (!left.isEmpty())
@@ -291,7 +343,7 @@ public final class InstalledTopology extends Topology
 
     private long chainId()
     {
-        final String file = null == release ? "cluster.properties" : "instance.properties";
+        final String file = isByHand ? "instance.properties" : "cluster.properties";
         return Long.parseLong(UncheckedIo.properties(exchangeDir.dir().resolve(file)).getProperty("chain.id"));
     }
 
@@ -410,7 +462,8 @@ public final class InstalledTopology extends Topology
         for (final SystemdHost host : hosts.values())
         {
             final List<String> rules = host.output("firewall", "nft list ruleset");
-            host.output("sockets", "ss -H -lntu").stream().filter((socket) -> !isRestricted(socket, rules))
+            host.output("sockets", "ss -H -lntu 'sport != :22'").stream()
+                .filter((socket) -> !isRestricted(socket, rules))
                 .forEach((socket) -> unlisted.add(host.name() + ": " + socket));
         }
         return unlisted;

@@ -35,6 +35,7 @@ final class SystemdHost
     private final String cgroup;
     private final CommandRunner commands;
     private final TestDisk disk;
+    private String layers = DebianRoot.DIR.toString();
     private Process nspawn;
     private ProcessHandle init;
 
@@ -78,6 +79,12 @@ final class SystemdHost
             "[Service]\nEnvironment=JAVA_TOOL_OPTIONS=" + option + "\n");
     }
 
+    /** Call it before the boot. */
+    void addSshLayer()
+    {
+        layers = DebianRoot.SSH_LAYER + ":" + DebianRoot.DIR;
+    }
+
     /** Returns once systemd runs. */
     void boot()
     {
@@ -94,7 +101,7 @@ final class SystemdHost
             exec systemd-nspawn --boot --quiet -D root -M "$name" --register=no --keep-unit --resolv-conf=off \
             --link-journal=no --console=passive --network-namespace-path="$network" --capability=CAP_NET_ADMIN \
             --bind "$share:%s" --bind "$dir/state:%s"
-            """.formatted(SHARE, STATE_DIR), name, dir.toString(), DebianRoot.DIR.toString(), share.toString(),
+            """.formatted(SHARE, STATE_DIR), name, dir.toString(), layers, share.toString(),
             disk.image().toString(), TestNetwork.namespace(name)));
         CGROUP_ROOTS.forEach((root) -> command.add(root.resolve(cgroup).toString()));
         nspawn = commands.start(command);
