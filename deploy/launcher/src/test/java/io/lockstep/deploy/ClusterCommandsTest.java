@@ -107,13 +107,41 @@ class ClusterCommandsTest
         "--set gateway.http.port=81 | set.gateway.http.port: 80 -> 81",
         "--remove set.gateway.http.port | set.gateway.http.port: 80 -> (none)",
         "WHOLE --client 192.0.2.8 | admit.client: 192.0.2.7,192.0.2.8 -> 192.0.2.8"})
-    void shouldChangeAndShowOnlyTheKeyThatIsGiven(final String options, final String change)
+    void shouldChangeAndShowOnlyTheKeyThatIsGiven(final String options, final String change) throws IOException
     {
+        // Generating a certificate takes a second.
+        Files.createFile(Files.createDirectories(dir.resolve("x/keys")).resolve("fix-certificate.pem"));
         run(0, VALID + "--client 192.0.2.7 --client 192.0.2.8 --fix --set gateway.http.port=80");
 
         final String output = run(0, options.startsWith("WHOLE ") ? options.replace("WHOLE ", VALID) : AGAIN + options);
 
         assertEquals(List.of(change), output.lines().filter((line) -> line.contains(" -> ")).toList());
+    }
+
+    @Test
+    void shouldOnlyExtendTheListsOfAnExchangeWithTheLatestDefaults() throws IOException
+    {
+        run(0, VALID + "--defaults 0.8 --client 192.0.2.7");
+
+        final String output = run(0, VALID + "--client 192.0.2.8");
+
+        assertTrue(output.contains("--remove admit.client=192.0.2.7"), output);
+        assertTrue(description().contains("admit.client=192.0.2.7,192.0.2.8\n"), description());
+        assertTrue(description().contains("defaults=0.8\n"), description());
+    }
+
+    @Test
+    void shouldKeepTheExecutionIdsWhenAnEditChangesTheDefaults() throws IOException
+    {
+        run(0, VALID + "--defaults 0.6");
+        Files.writeString(dir.resolve(FILE), description().replace("defaults=0.6", "defaults=0.8"));
+
+        final String output = run(0, AGAIN);
+
+        assertTrue(output.contains("execution.ids stays event"), output);
+        assertTrue(output.contains("fix.contradictions changes from ignore to reject"), output);
+        assertFalse(run(0, AGAIN).contains("; changed"));
+        assertTrue(description().contains("defaults.kept.execution.ids=event"), description());
     }
 
     @Test
@@ -147,6 +175,8 @@ class ClusterCommandsTest
         "cql= | admit.client=nobody;cql= | admit.client: must be an IPv4",
         "cql= | cql=a:1;cql= | cql: occurs twice",
         "cql= | #cql= | cql: missing",
+        "cql= | defaults=0.5;cql= | defaults: must be one of 0.6, 0.7",
+        "cql= | defaults=0.8;defaults.kept.ids=event;cql= | defaults.kept.ids: unknown key",
         "cql= | fix=yes;cql= | fix: must be true or false, not yes",
         "cql= | set.node.node.id=1;cql= | set.node.node.id: this key follows from the hosts",
         "cql= | set.gateway.http.prot=1;cql= | did you mean http.port",

@@ -118,6 +118,11 @@ public final class ClusterDirectory
         final boolean isNewExchange =
             previous.values().isEmpty() && !instance.exists() && !Files.exists(instance.principalsFile());
         options.adopted(previous.values().isEmpty() ? !isNewExchange : previous.isAdopted());
+        if (!isNewExchange)
+        {
+            options.carryOverDefaults(rendered.values().isEmpty() ?
+                new ClusterDescription(Map.of(ClusterDescription.ADOPTED, "true")) : rendered, out);
+        }
         final ClusterDescription cluster = options.build(chainId(previous), previous);
         site.requireAtMostOneNewNode(cluster);
         for (final Role role : Role.values())

@@ -1,6 +1,8 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.settings.Defaults;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import java.nio.file.Path;
@@ -8,7 +10,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -132,6 +136,37 @@ public final class DescriptionBuilder
     {
         switches.put(ClusterDescription.FIX, Boolean.toString(isOn));
         return put(ClusterDescription.FIX, isOn ? List.of("true") : List.of());
+    }
+
+    /** @param release null to leave the defaults as they are. */
+    public DescriptionBuilder defaults(final Defaults release)
+    {
+        if (null != release)
+        {
+            values.put(Defaults.KEY, release.toString());
+        }
+        return this;
+    }
+
+    /** Replaces all keys of the defaults. */
+    DescriptionBuilder defaults(final SetUpDefaults defaults)
+    {
+        values.keySet().removeIf((key) -> key.startsWith(Defaults.KEY));
+        values.putAll(defaults.toStored());
+        return this;
+    }
+
+    /** An exchange with a past keeps its execution ids, whether an option or an edit names other defaults. */
+    void carryOverDefaults(final ClusterDescription before, final Consumer<String> out)
+    {
+        if (!Objects.equals(values.get(Defaults.KEY), before.values().get(Defaults.KEY)))
+        {
+            final SetUpDefaults next = before.defaults()
+                .changedTo(SetUpDefaults.fromStored(values).orElse(SetUpDefaults.IMPLIED).release());
+            defaults(next);
+            next.changesFrom(before.defaults()).forEach(out);
+            next.keptIdsNote("add: --set gateway.").ifPresent(out);
+        }
     }
 
     DescriptionBuilder adopted(final boolean isOn)

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.settings.Defaults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,7 +130,9 @@ final class DescriptionMerger
     {
         final boolean isList = key.startsWith(ADMIT) || ClusterDescription.SPARED_UDP.equals(key) ||
             key.startsWith(HOSTS) && !NODES.equals(key) && !(HOSTS + Role.STANDBY.word()).equals(key);
-        return isList && (!isWhole || "0.8".equals(values.get("defaults")));
+        final Defaults defaults = Defaults.RULE.parse(
+            given.getOrDefault(Defaults.KEY, values.getOrDefault(Defaults.KEY, Defaults.IMPLIED.toString())));
+        return isList && (!isWhole || null != defaults && defaults.compareTo(Defaults.V0_8) >= 0);
     }
 
     private void reportKept(final String key, final String value, final Consumer<String> out)

@@ -1,6 +1,8 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.settings.Defaults;
 import io.lockstep.settings.PropertiesParser;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.TextFile;
@@ -103,6 +105,7 @@ final class DescriptionReader
             case ClusterDescription.WIREGUARD -> builder.wireGuard(isTrue(value));
             case ClusterDescription.PACKAGE -> builder.debianPackage(file.resolveSibling(value));
             case ClusterDescription.SPARED_UDP -> builder.spareUdp(items(value));
+            case Defaults.KEY -> addDefaults(value);
             default -> addPrefixed(key, value);
         }
     }
@@ -120,6 +123,7 @@ final class DescriptionReader
             case SET -> builder.set(name + "=" + value);
             case ADDRESS -> Addresses.ofHost(name, value);
             case TUNNEL -> addTunnel(value);
+            case Defaults.KEY + "." -> checkKeptDefault(key, value);
             default -> throw unknownKey();
         }
     }
@@ -133,6 +137,28 @@ final class DescriptionReader
         builder.hosts(role, names.stream()
             .map((name) -> values.containsKey(ADDRESS + name) ? name + "=" + values.get(ADDRESS + name) : name)
             .toList());
+    }
+
+    private void addDefaults(final String release)
+    {
+        if (null == Defaults.RULE.parse(release))
+        {
+            throw new UsageFailure("must be " + Defaults.RULE.wording() + ", not " + release);
+        }
+        builder.defaults(SetUpDefaults.fromStored(values).orElseThrow());
+    }
+
+    private void checkKeptDefault(final String key, final String value)
+    {
+        final SetUpDefaults defaults = SetUpDefaults.fromStored(values)
+            .filter((stored) -> stored.toStored().containsKey(key)).orElseThrow(DescriptionReader::unknownKey);
+        defaults.kept().keySet().stream().filter((change) -> key.endsWith(change.key())).forEach((change) ->
+        {
+            if (!List.of(change.oldValue(), change.newValue()).contains(value))
+            {
+                throw new UsageFailure("must be " + change.oldValue() + " or " + change.newValue() + ", not " + value);
+            }
+        });
     }
 
     private void addTunnel(final String address)

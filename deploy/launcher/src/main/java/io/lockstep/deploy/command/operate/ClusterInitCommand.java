@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.operate;
 
 import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.command.DefaultsOption;
 import io.lockstep.deploy.hosts.Audience;
 import io.lockstep.deploy.hosts.ClusterDescription;
 import io.lockstep.deploy.hosts.ClusterDirectory;
@@ -8,6 +9,7 @@ import io.lockstep.deploy.hosts.DescriptionBuilder;
 import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.PrintWriter;
@@ -95,6 +97,9 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
         description = "Put the package into each bundle, so that 'sh NAME.bundle' installs it and joins.")
     private Path deb;
 
+    @Mixin
+    private DefaultsOption defaults;
+
     @Option(names = "--set", paramLabel = "ROLE.KEY=VALUE",
         description = "Add or override a setting; repeatable. If it names /etc/lockstep/FILE, and DIR/keys has " +
             "FILE, the bundle carries that file.")
@@ -119,7 +124,7 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
             .hosts(Role.STANDBY, null == standby ? List.of() : List.of(standby))
             .admit(Audience.OPERATOR, operators).admit(Audience.CLIENT, clients).admit(Audience.CONSUMER, consumers)
             .admit(Audience.SBE_CLIENT, sbeClients).admit(Audience.MONITOR, monitors)
-            .stores(kafka, cql, replication).spareUdp(sparedUdp).debianPackage(deb);
+            .stores(kafka, cql, replication).spareUdp(sparedUdp).debianPackage(deb).defaults(defaults.release());
         settings.forEach(options::set);
         final PrintWriter out = out();
         final ClusterDescription cluster = new ClusterDirectory(dir, out::println).change(options, removals);
