@@ -286,6 +286,7 @@ class SnapshotTest
     /** All but the sequence of an account's reports, which is no part of the state that is hashed. */
     @Test
     @Tag("system")
+    @Tag("slow")
     void shouldRefuseARecordOfWhichAnyByteIsNotWhatWasSaved()
     {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

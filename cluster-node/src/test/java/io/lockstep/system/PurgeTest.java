@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Nodes purge old log segments and events. A node that was offline still rejoins, and so does one without data. */
 @Tag("system")
+@Tag("slow")
 @Timeout(240)
 class PurgeTest
 {

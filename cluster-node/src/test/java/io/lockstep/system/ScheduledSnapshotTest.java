@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Real nodes take snapshots on schedule, without a request. */
 @Tag("system")
+@Tag("slow")
 @Timeout(240)
 class ScheduledSnapshotTest
 {

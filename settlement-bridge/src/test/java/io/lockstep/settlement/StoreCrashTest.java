@@ -32,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Kills a real Cassandra so that it loses acknowledged rows. The sink must write them again. */
 @Tag("system")
+@Tag("slow")
 @Timeout(300)
 class StoreCrashTest
 {

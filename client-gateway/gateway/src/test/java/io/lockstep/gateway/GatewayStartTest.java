@@ -38,6 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * {@code -Dstart.past=false} no gateway reads the past, which takes minutes when there are millions.
  */
 @Tag("system")
+@Tag("slow")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class GatewayStartTest
 {

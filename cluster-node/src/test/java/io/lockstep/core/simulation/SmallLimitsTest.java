@@ -46,6 +46,7 @@ class SmallLimitsTest
 
     @Test
     @Tag("system")
+    @Tag("slow")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldRefuseAtEveryBoundAndGoOn()
     {
@@ -57,6 +58,7 @@ class SmallLimitsTest
 
     @Test
     @Tag("system")
+    @Tag("slow")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldRefuseWhatMayNeedABalanceWhenThereIsNoRoomForOne()
     {

@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** If the newest snapshot is corrupt, the node recovers from the previous one and reaches the same state. */
 @Tag("system")
+@Tag("slow")
 @Timeout(240)
 class DamagedSnapshotTest
 {

@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("system")
+@Tag("slow")
 @Timeout(300)
 class CqlChecksTest
 {

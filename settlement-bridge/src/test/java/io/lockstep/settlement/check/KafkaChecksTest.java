@@ -48,6 +48,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A real broker with TLS, SASL and ACLs. */
 @Tag("system")
+@Tag("slow")
 @Timeout(120)
 class KafkaChecksTest
 {

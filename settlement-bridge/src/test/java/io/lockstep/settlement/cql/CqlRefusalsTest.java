@@ -35,6 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Each way in which a real store refuses the bridge has a cure, and an outage has none. */
 @Tag("system")
+@Tag("slow")
 @Timeout(300)
 class CqlRefusalsTest
 {

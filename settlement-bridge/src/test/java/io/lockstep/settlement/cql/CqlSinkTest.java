@@ -211,6 +211,7 @@ class CqlSinkTest
     }
 
     @Test
+    @Tag("slow")
     void shouldOmitGroupsOfTablesAndFillThemByAReset() throws Exception
     {
         final SettlementConfiguration lean = TestConfiguration.with("cql.contact", cassandra.contact(),
@@ -600,6 +601,7 @@ class CqlSinkTest
 
     /** The first half was written by a release that did not know these tables. */
     @Test
+    @Tag("slow")
     void shouldFillNewTablesOfAnOldStore() throws Exception
     {
         final SettlementConfiguration configuration = configuration("upgraded");
@@ -640,6 +642,7 @@ class CqlSinkTest
 
     /** The trades of the fixture are older than they are kept, its money is not. */
     @Test
+    @Tag("slow")
     void shouldKeepRowsForAsLongAsTheOperatorSays() throws Exception
     {
         final long ageDays = Duration.between(
@@ -671,6 +674,7 @@ class CqlSinkTest
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepARecordOfASkippedEvent() throws Exception
     {
         final SettlementConfiguration configuration = configuration("skipped");

@@ -34,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Uses a real broker that requires SASL authentication over TLS. */
 @Tag("system")
+@Tag("slow")
 @Timeout(120)
 class SecuredKafkaTest
 {

@@ -94,6 +94,7 @@ class LiabilityProofTest
     /** Whatever is changed in a customer's file, it no longer leads to the root. */
     @Test
     @Tag("system")
+    @Tag("slow")
     void shouldNoticeEveryChangedNumber() throws IOException
     {
         final BalanceProof proof = LiabilityFiles.read(directory).of(accounts().iterator().next());

@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A whole bridge, without a CQL store, meets a leader that lacks a deposit which the bridge has answered. */
 @Tag("system")
+@Tag("slow")
 @Timeout(300)
 class BridgeAheadTest
 {

@@ -67,6 +67,7 @@ class ReleasedAnswersTest extends ReleasedExchangeFixture
     }
 
     @Test
+    @Tag("slow")
     void shouldAnswerTheSameFromTheLogAlone() throws Exception
     {
         ReleasedFiles.invalidateSnapshots(instance);

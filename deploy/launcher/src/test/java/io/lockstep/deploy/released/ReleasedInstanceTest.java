@@ -86,6 +86,7 @@ class ReleasedInstanceTest
     }
 
     @Test
+    @Tag("slow")
     @Timeout(600)
     void shouldFindTheStoresEqualToTheNodes() throws IOException
     {

@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Follows the chart's README on a real control plane. The test marks pods as ready in place of a kubelet. */
 @Tag("system")
+@Tag("slow")
 class KubernetesTest
 {
     private static final Pattern CREATE_KEYS =

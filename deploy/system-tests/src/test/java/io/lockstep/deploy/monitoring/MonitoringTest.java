@@ -79,6 +79,7 @@ class MonitoringTest
 
     @Test
     @Tag("system")
+    @Tag("slow")
     void shouldFireWhenItMustAndOnlyThen() throws IOException, InterruptedException
     {
         Assumptions.assumeTrue(isInstalled(), "promtool is not installed: apt-get install prometheus");

@@ -34,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a FIX client is told, and what becomes of its orders, when a gateway or the cluster dies. */
 @Tag("system")
+@Tag("slow")
 class FixOrderFailuresTest
 {
     private static final String ORDER = "11=a|55=BTCUSDT|54=1|40=2|38=1|44=100";
