@@ -398,6 +398,15 @@ groups:
       summary: The clock of {{ $labels.instance }} is {{ $value | printf "%.1f" }} s off cluster time.
       description: Signed requests and order expiry depend on the clock. Cluster time follows the majority's clocks, and a node that is 5 s off does not lead. Check that chrony or timesyncd runs on every node. If all nodes have the same negative offset, a majority was ahead; see "Clocks" in docs/operating/cluster.md.
       runbook: docs/reference/alerts.md#lockstepclockoff
+  - alert: LockstepUnsafeDefault
+    expr: max by (name, value) (lockstep_unsafe_default) > 0
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: The unsafe default {{ $labels.name }}={{ $labels.value }} is in force.
+      description: The exchange keeps a default or the feature level of an earlier release, so that its programs keep working. Run "status", which names the risk, and change the default as docs/operating/defaults.md describes. If your customers still need it, silence the alert for that name.
+      runbook: docs/reference/alerts.md#lockstepunsafedefault
   - alert: LockstepCertificateExpires
     expr: lockstep_certificate_expiry_timestamp_seconds - time() < 14 * 86400
     for: 0m

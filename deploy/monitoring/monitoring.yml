@@ -410,6 +410,16 @@ alerts:
   action: >-
     Check that chrony or timesyncd runs on every node. If all nodes have the same negative offset, a majority was ahead; see "Clocks" in docs/operating/cluster.md.
 
+- name: LockstepUnsafeDefault
+  severity: warning
+  for: 10m
+  expr: max by (name, value) (lockstep_unsafe_default) > 0
+  summary: The unsafe default {{ $labels.name }}={{ $labels.value }} is in force.
+  meaning: The exchange keeps a default or the feature level of an earlier release, so that its programs keep working.
+  action: >-
+    Run "status", which names the risk, and change the default as docs/operating/defaults.md describes. If your
+    customers still need it, silence the alert for that name.
+
 - name: LockstepCertificateExpires
   severity: warning
   for: 0m

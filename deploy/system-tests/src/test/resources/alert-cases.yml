@@ -73,6 +73,7 @@ healthy:
   lockstep_event_archive_lag_bytes{instance="n0"}: 16000000x400
   process_start_time_seconds{instance="n0"}: '0x400'
   lockstep_clock_offset_seconds{instance="n0"}: 0.1x400
+  lockstep_unsafe_default{instance="n0",name="feature.level",value="7"}: '0x400'
   lockstep_certificate_expiry_timestamp_seconds{instance="g"}: 9000000x400
 cases:
 - alert: LockstepNodeDown
@@ -188,5 +189,7 @@ cases:
   series: {'lockstep_event_archive_lag_bytes{instance="n0"}': 2000000000x400}
 - alert: LockstepClockOff
   series: {'lockstep_clock_offset_seconds{instance="n0"}': -1.5x400}
+- alert: LockstepUnsafeDefault
+  series: {'lockstep_unsafe_default{instance="n0",name="feature.level",value="7"}': 1x400}
 - alert: LockstepCertificateExpires
   series: {'lockstep_certificate_expiry_timestamp_seconds{instance="g"}': 1000000x400}

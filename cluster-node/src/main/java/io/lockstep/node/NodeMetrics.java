@@ -7,9 +7,12 @@ import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.metrics.UnsafeDefaultsMetric;
 import io.lockstep.node.integrity.IntegrityStatus;
+import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.EventArchiveStatus;
 import io.lockstep.node.storage.LatestSnapshotTracker;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
@@ -19,12 +22,14 @@ import io.lockstep.service.status.ProofFailure;
 import io.lockstep.service.status.ServiceCounters;
 import io.lockstep.service.status.ServiceCounters.Stock;
 import io.lockstep.service.status.ServiceStatus;
+import io.lockstep.settings.ChangedDefault;
 
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** The node's Prometheus metrics. The scraping thread reads them all; the node's agents only update counters. */
 final class NodeMetrics
@@ -33,6 +38,8 @@ final class NodeMetrics
 
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
     private static final Metric NODE_ID = LIST.gauge("lockstep_node_id", "The node's id in the cluster.");
+    private static final Metric FEATURE_LEVEL =
+        LIST.gauge("lockstep_feature_level", "The feature level that the node has applied.");
     private static final Metric FENCED = LIST.gauge(
         "lockstep_node_payout_fence", "1 while the results of withdrawals wait for the standby.");
     private static final Metric UNCONFIRMED_HOLDS = LIST.gauge(
@@ -83,6 +90,7 @@ final class NodeMetrics
         "lockstep_dropped_replies_total", "Replies dropped because the client was too slow or disconnecting.");
     private static final Metric ERRORS = LIST.counter("lockstep_errors_total", "Errors on all threads of the node.");
 
+    private static final Pattern LOOPBACK = Pattern.compile("127\\.[0-9.]+|localhost|\\[?::1]?");
     private static final long HASH_BITS = (1L << 52) - 1;
     private static final Map<Stock, Integer> LIMITS = new EnumMap<>(Map.of(
         Stock.OPEN_ORDERS, ExchangeLimits.MAX_OPEN_ORDERS,
@@ -94,7 +102,7 @@ final class NodeMetrics
 
     static
     {
-        LIST.addAll(IntegrityStatus.metrics());
+        LIST.addAll(UnsafeDefaultsMetric.all()).addAll(IntegrityStatus.metrics());
         LIST.addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofCluster()).addAll(AeronMetrics.ofDriver());
     }
 
@@ -106,6 +114,8 @@ final class NodeMetrics
     private final ProcessMetrics process;
     private final long snapshotIntervalSeconds;
     private final int nodeId;
+    private final boolean hasExampleTraders;
+    private final boolean createsCluster;
 
     NodeMetrics(
         final NodeConfiguration configuration,
@@ -116,6 +126,10 @@ final class NodeMetrics
     {
         this.archive = null == configuration.upkeep().eventArchive() ? null : archive;
         this.nodeId = configuration.nodeId();
+        // On loopback the exchange is a trial, which the manual's examples use.
+        final boolean isTrial = LOOPBACK.matcher(configuration.self().host()).matches();
+        this.hasExampleTraders = !isTrial && Principals.read(configuration.principalsFile()).hasExampleTraders();
+        this.createsCluster = !isTrial && configuration.peers().createsCluster();
         this.status = status;
         this.aeronCounters = aeronCounters;
         this.snapshots = snapshots;
@@ -138,6 +152,7 @@ final class NodeMetrics
         scrape.add(CLOSED, status.closure().code());
         scrape.add(FENCED, status.isFenced());
         scrape.add(UNCONFIRMED_HOLDS, status.unconfirmedHoldCount());
+        addDefaults(scrape);
         addCounts(scrape, status.counters());
         addComparison(scrape, status.counters());
         scrape.add(EVENT_SEQ, status.eventSeq());
@@ -166,6 +181,17 @@ final class NodeMetrics
         process.addTo(scrape);
         aeronCounters.addTo(scrape);
         return scrape.text();
+    }
+
+    private void addDefaults(final Scrape scrape)
+    {
+        final boolean hasRun = status.eventSeq() > 0;
+        final long level = status.featureLevel();
+        scrape.add(FEATURE_LEVEL, level);
+        UnsafeDefaultsMetric.add(
+            scrape, ChangedDefault.FEATURE_LEVEL, hasRun && level < FeatureLevel.LATEST, Long.toString(level));
+        UnsafeDefaultsMetric.add(scrape, ChangedDefault.EXAMPLE_TRADERS, hasExampleTraders);
+        UnsafeDefaultsMetric.add(scrape, ChangedDefault.CLUSTER_CREATION, hasRun && createsCluster);
     }
 
     private static void addCounts(final Scrape scrape, final ServiceCounters counters)

@@ -6,6 +6,8 @@ import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.metrics.UnsafeDefaultsMetric;
+import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settlement.sink.SinkRunner;
 import io.lockstep.settlement.sink.SinkStatus;
 import org.agrona.concurrent.status.CountersReader;
@@ -47,7 +49,7 @@ final class BridgeMetrics
 
     static
     {
-        LIST.addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
+        LIST.addAll(UnsafeDefaultsMetric.all()).addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
     }
 
     private final JournalingAgent tail;
@@ -124,6 +126,8 @@ final class BridgeMetrics
                 .add(OPERATIONS_WAITING, operations.counts().waiting())
                 .add(OPERATIONS_STALLED, operations.stalledNs() / 1e9);
         }
+        UnsafeDefaultsMetric.add(
+            scrape, ChangedDefault.OPERATIONS_KEY, null != operations && operations.hasAdministratorsKey());
         process.addTo(scrape);
         if (null != counters)
         {

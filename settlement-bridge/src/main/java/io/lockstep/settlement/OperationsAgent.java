@@ -3,6 +3,7 @@ package io.lockstep.settlement;
 import io.lockstep.client.HistoryMark;
 import io.lockstep.client.LeaderGuard;
 import io.lockstep.client.SeenHistory;
+import io.lockstep.settings.KeyLine;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.kafka.TopicTailReader;
 import io.lockstep.settlement.loss.LossRecords;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +51,20 @@ final class OperationsAgent extends StoppableLoop
     String refusal()
     {
         return guard.refusal();
+    }
+
+    /** Whether the key is the one that {@code lockstep keys --create} makes for the administrator. */
+    boolean hasAdministratorsKey()
+    {
+        try
+        {
+            return "admin".equals(KeyLine.read(configuration.operationsKeyFile()).name());
+        }
+        catch (final IOException | IllegalArgumentException ex)
+        {
+            // The status names the fault of an unreadable key.
+            return false;
+        }
     }
 
     SinkStatus status()

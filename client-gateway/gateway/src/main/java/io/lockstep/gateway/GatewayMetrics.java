@@ -5,13 +5,19 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.fix.FixMetrics;
+import io.lockstep.gateway.json.ExecutionIds;
 import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.gateway.report.ReportStore;
+import io.lockstep.gateway.security.ApiKey;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.metrics.UnsafeDefaultsMetric;
+import io.lockstep.sbe.FillLimit;
+import io.lockstep.settings.ChangedDefault;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +71,7 @@ final class GatewayMetrics
 
     static
     {
-        LIST.addAll(RequestMetrics.all()).addAll(FixMetrics.all());
+        LIST.addAll(UnsafeDefaultsMetric.all()).addAll(RequestMetrics.all()).addAll(FixMetrics.all());
         LIST.addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
     }
 
@@ -91,7 +97,7 @@ final class GatewayMetrics
         this.process = new ProcessMetrics(Map.of("aeron.dir", Path.of(connection.aeronDirectoryName())));
     }
 
-    String text(final int webSockets, final long unreadableKeys, final ReportStore reports)
+    String text(final int webSockets, final ApiKeyKeeper apiKeys, final ReportStore reports)
     {
         final Scrape scrape = new Scrape(LIST);
         final ClusterStatus status = agent.status();
@@ -105,17 +111,39 @@ final class GatewayMetrics
             .add(MODEL_AGE, status.ageMs() / 1e3)
             .add(VERSION_GAPS, status.versionGaps())
             .add(HEAP_NEEDED, HeapEstimator.neededBytes(agent.modelBytes()))
-            .add(UNREADABLE_KEYS, unreadableKeys)
+            .add(UNREADABLE_KEYS, apiKeys.unreadableCount())
             .add(REPORT_BYTES, reports.sizeBytes())
             .add(REPORT_LOSSES, reports.lossCount())
             .add(WEBSOCKETS, webSockets)
             .add(WEBSOCKET_LIMIT, configuration.webSocketLimits().maxConnections());
         addCertificate(scrape);
+        addDefaults(scrape, null == status.notReady() && status.eventSeq() > 0, apiKeys.store());
         requests.addTo(scrape);
         fix.addTo(scrape);
         process.addTo(scrape);
         connection.addCounters(scrape);
         return scrape.text();
+    }
+
+    private void addDefaults(final Scrape scrape, final boolean hasModel, final ApiKeyStore keys)
+    {
+        UnsafeDefaultsMetric.add(scrape, ChangedDefault.STRICT_STAFF_KEYS, !configuration.admin().hasStrictStaffKeys());
+        UnsafeDefaultsMetric.add(
+            scrape, ChangedDefault.EXECUTION_IDS, ExecutionIds.EVENT == configuration.executionIds());
+        final FixConfiguration settings = configuration.fix();
+        if (!settings.ports().isEmpty())
+        {
+            UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_ORDER_ID, !settings.keepsOrderId());
+            UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_SHARED_LOGON, settings.sharesLogons());
+            UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_CONTRADICTIONS, !settings.rejectsContradictions());
+        }
+        if (hasModel)
+        {
+            UnsafeDefaultsMetric.add(
+                scrape, ChangedDefault.FILL_LIMIT, FillLimit.UNLIMITED == agent.referenceData().maxFills(0));
+            UnsafeDefaultsMetric.add(scrape, ChangedDefault.ROUTE_SIGNATURES,
+                !keys.staff().stream().allMatch(ApiKey::requiresRouteSignature));
+        }
     }
 
     /**

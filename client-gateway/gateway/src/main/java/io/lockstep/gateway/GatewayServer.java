@@ -128,7 +128,7 @@ public final class GatewayServer implements AutoCloseable
             final GatewayMetrics metrics =
                 new GatewayMetrics(configuration, agent, opened, gate.counts(), fixSessions.metrics());
             final Supplier<String> metricsText =
-                () -> metrics.text(webSockets.size(), apiKeys.unreadableCount(), reports);
+                () -> metrics.text(webSockets.size(), apiKeys, reports);
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);
             gate.addRoutes(new OperationsResource(
                 configuration::overviewProcesses, metricsText, fileExecutor, epochMicros)::addTo);

@@ -98,6 +98,12 @@ public final class Principals
         return new ProcessPlan.KeyFile("principals.file", file, (path) -> read(path).nodeCredentials());
     }
 
+    /** Whether the file has a trader that {@code lockstep up} makes for the manual's examples. */
+    public boolean hasExampleTraders()
+    {
+        return byId.containsKey("trader-1001") || byId.containsKey("trader-1002");
+    }
+
     /** A node principal and one administrator, whose secrets exist only in this object. */
     public static Principals withRandomSecrets(final String adminId)
     {

@@ -77,7 +77,7 @@ public final class Standby implements AutoCloseable
             statusServer = new StatusServer(
                 configuration.httpHost(), configuration.httpPort(), TEXT, () -> status().notReadyReason())
                 .page("/status", StatusServer.JSON, () -> status().json())
-                .page("/metrics", Scrape.CONTENT_TYPE, () -> metrics.text(status(), integrity))
+                .page("/metrics", Scrape.CONTENT_TYPE, () -> metrics.text(status(), site.latest().leader(), integrity))
                 .start();
         }
         catch (final RuntimeException ex)

@@ -4,7 +4,9 @@ import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
 import io.lockstep.metrics.Scrape;
+import io.lockstep.metrics.UnsafeDefaultsMetric;
 import io.lockstep.node.integrity.IntegrityStatus;
+import io.lockstep.settings.ChangedDefault;
 
 import java.util.Map;
 
@@ -28,7 +30,7 @@ final class StandbyMetrics
 
     static
     {
-        METRICS.addAll(IntegrityStatus.metrics()).addAll(ProcessMetrics.all());
+        METRICS.addAll(UnsafeDefaultsMetric.all()).addAll(IntegrityStatus.metrics()).addAll(ProcessMetrics.all());
     }
 
     private final ProcessMetrics process;
@@ -38,7 +40,8 @@ final class StandbyMetrics
         process = new ProcessMetrics(Map.of("data.dir", configuration.dataDir()));
     }
 
-    String text(final StandbyStatus status, final IntegrityStatus integrity)
+    /** @param leader null if none answers. */
+    String text(final StandbyStatus status, final NodeReport leader, final IntegrityStatus integrity)
     {
         final Scrape scrape = integrity.addTo(new Scrape(METRICS));
         for (final StandbyState state : StandbyState.values())
@@ -56,6 +59,9 @@ final class StandbyMetrics
                 .add(LAG_BYTES, status.lagBytes())
                 .add(REPLAY_BYTES, status.logPosition() - Math.max(0, status.snapshotPosition()));
         }
+        // The key only sets the fence for a new copy, so the cluster's state counts.
+        UnsafeDefaultsMetric.add(scrape, ChangedDefault.PAYOUT_FENCE,
+            StandbyState.FOLLOWING == status.state() && null != leader && !leader.isFenced());
         process.addTo(scrape);
         return scrape.text();
     }

@@ -15,6 +15,7 @@ import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.settings.Defaults;
 import io.lockstep.tools.BlockingClient;
 
 import java.io.File;
@@ -51,7 +52,7 @@ final class FaultyExchange implements AutoCloseable
         this.progress = progress;
         parts = new ExchangeParts(SourceTree.find(), instance);
         exchange = new LocalExchange(SourceTree.find(), instance, progress, new SbeGenesis());
-        exchange.setUp(settings);
+        exchange.setUp(settings, Defaults.LATEST);
         instance.setStandby(true);
         instance.setFeed(true);
     }

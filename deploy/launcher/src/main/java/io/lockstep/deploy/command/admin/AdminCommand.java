@@ -3,6 +3,7 @@ package io.lockstep.deploy.command.admin;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
+import io.lockstep.deploy.hosts.DefaultsReport;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
@@ -166,6 +167,12 @@ public final class AdminCommand implements Runnable
         final Instance instance = InstanceOption.instanceIn(dir);
         final List<ClusterProcess> cluster = ClusterProcess.in(instance.dir());
         return cluster.isEmpty() && !instance.exists() ? List.of() : ClusterPoller.poll(cluster, instance).entries();
+    }
+
+    DefaultsReport defaultsOf(final List<SystemStatus.Entry> processes)
+    {
+        return DefaultsReport.poll(
+            processes.isEmpty() ? List.of() : ClusterProcess.in(InstanceOption.instanceIn(dir).dir()), processes);
     }
 
     private static URI gatewayOf(final Instance instance)

@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.admin;
 
+import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import picocli.CommandLine.ExitCode;
@@ -93,7 +94,9 @@ final class AdminSubcommand implements Callable<Integer>
         });
         if (FEATURE_LEVEL.equals(route.name))
         {
-            FeatureLevelGuard.check(parameters.get("featureLevel"), parent.processes(), spec.commandLine().getErr());
+            final List<SystemStatus.Entry> processes = parent.processes();
+            FeatureLevelGuard.check(parameters.get("featureLevel"), processes, spec.commandLine().getErr());
+            parent.defaultsOf(processes).printRemaining(spec.commandLine().getErr());
             if (null != spec.findOption(DRY_RUN).getValue())
             {
                 return ExitCode.OK;
@@ -108,7 +111,7 @@ final class AdminSubcommand implements Callable<Integer>
     }
 
     /**
-     * A new set-up's staff keys require route signatures. The route and an upgraded exchange keep the released default,
+     * The gateway's defaults decide whether staff keys require route signatures. The route keeps the released default,
      * and a key that also trades must serve Binance's clients.
      */
     private Map<String, String> withKeyDefaults(final AdminClient client, final Map<String, String> parameters)

@@ -4,6 +4,7 @@ import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.TextTable;
 import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
+import io.lockstep.deploy.hosts.DefaultsReport;
 import io.lockstep.deploy.hosts.InstalledHost;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.OwnStores;
@@ -23,8 +24,9 @@ import java.util.stream.Stream;
 @Command(
     name = "status",
     sortOptions = false,
-    description = "Show each process's state and each store's lag. Exit code 0 if all are ready, otherwise 1. On " +
-        "an installed host, or with the --dir of cluster init, it shows the whole cluster.")
+    description = "Show each process's state, each store's lag, the feature level and unsafe defaults. Exit code " +
+        "0 if all are ready, otherwise 1. On an installed host, or with the --dir of cluster init, it shows the " +
+        "whole cluster.")
 public final class StatusCommand extends InstanceCommand
 {
     /** A longer reason follows the table, because it would widen every row. */
@@ -40,12 +42,14 @@ public final class StatusCommand extends InstanceCommand
         final InstalledHost host = instance.isOnInstalledHost() ? new InstalledHost(Path.of("/")) : null;
         final List<ClusterProcess> cluster = null != host ? host.processes() : ClusterProcess.in(instance.dir());
         final SystemStatus status = ClusterPoller.poll(cluster, instance);
+        final DefaultsReport defaults = DefaultsReport.poll(cluster, status.entries());
         final PrintWriter out = out();
         if (json)
         {
             final Map<String, Object> all = new LinkedHashMap<>();
             all.put("dir", (null == host ? instance.dir() : host.settingsDir()).toString());
             all.putAll(status.toMap());
+            all.putAll(defaults.toMap());
             if (OwnStores.of(instance).isAny())
             {
                 all.put("stores", OwnStores.of(instance).settings());
@@ -60,6 +64,7 @@ public final class StatusCommand extends InstanceCommand
             OwnStores.of(instance).describe().forEach((store) -> out.println("uses " + store));
             printFeeds(status, out);
             printStandby(status, out);
+            defaults.print(out);
             if (null != host && !host.isDescribed())
             {
                 out.printf("%nThese are the processes that this host's settings name. After lockstep cluster init " +
