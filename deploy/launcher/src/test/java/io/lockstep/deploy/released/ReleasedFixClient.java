@@ -2,6 +2,8 @@ package io.lockstep.deploy.released;
 
 import io.lockstep.deploy.demo.HttpApi;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.tools.ApiKey;
+import io.lockstep.tools.RequestSigner;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -26,7 +28,7 @@ import java.util.Set;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** A plain FIX 4.4 session with the order entry port. In the fields that it sends, | stands for the separator. */
+/** A plain FIX 4.4 session. In the fields that it sends, | stands for the separator. */
 final class ReleasedFixClient implements AutoCloseable
 {
     private static final int TIMEOUT_MS = 60_000;
@@ -42,15 +44,24 @@ final class ReleasedFixClient implements AutoCloseable
     private final InputStream in;
     private long lastSent;
 
-    /** @param lastSent the sequence number after which the session continues. */
+    /**
+     * Connects to the order entry port.
+     *
+     * @param lastSent the sequence number after which the session continues.
+     */
     ReleasedFixClient(final Instance instance, final String senderId, final long lastSent)
+        throws IOException, GeneralSecurityException
+    {
+        this(instance, instance.settings().ports().fixOrderEntry(1), senderId, lastSent);
+    }
+
+    ReleasedFixClient(final Instance instance, final int port, final String senderId, final long lastSent)
         throws IOException, GeneralSecurityException
     {
         this.senderId = senderId;
         this.lastSent = lastSent;
         keys = instance.apiKeysFile().getParent();
-        socket = trusting(keys.resolve("fix/ca.pem")).getSocketFactory()
-            .createSocket("127.0.0.1", instance.settings().ports().fixOrderEntry(1));
+        socket = trusting(keys.resolve("fix/ca.pem")).getSocketFactory().createSocket("127.0.0.1", port);
         socket.setSoTimeout(TIMEOUT_MS);
         in = new BufferedInputStream(socket.getInputStream());
     }
@@ -81,10 +92,25 @@ final class ReleasedFixClient implements AutoCloseable
         return send("A", "98=0|108=60|553=" + key.name() + "|554=" + key.secret() + '|' + moreFields);
     }
 
+    /** Sessions with the same sender and time send the same signature. */
+    ReleasedFixClient logOnSigned(final Object who, final String time) throws IOException
+    {
+        final RequestSigner signer = new RequestSigner(ApiKey.read(keys.resolve("fixture/" + who + ".key")));
+        final String signature =
+            signer.signature(("A|" + senderId + "|LOCKSTEP|" + (lastSent + 1) + '|' + time).replace('|', SEPARATOR));
+        return send("A", time, "98=0|108=60|95=" + signature.length() + "|96=" + signature + "|141=Y|553=" +
+            signer.key() + "|25000=60000|");
+    }
+
     ReleasedFixClient send(final String type, final String fields) throws IOException
     {
+        return send(type, now(), fields);
+    }
+
+    private ReleasedFixClient send(final String type, final String time, final String fields) throws IOException
+    {
         final String body =
-            "35=" + type + "|49=" + senderId + "|56=LOCKSTEP|34=" + ++lastSent + "|52=" + now() + '|' + fields;
+            "35=" + type + "|49=" + senderId + "|56=LOCKSTEP|34=" + ++lastSent + "|52=" + time + '|' + fields;
         final String message = ("8=FIX.4.4|9=" + body.length() + '|' + body).replace('|', SEPARATOR);
         socket.getOutputStream()
             .write((message + "10=%03d".formatted(message.chars().sum() % 256) + SEPARATOR).getBytes(ISO_8859_1));
