@@ -4,9 +4,11 @@ import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.SecretFile;
+import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.settings.Defaults;
 import io.lockstep.settings.Rule;
 import java.io.File;
 import java.io.IOException;
@@ -120,8 +122,7 @@ public final class ClusterDirectory
         options.adopted(previous.values().isEmpty() ? !isNewExchange : previous.isAdopted());
         if (!isNewExchange)
         {
-            options.carryOverDefaults(rendered.values().isEmpty() ?
-                new ClusterDescription(Map.of(ClusterDescription.ADOPTED, "true")) : rendered, out);
+            options.carryOverDefaults(rendered.values().isEmpty() ? adoptDefaults(options) : rendered, out);
         }
         final ClusterDescription cluster = options.build(chainId(previous), previous);
         site.requireAtMostOneNewNode(cluster);
@@ -272,6 +273,22 @@ public final class ClusterDirectory
             }
         });
         return new ClusterDescription(values);
+    }
+
+    /** Describes the defaults of adopted keys, and gives the options a release that {@code keys --create} has named. */
+    private ClusterDescription adoptDefaults(final DescriptionBuilder options)
+    {
+        final Defaults release = instance.defaults().release();
+        if (Defaults.IMPLIED == release)
+        {
+            return new ClusterDescription(Map.of(ClusterDescription.ADOPTED, "true"));
+        }
+        final SetUpDefaults named = new SetUpDefaults(release, instance.defaults().kept(), false);
+        if (release.toString().equals(options.given().getOrDefault(Defaults.KEY, release.toString())))
+        {
+            options.defaults(named);
+        }
+        return new ClusterDescription(named.toStored());
     }
 
     private Path keys()

@@ -5,7 +5,9 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
+import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.settings.Defaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,6 +124,17 @@ class ClusterDirectoryTest
             Bundle.read(directory(dir).bundle("s")).properties(Role.STANDBY.settingsFile()).get("fence.principal"));
         assertNull(genesis(dir));
         assertTrue(lines.get(0).contains("example traders trader-1001 and trader-1002"), lines.get(0));
+    }
+
+    @Test
+    void shouldAdoptTheDefaultsThatTheKeysWereMadeWith()
+    {
+        final Instance instance = new Instance(dir);
+        instance.save(InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE),
+            SetUpDefaults.of(Defaults.V0_8));
+        new Credentials().createForProduction(instance, Defaults.V0_8);
+
+        assertEquals("0.8", bundle(dir, full(), "g1").properties(Role.GATEWAY.settingsFile()).get("defaults"));
     }
 
     @Test
