@@ -108,6 +108,7 @@ class RunScriptTest
         http.host=::1                                          | false
         http.host=localhost                                    | false
         http.host=0.0.0.0                                      | true
+        http.host=0.0.0.0;metrics.readers=127.0.0.0/8,::1      | true
         http.host=0.0.0.0;#fix.host=::                         | true
         http.host=0.0.0.0;cql.contact=[2001:db8::7]:9042       | false
         http.host=0.0.0.0;fix.host=2001:db8:0:0:0:0:0:1        | false
