@@ -98,6 +98,11 @@ final class RoleSettings
         {
             values.put("fix.host", Placement.EVERY_INTERFACE);
         }
+        if (overrides.containsKey("http.max.connections"))
+        {
+            // Beside a lower limit of the operator's, so many WebSockets could lock HTTP clients out.
+            values.remove("websocket.max.connections");
+        }
         if (overrides.containsKey("http.tls.certificate.file"))
         {
             values.keySet().removeIf((key) -> key.startsWith("fix.tls."));

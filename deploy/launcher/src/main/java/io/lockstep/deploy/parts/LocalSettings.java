@@ -33,6 +33,11 @@ record LocalSettings(InstanceSettings settings, SmallMachineOverlay overlay)
                 .filter((entry) -> ProcessRole.BRIDGE == role || StoreConnector.isGatewayKey(entry.getKey()))
                 .forEach((entry) -> values.put(entry.getKey(), entry.getValue()));
         }
+        if (overlay.isSetByOperator(role, "cql.contact") || overlay.isSetByOperator(role, "cql.datacenter"))
+        {
+            // The keyspace's definition names the embedded store's data centre.
+            values.keySet().removeIf((key) -> key.startsWith("cql.keyspace."));
+        }
         values.putAll(instance.defaults().settingsOf(role.word()));
         values.putAll(overlay.settings(role, settings));
         if (ProcessRole.NODE == role)

@@ -93,7 +93,7 @@ public record SmallMachineOverlay(Instance instance, boolean hasStores, int core
         }
     }
 
-    private boolean isSetByOperator(final ProcessRole role, final String key)
+    boolean isSetByOperator(final ProcessRole role, final String key)
     {
         final Path own = instance.ownSettings(role.word());
         final String text =

@@ -148,6 +148,7 @@ class ConfigurationTest
             .map((it) -> it.get("cql.batch.bytes") + " " + it.get("cql.sync.ms")).toList());
         assertEquals("3", values(own, BRIDGE, 0).get("cql.max.in.flight"));
         assertNull(values(own, BRIDGE, 0).get("cql.keyspace.replication"));
+        assertNull(values(redirected, BRIDGE, 0).get("cql.keyspace.replication"));
         assertEquals("127.0.0.1:9093", values(own, BRIDGE, 0).get("kafka.bootstrap"));
         assertEquals("127.0.0.2:9042", values(own, GATEWAY, 0).get("cql.contact"));
         assertNull(values(own, GATEWAY, 0).get("cql.max.in.flight"));
