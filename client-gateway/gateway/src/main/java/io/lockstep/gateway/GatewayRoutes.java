@@ -2,6 +2,7 @@ package io.lockstep.gateway;
 
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.ApiSpecResource;
+import io.lockstep.gateway.api.ChainFollower;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HealthResource;
 import io.lockstep.gateway.api.HistoryPager;
@@ -81,7 +82,7 @@ public final class GatewayRoutes
     {
         return create(
             port, keys, fileExecutor, listenKeys, limits, history, venue, epochMicros, PublicIdLookup.NONE,
-            AdminSettings.UNSET, ExecutionIds.REPORT);
+            AdminSettings.UNSET, ExecutionIds.REPORT, false);
     }
 
     /**
@@ -102,13 +103,15 @@ public final class GatewayRoutes
         final LongSupplier epochMicros,
         final PublicIdLookup feeds,
         final AdminSettings admin,
-        final ExecutionIds executionIds)
+        final ExecutionIds executionIds,
+        final boolean keepsFixOrderId)
     {
         final Router router = new Router();
         final RequestRateLimiter meter = new RequestRateLimiter(
             limits, () -> epochMicros.getAsLong() / 1_000, port::orderRates);
         final ClientOrderIdGenerator clientOrderIds = new ClientOrderIdGenerator();
         final OrderParams orderParams = new OrderParams(clientOrderIds);
+        final ChainFollower chains = new ChainFollower(port, keepsFixOrderId);
         new HealthResource(port).addTo(router);
         new ApiSpecResource().addTo(router);
         new WebPageResource(port).addTo(router);
@@ -122,20 +125,20 @@ public final class GatewayRoutes
         new WalletResource(port).addTo(router);
         new StubResource().addTo(router);
         new WalletHistoryResource(port, history, epochMicros).addTo(router);
-        final OrderResource orders = new OrderResource(port, orderParams, history);
+        final OrderResource orders = new OrderResource(port, orderParams, history, chains);
         orders.addTo(router);
         new OrderListResource(port, new OrderListParams(clientOrderIds), history).addTo(router);
         new OrderBatchResource(port, orders, meter).addTo(router);
-        new CancelReplaceResource(port, orderParams, orders, meter).addTo(router);
-        new OrderChangeResource(port, executionIds).addTo(router);
+        new CancelReplaceResource(port, orderParams, orders, meter, chains).addTo(router);
+        new OrderChangeResource(port, executionIds, chains).addTo(router);
         new OpenOrdersResource(port).addTo(router);
         new OrderHistoryResource(port, history).addTo(router);
         new AmendmentResource(port, executionIds).addTo(router);
-        new PublicIdResource(port, feeds).addTo(router);
+        new PublicIdResource(port, feeds, chains).addTo(router);
         new PreventedMatchResource(port).addTo(router);
         new AccountResource(port, history).addTo(router);
         new ListenKeyResource(port, listenKeys, keys).addTo(router);
-        new LegacyResource(port, clientOrderIds, history).addTo(router);
+        new LegacyResource(port, clientOrderIds, history, chains).addTo(router);
         new TransferResource(port).addTo(router);
         new AdminResource(port, admin.defaults()).addTo(router);
         new AdminCreateResource(port).addTo(router);
@@ -149,7 +152,7 @@ public final class GatewayRoutes
         new InterventionResource(port).addTo(router);
         new CustomerResource(port, keys::find).addTo(router);
         new CustomerHistoryResource(port, history).addTo(router);
-        new OrderLifeResource(port, history).addTo(router);
+        new OrderLifeResource(port, history, chains).addTo(router);
         new ReferenceResource(port).addTo(router);
         new AuditResource(port, history, keys::staffLabels).addTo(router);
         return new ApiRequestFilter(

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.client.OrderRequest;
+import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.api.OrderFilterChecker.Failure;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
@@ -50,7 +51,13 @@ public final class ClusterFacade
     /** Sends a command, and completes with its outcome, whatever that is. */
     public CompletableFuture<Outcome> submit(final HttpCall call, final ClusterCommand command)
     {
-        return port.submit(call.caller(), command, call.requestKey(command), call.expiresAtUs(), call.handOff())
+        return submit(call, command, call.requestKey(command));
+    }
+
+    /** As {@link #submit}, under an idempotency key other than the command's own. */
+    CompletableFuture<Outcome> submit(final HttpCall call, final ClusterCommand command, final RequestKey key)
+    {
+        return port.submit(call.caller(), command, key, call.expiresAtUs(), call.handOff())
             .thenCompose((outcome) ->
             {
                 call.chargeFills(outcome.fillCount());

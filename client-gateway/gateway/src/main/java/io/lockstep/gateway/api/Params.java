@@ -37,6 +37,7 @@ public final class Params
     private int queryCount;
     private byte[] memo;
     private boolean isCancel;
+    private boolean namesExactOrder;
     private long connectionId = OrderField.CONNECTION_ID.absentValue;
 
     private static final class Param
@@ -419,6 +420,17 @@ public final class Params
     public byte[] memo()
     {
         return memo;
+    }
+
+    /** True for plain FIX, which follows a chain itself, because it derives a request from the order that it found. */
+    public void namesExactOrder(final boolean isExact)
+    {
+        namesExactOrder = isExact;
+    }
+
+    boolean namesExactOrder()
+    {
+        return namesExactOrder;
     }
 
     /** Exempts a replacement that only cancels from the limits on new orders. */

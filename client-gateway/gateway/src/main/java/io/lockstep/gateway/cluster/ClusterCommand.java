@@ -44,6 +44,16 @@ public sealed interface ClusterCommand
         ClusterCommand by(String requestedBy, String reason);
     }
 
+    /** A command that changes or ends one open order. */
+    sealed interface OrderChange extends ClusterCommand permits AmendOrder, CancelOrder, ReplaceOrder
+    {
+        /** {@link OrderInfo#NONE} if a client order id identifies the order. */
+        long orderId();
+
+        /** The same command for another order. */
+        OrderChange ofOrder(long otherOrderId);
+    }
+
     Request request();
 
     /**
@@ -221,11 +231,17 @@ public sealed interface ClusterCommand
      * {@code orderId} is absent.
      */
     record ReplaceOrder(long orderId, String origClientOrderId, NewOrder newOrder, String cancelId)
-        implements ClusterCommand
+        implements OrderChange
     {
         public ReplaceOrder(final long orderId, final String origClientOrderId, final NewOrder newOrder)
         {
             this(orderId, origClientOrderId, newOrder, null);
+        }
+
+        @Override
+        public ReplaceOrder ofOrder(final long otherOrderId)
+        {
+            return new ReplaceOrder(otherOrderId, null, newOrder, cancelId);
         }
 
         @Override
@@ -269,8 +285,14 @@ public sealed interface ClusterCommand
         long orderId,
         String origClientOrderId,
         long quantity,
-        String clientOrderId) implements ClusterCommand
+        String clientOrderId) implements OrderChange
     {
+        @Override
+        public AmendOrder ofOrder(final long otherOrderId)
+        {
+            return new AmendOrder(accountId, instrumentId, otherOrderId, null, quantity, clientOrderId);
+        }
+
         @Override
         public Request request()
         {
@@ -299,7 +321,7 @@ public sealed interface ClusterCommand
         String origClientOrderId,
         String cancelId,
         String requestedBy,
-        String reason) implements Change
+        String reason) implements Change, OrderChange
     {
         public CancelOrder(
             final long accountId,
@@ -314,6 +336,12 @@ public sealed interface ClusterCommand
         public CancelOrder(final long accountId, final int instrumentId, final long orderId, final String clientOrderId)
         {
             this(accountId, instrumentId, orderId, clientOrderId, null);
+        }
+
+        @Override
+        public CancelOrder ofOrder(final long otherOrderId)
+        {
+            return new CancelOrder(accountId, instrumentId, otherOrderId, null, cancelId, requestedBy, reason);
         }
 
         @Override

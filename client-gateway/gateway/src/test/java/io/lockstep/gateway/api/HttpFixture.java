@@ -127,7 +127,7 @@ public final class HttpFixture implements AutoCloseable
             new HistoryPager(hasStore ? older : null, Runnable::run), "XTST", epochMicros,
             (query) -> CompletableFuture.completedFuture(
                 "{\"orderId\":" + query.orderId() + ",\"publicOrderId\":7,\"sessionId\":\"1\",\"sequence\":9}"),
-            AdminSettings.UNSET, ExecutionIds.REPORT);
+            AdminSettings.UNSET, ExecutionIds.REPORT, false);
         webSockets =
             new WebSocketAcceptor(hub, new StreamNameResolver(cluster, hub, listenKeys), gate, limits, epochMicros);
         server = new HttpServer(

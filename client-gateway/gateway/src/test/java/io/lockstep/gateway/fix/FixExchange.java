@@ -140,6 +140,12 @@ public final class FixExchange implements AutoCloseable
         return gateway.signed(method, path, query, key.forHttp());
     }
 
+    /** Sends a request that has been signed, so that a test can send the same bytes again. */
+    public HttpResponse<String> send(final FixKey key, final String method, final String pathAndQuery)
+    {
+        return gateway.send(method, pathAndQuery, key.forHttp());
+    }
+
     /** The body of a public route. */
     public String get(final String pathAndQuery)
     {

@@ -78,7 +78,7 @@ public final class KeyGateway implements AutoCloseable
     }
 
     /** The path and query of a request that is no copy of any other. */
-    static String sign(final String path, final String query, final NewKey key)
+    public static String sign(final String path, final String query, final NewKey key)
     {
         final String timed = query + (query.isEmpty() ? "" : "&") + "recvWindow=60000&timestamp=" +
             LAST_TIME_MS.updateAndGet((last) -> Math.max(last + 1, System.currentTimeMillis()));

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api.backoffice;
 
+import io.lockstep.gateway.api.ChainFollower;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
@@ -43,6 +44,7 @@ public final class OrderLifeResource
 
     private final ClusterFacade cluster;
     private final HistoryPager history;
+    private final ChainFollower chains;
 
     /**
      * The ids of a request. The account is 0 if it is unknown.
@@ -63,8 +65,9 @@ public final class OrderLifeResource
     {
     }
 
-    public OrderLifeResource(final AsyncClusterClient port, final HistoryPager history)
+    public OrderLifeResource(final AsyncClusterClient port, final HistoryPager history, final ChainFollower chains)
     {
+        this.chains = chains;
         this.cluster = new ClusterFacade(port);
         this.history = history;
     }
@@ -94,7 +97,7 @@ public final class OrderLifeResource
 
         return cluster.withModel(call, (model) ->
         {
-            final OrderInfo order = null == wanted.clientOrderId() ? model.order(wanted.orderId()) :
+            final OrderInfo order = null == wanted.clientOrderId() ? chains.find(model, wanted.orderId()) :
                 CustomerResource.accountIn(model, wanted.accountId()).order(wanted.clientOrderId());
             if (null != order)
             {

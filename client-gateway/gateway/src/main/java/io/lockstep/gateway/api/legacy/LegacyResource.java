@@ -1,6 +1,7 @@
 package io.lockstep.gateway.api.legacy;
 
 import io.lockstep.client.OrderRequest;
+import io.lockstep.gateway.api.ChainFollower;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
@@ -53,10 +54,15 @@ public final class LegacyResource
     private final ClientOrderIdGenerator clientOrderIds;
     private final HistoryPager pages;
     private final OrderPreconditions preconditions;
+    private final ChainFollower chains;
 
     public LegacyResource(
-        final AsyncClusterClient port, final ClientOrderIdGenerator clientOrderIds, final HistoryPager pages)
+        final AsyncClusterClient port,
+        final ClientOrderIdGenerator clientOrderIds,
+        final HistoryPager pages,
+        final ChainFollower chains)
     {
+        this.chains = chains;
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
         this.pages = pages;
@@ -116,11 +122,11 @@ public final class LegacyResource
         }
         params.requireAllRead();
         final OrderIdentifier name = new OrderIdentifier(orderId, cid);
-        return cluster.read(call, (model) -> cancelTarget(call, model, name))
+        return cluster.read(call, (model) -> cancelTarget(call, model, chains.latest(call, model, name)))
             .thenCompose((target) -> null == target.violation() ?
-                cluster.execute(call, target.command()) :
+                chains.execute(call, name, target.command(), name.hasBoth()) :
                 preconditions.rejectUnlessApplied(call, target.command(), target.violation())
-                    .thenCompose((ignored) -> cluster.execute(call, target.command())))
+                    .thenCompose((ignored) -> chains.execute(call, name, target.command(), name.hasBoth())))
             .thenApply(LegacyResource::orderStatus)
             .thenAccept(call::reply);
     }

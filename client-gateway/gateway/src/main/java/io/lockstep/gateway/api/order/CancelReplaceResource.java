@@ -1,6 +1,7 @@
 package io.lockstep.gateway.api.order;
 
 import io.lockstep.client.OrderRequest;
+import io.lockstep.gateway.api.ChainFollower;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.OrderFilterChecker;
@@ -19,7 +20,7 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
@@ -63,13 +64,16 @@ public final class CancelReplaceResource
     private final OrderPreconditions preconditions;
     private final CancelThenPlaceHandler cancelThenPlace;
     private final FillLookup fillLookup;
+    private final ChainFollower chains;
 
     public CancelReplaceResource(
         final AsyncClusterClient port,
         final OrderParams orderParams,
         final OrderResource orders,
-        final RequestRateLimiter meter)
+        final RequestRateLimiter meter,
+        final ChainFollower chains)
     {
+        this.chains = chains;
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
         this.orderParams = orderParams;
@@ -143,7 +147,8 @@ public final class CancelReplaceResource
 
         if (isAtomic)
         {
-            return checkAndReplace(call, wanted);
+            return cancel.resolve(call, chains).thenCompose((target) ->
+                checkAndReplace(call, new Replacement(target, order, wanted.detail(), true), cancel.name()));
         }
         // As at Binance, the old order stays if the new one breaks a filter.
         final Failure ofPeg = OrderOptionParams.dropPeggedPrices(List.of(order), instrument);
@@ -228,9 +233,11 @@ public final class CancelReplaceResource
         }
     }
 
-    private CompletableFuture<Void> checkAndReplace(final HttpCall call, final Replacement wanted)
+    /** @param name the old order's ids as the request has them. */
+    private CompletableFuture<Void> checkAndReplace(
+        final HttpCall call, final Replacement wanted, final OrderIdentifier name)
     {
-        return cluster.read(call, (model) -> changesSide(wanted, call.accountIn(model))).thenCompose((changesSide) ->
+        return cluster.read(call, (model) -> changesSide(call, model, wanted)).thenCompose((changesSide) ->
         {
             if (changesSide)
             {
@@ -238,7 +245,7 @@ public final class CancelReplaceResource
                     unsupported("side: a replacement is on the side of the order that it replaces");
 
                 return preconditions.rejectUnlessApplied(call, wanted.command(), error)
-                    .thenCompose((ignored) -> replace(call, wanted));
+                    .thenCompose((ignored) -> replace(call, wanted, name));
             }
 
             final int instrumentId = wanted.instrument().instrumentId();
@@ -246,32 +253,33 @@ public final class CancelReplaceResource
             return preconditions
                 .check(call, wanted.command(), instrumentId, wanted.old(), wanted.cancel().restriction())
                 .thenCompose((violation) -> violation.isEmpty() ?
-                    replace(call, wanted) :
+                    replace(call, wanted, name) :
                     completedFuture(violation.get()).thenAccept((error) -> failed(call, error, true)));
         });
     }
 
     /** The cluster's replace command has no side field: the new order inherits the old order's side. */
-    private static boolean changesSide(final Replacement wanted, final AccountView account)
+    private boolean changesSide(final HttpCall call, final ReadModel model, final Replacement wanted)
     {
-        final OrderInfo old = wanted.old().find(account);
+        final OrderInfo old = chains.find(call, model, wanted.old());
         return null != old && old.side() != wanted.order().terms().side();
     }
 
-    private CompletableFuture<Void> replace(final HttpCall call, final Replacement wanted)
+    private CompletableFuture<Void> replace(final HttpCall call, final Replacement wanted, final OrderIdentifier name)
     {
-        return cluster.submit(call, wanted.command()).thenCompose((outcome) ->
-            ClusterFacade.isRejected(outcome) ? rejected(call, wanted, outcome) : replaced(call, wanted, outcome));
+        return chains.submit(call, name, wanted.command(), wanted.cancel().isChecked()).thenCompose((last) ->
+            ClusterFacade.isRejected(last.outcome()) ? rejected(call, last) : replaced(call, wanted, last.outcome()));
     }
 
-    private CompletableFuture<Void> rejected(final HttpCall call, final Replacement wanted, final Outcome outcome)
+    private CompletableFuture<Void> rejected(final HttpCall call, final ChainFollower.Attempt attempt)
     {
+        final Outcome outcome = attempt.outcome();
         final boolean isOldOrder = switch (outcome.reject())
         {
             case UNKNOWN_ORDER, ORDER_ALREADY_CLOSED -> true;
             default -> false;
         };
-        final ClusterCommand cause = isOldOrder ? wanted.command() : wanted.order();
+        final ClusterCommand cause = isOldOrder ? attempt.command() : attempt.command().newOrder();
         return cluster.explain(call, cause, outcome, RejectCodeMapper.Request.COMMAND)
             .thenAccept((error) -> failed(call, error, isOldOrder));
     }

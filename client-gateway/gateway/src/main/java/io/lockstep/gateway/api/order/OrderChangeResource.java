@@ -1,6 +1,7 @@
 package io.lockstep.gateway.api.order;
 
 import io.lockstep.gateway.api.CallResult;
+import io.lockstep.gateway.api.ChainFollower;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.OrderIdentifier;
@@ -56,9 +57,12 @@ public final class OrderChangeResource
     private final SymbolResolver symbols;
     private final ExecutionIds executionIds;
     private final OrderPreconditions preconditions;
+    private final ChainFollower chains;
 
-    public OrderChangeResource(final AsyncClusterClient port, final ExecutionIds executionIds)
+    public OrderChangeResource(
+        final AsyncClusterClient port, final ExecutionIds executionIds, final ChainFollower chains)
     {
+        this.chains = chains;
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
         this.executionIds = executionIds;
@@ -87,7 +91,7 @@ public final class OrderChangeResource
         }
         // The response includes the old client order id, and Binance's newQty includes the prevented quantity.
         final CompletableFuture<OrderInfo> known =
-            cluster.read(call, (model) -> OrderView.snapshotOf(name.find(call.accountIn(model))));
+            cluster.read(call, (model) -> OrderView.snapshotOf(chains.find(call, model, name)));
 
         return known.thenCompose((old) ->
         {
@@ -108,11 +112,16 @@ public final class OrderChangeResource
         final String newClientOrderId,
         final String oldClientOrderId)
     {
-        final AmendOrder command = new AmendOrder(
-            call.accountId(), instrument.instrumentId(), name.orderId(), name.clientOrderId(), quantity,
-            Objects.equals(newClientOrderId, oldClientOrderId) ? null : newClientOrderId);
-        return preconditions.require(call, command, instrument.instrumentId(), name, CancelRestriction.NONE)
-            .thenCompose((ignored) -> cluster.execute(call, command))
+        final int instrumentId = instrument.instrumentId();
+        return (name.hasBoth() ? chains.resolve(call, instrumentId, name) : completedFuture(name))
+            .thenCompose((target) ->
+            {
+                final AmendOrder command = new AmendOrder(
+                    call.accountId(), instrumentId, target.orderId(), target.clientOrderId(), quantity,
+                    Objects.equals(newClientOrderId, oldClientOrderId) ? null : newClientOrderId);
+                return preconditions.require(call, command, instrumentId, target, CancelRestriction.NONE)
+                    .thenCompose((ignored) -> chains.execute(call, name, command, name.hasBoth()));
+            })
             .thenApply((outcome) -> requireChange(call, outcome))
             .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) :
                 amended(call, outcome, instrument, quantity, oldClientOrderId).thenAccept(call::reply));

@@ -175,7 +175,7 @@ public final class OrderPreconditions
         final OrderIdentifier name,
         final CancelRestriction restriction)
     {
-        if (!name.hasBoth() && CancelRestriction.NONE == restriction)
+        if (!isChecked(name, restriction))
         {
             return completedFuture(Optional.empty());
         }
@@ -193,6 +193,12 @@ public final class OrderPreconditions
             return violation.isEmpty() ? completedFuture(violation) :
                 recordReject(call, command).thenApply((isRejected) -> isRejected ? violation : Optional.empty());
         });
+    }
+
+    /** Whether {@link #check} has anything to check. */
+    static boolean isChecked(final OrderIdentifier name, final CancelRestriction restriction)
+    {
+        return name.hasBoth() || CancelRestriction.NONE != restriction;
     }
 
     public static Optional<ApiException> violation(

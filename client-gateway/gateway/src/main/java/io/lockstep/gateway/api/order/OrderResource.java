@@ -2,6 +2,7 @@ package io.lockstep.gateway.api.order;
 
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.CallResult;
+import io.lockstep.gateway.api.ChainFollower;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
@@ -28,7 +29,9 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -41,9 +44,15 @@ public final class OrderResource
     private final HistoryPager history;
     private final OrderPreconditions preconditions;
     private final FillLookup fillLookup;
+    private final ChainFollower chains;
 
-    public OrderResource(final AsyncClusterClient port, final OrderParams orderParams, final HistoryPager history)
+    public OrderResource(
+        final AsyncClusterClient port,
+        final OrderParams orderParams,
+        final HistoryPager history,
+        final ChainFollower chains)
     {
+        this.chains = chains;
         this.cluster = new ClusterFacade(port);
         this.symbols = new SymbolResolver(port);
         this.history = history;
@@ -64,6 +73,18 @@ public final class OrderResource
         {
             return new CancelOrder(
                 accountId, instrument.instrumentId(), name.orderId(), name.clientOrderId(), cancelId);
+        }
+
+        boolean isChecked()
+        {
+            return OrderPreconditions.isChecked(name, restriction);
+        }
+
+        /** The request with the ids that its check and its command use. */
+        CompletableFuture<Cancellation> resolve(final HttpCall call, final ChainFollower chains)
+        {
+            return !isChecked() ? completedFuture(this) : chains.resolve(call, instrument.instrumentId(), name)
+                .thenApply((latest) -> new Cancellation(instrument, latest, cancelId, restriction));
         }
     }
 
@@ -188,11 +209,13 @@ public final class OrderResource
 
     CompletableFuture<Void> cancel(final HttpCall call, final Cancellation wanted)
     {
-        final OrderIdentifier name = wanted.name();
-        final Instrument instrument = wanted.instrument();
-        final CancelOrder command = wanted.command(call.accountId());
-        return preconditions.require(call, command, instrument.instrumentId(), name, wanted.restriction())
-            .thenCompose((ignored) -> cluster.execute(call, command))
+        return wanted.resolve(call, chains)
+            .thenCompose((target) ->
+            {
+                final CancelOrder command = target.command(call.accountId());
+                return preconditions.require(call, command, command.instrumentId(), target.name(), wanted.restriction())
+                    .thenCompose((ignored) -> chains.execute(call, wanted.name(), command, wanted.isChecked()));
+            })
             .thenApply(OrderResource::requireNotCancelledBefore)
             .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) : withTerms(call, outcome.order())
                 .thenCompose((order) -> cancelled(call, wanted, outcome, order))
@@ -274,10 +297,10 @@ public final class OrderResource
     {
     }
 
-    private static Lookup lookUp(
+    private Lookup lookUp(
         final HttpCall call, final ReadModel model, final OrderIdentifier name, final Instrument instrument)
     {
-        final OrderInfo order = name.find(call.accountIn(model));
+        final OrderInfo order = chains.find(call, model, name);
         final boolean isFound = null != order && order.instrumentId() == instrument.instrumentId();
         return new Lookup(isFound ? OrderView.snapshotOf(order) : null, model.chainId());
     }
@@ -298,9 +321,12 @@ public final class OrderResource
             {
                 return cluster.explain(call, command, outcome, RejectCodeMapper.Request.QUERY).thenAccept(call::fail);
             }
-            history.withStoredTerms(
-                call, chainId, outcome.order(), (closed) -> replyQueried(call, name, closed, instrument));
-            return completedFuture(null);
+            // The model may have lagged behind the replacement, but has it after the cluster's reply.
+            final CompletableFuture<OrderInfo> latest = !chains.isReplaced(call, name, outcome.order()) ?
+                completedFuture(null) : cluster.read(call, (model) -> lookUp(call, model, name, instrument).order());
+            final Consumer<OrderInfo> reply = (order) -> replyQueried(call, name, order, instrument);
+            return latest.thenAccept((order) -> Optional.ofNullable(order)
+                .ifPresentOrElse(reply, () -> history.withStoredTerms(call, chainId, outcome.order(), reply)));
         });
     }
 

@@ -1,7 +1,9 @@
 package io.lockstep.gateway.api.order;
 
+import io.lockstep.gateway.api.ChainFollower;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
+import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.security.FeedLookupSigner;
@@ -16,9 +18,11 @@ public final class PublicIdResource
 
     private final ClusterFacade cluster;
     private final PublicIdLookup feeds;
+    private final ChainFollower chains;
 
-    public PublicIdResource(final AsyncClusterClient port, final PublicIdLookup feeds)
+    public PublicIdResource(final AsyncClusterClient port, final PublicIdLookup feeds, final ChainFollower chains)
     {
+        this.chains = chains;
         this.cluster = new ClusterFacade(port);
         this.feeds = feeds;
     }
@@ -30,12 +34,12 @@ public final class PublicIdResource
 
     private CompletableFuture<Void> publicId(final HttpCall call)
     {
-        final long orderId = call.params().mandatoryLong("orderId", 1, MAX_ID);
+        final OrderIdentifier name = new OrderIdentifier(call.params().mandatoryLong("orderId", 1, MAX_ID), null);
         call.params().requireAllRead();
         // The order may have come over SBE a moment ago, so the feed must have all that the cluster has applied.
         return cluster.catchUp(call)
-            .thenCompose((none) -> cluster.read(call, (model) ->
-                new FeedLookupSigner.Query(call.accountId(), orderId, model.eventSeq())))
+            .thenCompose((none) -> cluster.read(call, (model) -> new FeedLookupSigner.Query(
+                call.accountId(), chains.latest(call, model, name).orderId(), model.eventSeq())))
             .thenCompose(feeds::find)
             .thenAccept(call::replyJson);
     }

@@ -593,6 +593,7 @@ final class OrderMessageHandler
             message.sendingTimeUs() + Math.max(0, Decimals.parse(message.required(RECV_WINDOW), RECV_WINDOW_SCALE));
         route.params().connectionId(connectionId);
         route.params().memo(memo);
+        route.params().namesExactOrder(isPlain);
         shared.gate.dispatch(
             new ApiRequestFilter.SessionRequest(
                 route.method(), route.path(), route.params(), session.key(), session.address(),

@@ -615,6 +615,9 @@ class FixOrdersTest
             client.send("G", "11=b|41=a|37=1", BUY, "40=2|38=1|44=91").next("8", "150=5", "37=2");
             client.send("G", "11=c|41=b|37=2", BUY, "40=2|38=1|44=92").next("8", "150=5", "37=3");
             client.send("H", "11=a|55=BTCUSDT|54=1").next("8", "150=I", "39=0", "37=3");
+            final String first = "symbol=BTCUSDT&orderId=1";
+            assertTrue(upgraded.ok(FixExchange.ALICE, "GET", "/api/v3/order", first).contains("CANCELED"));
+            assertTrue(upgraded.signed(FixExchange.ALICE, "DELETE", "/api/v3/order", first).body().contains("-2011"));
             upgraded.ok(FixExchange.ALICE, "DELETE", "/api/v3/order", "symbol=BTCUSDT&orderId=3");
             client.next("8", "150=4", "37=3");
             client.send("F", "11=d|41=c", BUY).next("9", "39=4", "37=3");

@@ -1,0 +1,182 @@
+package io.lockstep.gateway.api;
+
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterCommand.OrderChange;
+import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
+import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.projection.OrderInfo;
+import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.RejectCode;
+
+import java.util.concurrent.CompletableFuture;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * Leads from the OrderID that FIX reports for a chain, which is the id of its first order, to its latest order. To the
+ * core a replaced order has been cancelled, so only the read model knows the way. The later ids of a chain mean their
+ * own orders. Thread-safe.
+ */
+public final class ChainFollower
+{
+    /** How often a command is sent again because a further replacement has overtaken it. */
+    private static final int MAX_RESENDS = 8;
+
+    private final ClusterFacade cluster;
+    private final boolean keepsOrderId;
+
+    /** The last command that was sent for a request, and its outcome. */
+    public record Attempt(OrderChange command, Outcome outcome)
+    {
+    }
+
+    /** @param keepsOrderId whether FIX reports one OrderID for a chain. Otherwise every id means its own order. */
+    public ChainFollower(final AsyncClusterClient port, final boolean keepsOrderId)
+    {
+        this.cluster = new ClusterFacade(port);
+        this.keepsOrderId = keepsOrderId;
+    }
+
+    /** Returns the retained order of any account that the id means, or null. */
+    public OrderInfo find(final ReadModel model, final long orderId)
+    {
+        final OrderInfo latest = keepsOrderId ? model.latestOfChain(orderId) : null;
+        return continues(latest, orderId) ? latest : model.order(orderId);
+    }
+
+    /** Returns the retained order of the caller's account that the ids mean, or null. */
+    public OrderInfo find(final HttpCall call, final ReadModel model, final OrderIdentifier name)
+    {
+        final OrderInfo latest = replacement(call, model, name);
+        return null == latest ? name.find(call.accountIn(model)) : latest;
+    }
+
+    /** Returns the ids under which the core knows the order that is meant, as far as the model has seen. */
+    public OrderIdentifier latest(final HttpCall call, final ReadModel model, final OrderIdentifier name)
+    {
+        final OrderInfo latest = replacement(call, model, name);
+        return null == latest ? name : new OrderIdentifier(latest.orderId(), name.clientOrderId());
+    }
+
+    /** Whether the core's report of an order shows that the ids may mean a later one. */
+    public boolean isReplaced(final HttpCall call, final OrderIdentifier name, final OrderInfo reported)
+    {
+        return mayMeanChain(call, name) && CloseReason.REPLACED == reported.closeReason();
+    }
+
+    /** As {@link #latest}, but up to date, for a request whose order is checked before its command is sent. */
+    public CompletableFuture<OrderIdentifier> resolve(
+        final HttpCall call, final int instrumentId, final OrderIdentifier name)
+    {
+        if (!mayMeanChain(call, name))
+        {
+            return completedFuture(name);
+        }
+        final QueryOrder query = new QueryOrder(call.accountId(), instrumentId, name.orderId(), null);
+
+        return cluster.submit(call, query).thenCompose((outcome) ->
+            ClusterFacade.isRejected(outcome) || isReplaced(call, name, outcome.order()) ?
+            cluster.read(call, (model) -> latest(call, model, name)) : completedFuture(name));
+    }
+
+    /**
+     * Sends the command, and again for the chain's latest order if its own has been replaced. A command for an order
+     * without a replacement thus never waits for the model.
+     *
+     * @param name as the request has it.
+     * @param isChecked whether the gateway has checked the order. A reject by that check is recorded under the first
+     *     command's idempotency key, and must bind every copy of the request. So no further command is sent.
+     */
+    public CompletableFuture<Attempt> submit(
+        final HttpCall call, final OrderIdentifier name, final OrderChange command, final boolean isChecked)
+    {
+        return cluster.submit(call, command).thenCompose((outcome) ->
+        {
+            // The core evicts a chain's first order long before the chain ends.
+            final boolean mayBeEvicted =
+                !isChecked && name.orderId() == command.orderId() && RejectCode.UNKNOWN_ORDER == outcome.reject();
+            final Attempt first = new Attempt(command, outcome);
+
+            return mayMeanChain(call, name) && (mayBeEvicted || mayBeOvertaken(first)) ?
+                follow(call, name, first, isChecked ? 0 : MAX_RESENDS) : completedFuture(first);
+        });
+    }
+
+    /** As {@link #submit}, but any outcome other than an applied one fails the future with its error response. */
+    public CompletableFuture<Outcome> execute(
+        final HttpCall call, final OrderIdentifier name, final OrderChange command, final boolean isChecked)
+    {
+        return submit(call, name, command, isChecked)
+            .thenCompose((last) -> cluster.requireApplied(call, last.command(), last.outcome()));
+    }
+
+    private CompletableFuture<Attempt> follow(
+        final HttpCall call, final OrderIdentifier name, final Attempt missed, final int resendsLeft)
+    {
+        return cluster.read(call, (model) -> OrderView.snapshotOf(replacement(call, model, name))).thenCompose((next) ->
+        {
+            if (null == next || isAbout(missed, next))
+            {
+                return completedFuture(missed);
+            }
+            if (0 == resendsLeft)
+            {
+                throw ApiErrors.invalid("orderId", "order " + name.orderId() + " has just been replaced by order " +
+                    next.orderId() + ", so nothing was changed; send a new request");
+            }
+            // The key names the attempt and not the order, so that a copy of the request changes no further order.
+            final OrderChange command = missed.command().ofOrder(next.orderId());
+
+            return cluster.submit(call, command, call.requestKey(command.step() + " resend " + resendsLeft))
+                .thenApply((outcome) -> new Attempt(command, outcome))
+                .thenCompose((attempt) ->
+                    mayBeOvertaken(attempt) ? follow(call, name, attempt, resendsLeft - 1) : completedFuture(attempt));
+        });
+    }
+
+    /** A verdict from before the order was placed is that of an earlier copy of the request, about an earlier order. */
+    private static boolean isAbout(final Attempt attempt, final OrderInfo order)
+    {
+        final Outcome outcome = attempt.outcome();
+        return null != outcome.order() ? order.orderId() == outcome.order().orderId() :
+            order.orderId() == attempt.command().orderId() && outcome.clusterTimeNs() > order.createTimeNs();
+    }
+
+    /** The core answers the cancel of a replaced order as a duplicate, and rejects any other change of it. */
+    private static boolean mayBeOvertaken(final Attempt attempt)
+    {
+        final Outcome outcome = attempt.outcome();
+        return attempt.command() instanceof ClusterCommand.CancelOrder ?
+            outcome.isRedundant() && CloseReason.REPLACED == outcome.order().closeReason() :
+            RejectCode.ORDER_ALREADY_CLOSED == outcome.reject();
+    }
+
+    /** Null unless the ids mean a chain with a replacement. Both ids of its first order still mean that order. */
+    private OrderInfo replacement(final HttpCall call, final ReadModel model, final OrderIdentifier name)
+    {
+        final AccountView account = mayMeanChain(call, name) ? model.account(call.accountId()) : null;
+        final OrderInfo latest = null == account ? null : account.latestOfChain(name.orderId());
+        if (!continues(latest, name.orderId()))
+        {
+            return null;
+        }
+        final OrderInfo named = name.hasBoth() ? account.order(name.clientOrderId()) : null;
+
+        return null != named && name.orderId() == named.orderId() ? null : latest;
+    }
+
+    private boolean mayMeanChain(final HttpCall call, final OrderIdentifier name)
+    {
+        return keepsOrderId && OrderInfo.NONE != name.orderId() && !call.params().namesExactOrder();
+    }
+
+    private static boolean continues(final OrderInfo order, final long chainOrderId)
+    {
+        return null != order && chainOrderId == order.chainOrderId() && chainOrderId != order.orderId();
+    }
+}

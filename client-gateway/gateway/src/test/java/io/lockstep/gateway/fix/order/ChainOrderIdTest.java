@@ -1,0 +1,155 @@
+package io.lockstep.gateway.fix.order;
+
+import io.lockstep.gateway.fix.FixClient;
+import io.lockstep.gateway.fix.FixExchange;
+import io.lockstep.gateway.fix.RawFixClient;
+import io.lockstep.gateway.websocket.KeyGateway;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import static io.lockstep.gateway.fix.FixClient.get;
+import static io.lockstep.gateway.fix.FixExchange.ALICE;
+import static io.lockstep.gateway.fix.FixExchange.BOB;
+import static io.lockstep.gateway.fix.FixProfile.BINANCE;
+import static io.lockstep.gateway.fix.FixProfile.PLAIN;
+import static io.lockstep.gateway.fix.SessionKind.ORDER_ENTRY;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The other APIs take the OrderID that plain FIX reports for a chain of replacements. */
+@Tag("system")
+class ChainOrderIdTest
+{
+    private static final String BUY = "55=BTCUSDT|54=1|60=20260101-00:00:00";
+    private static final String ORDER = "/api/v3/order";
+    private static final String REPLACEMENT = "&type=LIMIT_MAKER&side=BUY&quantity=1&price=80&cancelReplaceMode=";
+    private static FixExchange exchange;
+
+    @BeforeAll
+    static void launch(@TempDir final Path directory)
+    {
+        exchange = new FixExchange(directory, Map.of("fix.logon.shared", "true"));
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        exchange.close();
+    }
+
+    @AfterEach
+    void emptyTheBook()
+    {
+        exchange.signed(ALICE, "DELETE", "/api/v3/openOrders", "symbol=BTCUSDT");
+    }
+
+    private static void assertHas(final String body, final String... parts)
+    {
+        Stream.of(parts).forEach((part) -> assertTrue(body.contains(part), part + " is not in " + body));
+    }
+
+    /** Places the order "a", and replaces it by "b" and then "c", which is for 5 at 92. Returns their OrderID. */
+    private static String placeChain(final RawFixClient client, final String prefix)
+    {
+        final String id = get(client.send("D", "11=" + prefix + "a", BUY, "40=2|38=5|44=90").next("8", "150=0"), 37);
+        client.send("G", "11=" + prefix + "b|41=" + prefix + "a", BUY, "40=2|38=5|44=91").next("8", "150=5");
+        client.send("G", "11=" + prefix + "c|41=" + prefix + "b", BUY, "40=2|38=5|44=92")
+            .next("8", "150=5", "37=" + id);
+        return id;
+    }
+
+    @Test
+    void shouldEndTheLiveOrderOfAChainByItsOrderIdOnEveryRoute() throws IOException
+    {
+        final List<String> requests = List.of(
+            "DELETE /api/v3/order symbol=BTCUSDT&orderId=#",
+            "DELETE /api/v3/order symbol=BTCUSDT&orderId=#&origClientOrderId=@c",
+            "DELETE /api/v3/order symbol=BTCUSDT&orderId=#&cancelRestrictions=ONLY_NEW",
+            "DELETE /api/v3/batchOrders symbol=BTCUSDT&orderIdList=%5B#%5D",
+            "POST /api/v1/order/cancel order_id=#",
+            "POST /api/v3/order/cancelReplace symbol=BTCUSDT&cancelOrderId=#" + REPLACEMENT + "STOP_ON_FAILURE",
+            "POST /api/v3/order/cancelReplace symbol=BTCUSDT&cancelOrderId=#" + REPLACEMENT + "ALLOW_FAILURE",
+            "POST /api/v3/order/cancelReplace symbol=BTCUSDT&cancelOrderId=#&cancelOrigClientOrderId=@c" +
+            REPLACEMENT + "STOP_ON_FAILURE");
+        for (int i = 0; i < requests.size(); i++)
+        {
+            final String prefix = "r" + i;
+            final String id;
+            try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).named(prefix).logOn(ALICE))
+            {
+                id = placeChain(client, prefix);
+            }
+            final String[] request = requests.get(i).replace("#", id).replace("@", prefix).split(" ");
+            final String signed = KeyGateway.sign(request[1], request[2], ALICE.forHttp());
+            for (int copy = 0; copy < 2; copy++)
+            {
+                final HttpResponse<String> response = exchange.send(ALICE, request[0], signed);
+                assertEquals(200, response.statusCode(), requests.get(i) + response.body());
+                assertHas(response.body(), '"' + prefix + "c\"");
+            }
+            assertFalse(exchange.ok(ALICE, "GET", "/api/v3/openOrders", "").contains("92.00"), requests.get(i));
+            assertHas(exchange.signed(ALICE, "DELETE", ORDER, "symbol=BTCUSDT&orderId=" + id).body(), "-2011");
+        }
+        assertEquals(3, exchange.ok(ALICE, "GET", "/api/v3/openOrders", "").split("80.00").length - 1);
+    }
+
+    @Test
+    void shouldShowAndAmendTheLatestOrderOfAChainByItsOrderId() throws IOException
+    {
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(ALICE))
+        {
+            final String id = placeChain(client, "");
+            final String order = "symbol=BTCUSDT&orderId=" + id;
+            assertHas(exchange.ok(ALICE, "GET", ORDER, order), "\"NEW\"", "92.00");
+            assertHas(exchange.ok(ALICE, "GET", ORDER, order + "&origClientOrderId=c"), "\"NEW\"");
+            assertHas(exchange.ok(FixExchange.ADMIN, "GET", "/api/v1/admin/order", "orderId=" + id), "\"NEW\"");
+            assertHas(exchange.signed(BOB, "DELETE", ORDER, order).body(), "-2011");
+            assertHas(exchange.signed(ALICE, "DELETE", ORDER, order + "&origClientOrderId=other").body(), "-2011");
+
+            // The earlier orders keep their own answers.
+            assertHas(exchange.ok(ALICE, "GET", ORDER, order + "&origClientOrderId=a"), "CANCELED", "90.00");
+            final long secondId = Long.parseLong(id) + 1;
+            assertHas(exchange.ok(ALICE, "GET", ORDER, "symbol=BTCUSDT&orderId=" + secondId), "CANCELED");
+
+            final String amendment =
+                KeyGateway.sign(ORDER + "/amend/keepPriority", order + "&newQty=4", ALICE.forHttp());
+            assertHas(exchange.send(ALICE, "PUT", amendment).body(), "\"qty\":\"4.000000\"");
+            client.next("8", "37=" + id, "151=4.000000");
+            client.send("G", "11=d|41=c", BUY, "40=2|38=6|44=93").next("8", "150=5", "151=6.000000");
+            assertHas(exchange.send(ALICE, "PUT", amendment).body(), "\"duplicate\":true");
+            assertHas(exchange.ok(ALICE, "GET", ORDER, order), "\"origQty\":\"6.000000\"");
+
+            exchange.ok(BOB, "POST", ORDER, "symbol=BTCUSDT&type=MARKET&side=SELL&quantity=6");
+            client.next("8", "39=2");
+            assertHas(exchange.ok(ALICE, "GET", ORDER, order), "\"FILLED\"");
+            assertHas(exchange.signed(ALICE, "DELETE", ORDER, order).body(), "-2011", "FILLED");
+        }
+    }
+
+    @Test
+    void shouldCancelAChainByItsOrderIdInBinancesProfile() throws IOException
+    {
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).named("plain").logOn(ALICE))
+        {
+            final String id = "37=" + placeChain(client, "x");
+            try (FixClient other = exchange.logOn(ORDER_ENTRY, BINANCE, FixExchange.ALICE_ED25519))
+            {
+                other.send("F", "11=x|55=BTCUSDT", id);
+                other.next("8", "150=4", "41=xc");
+            }
+            client.next("8", "150=4", id);
+        }
+    }
+}
