@@ -99,6 +99,18 @@ public final class AccountView
         return orders.order(accountId, clientOrderId);
     }
 
+    /** As {@link #order(String)}, but it also finds an order that an amendment has renamed since. */
+    public OrderInfo orderEverNamed(final String clientOrderId)
+    {
+        final OrderView named = orders.order(accountId, clientOrderId);
+        final OrderInfo renamed = latestOfChain(orders.chains.chainOf(accountId, clientOrderId));
+        // A loaded model also indexes the closed order whose id the renamed one had reused.
+        final boolean isSuperseded =
+            null != named && null != renamed && !named.isOpen() && named.orderId() < renamed.chainOrderId();
+
+        return null == named || isSuperseded ? renamed : named;
+    }
+
     /** Returns the latest retained order of the chain that has or had this order id, or null. */
     public OrderInfo latestOfChain(final long orderId)
     {

@@ -198,6 +198,12 @@ public final class ReadModel
         return Math.max(loadedSeq, state.orders.lastEvictedEventSeq());
     }
 
+    /** As {@link #lastMissingOrderEventSeq}, but also for the earlier client order ids of retained orders. */
+    public long lastMissingClientOrderIdEventSeq()
+    {
+        return Math.max(lastMissingOrderEventSeq(), state.orders.chains.lastEvictedEventSeq());
+    }
+
     /** Returns an open or recently closed order of any account, or null. */
     public OrderInfo order(final long orderId)
     {

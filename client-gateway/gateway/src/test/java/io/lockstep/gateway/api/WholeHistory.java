@@ -117,8 +117,10 @@ public final class WholeHistory implements HistoryStore
         final long accountId, final int instrumentId, final String clientOrderId, final Dropped dropped)
     {
         return all.account(accountId).orders(HistoryQuery.newest(instrumentId, EVERYTHING)).entries().stream()
-            .filter((order) -> clientOrderId.equals(order.clientOrderId())).reduce((older, newer) -> newer)
-            .orElse(null);
+            .filter((order) -> clientOrderId.equals(order.clientOrderId()) ||
+                all.amendments().of(order.orderId(), 0, EVERYTHING).stream()
+                .anyMatch((amendment) -> clientOrderId.equals(amendment.oldClientOrderId())))
+            .reduce((older, newer) -> newer).orElse(null);
     }
 
     @Override

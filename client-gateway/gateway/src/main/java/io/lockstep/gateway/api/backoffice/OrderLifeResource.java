@@ -35,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** The route that finds one order by either id, and shows its life. */
+/** The route that finds one order by its id or by any client order id that it has had, and shows its life. */
 public final class OrderLifeResource
 {
     private static final long MAX_ID = (1L << 53) - 1;
@@ -98,14 +98,16 @@ public final class OrderLifeResource
         return cluster.withModel(call, (model) ->
         {
             final OrderInfo order = null == wanted.clientOrderId() ? chains.find(model, wanted.orderId()) :
-                CustomerResource.accountIn(model, wanted.accountId()).order(wanted.clientOrderId());
+                CustomerResource.accountIn(model, wanted.accountId()).orderEverNamed(wanted.clientOrderId());
             if (null != order)
             {
                 show(call, model, wanted, order, null);
                 return;
             }
+            final long lastMissingSeq = null == wanted.clientOrderId() ? model.lastMissingOrderEventSeq() :
+                model.lastMissingClientOrderIdEventSeq();
             final HistoryStore.Dropped missing =
-                new HistoryStore.Dropped(model.chainId(), model.lastMissingOrderEventSeq(), model.clusterTimeNs());
+                new HistoryStore.Dropped(model.chainId(), lastMissingSeq, model.clusterTimeNs());
             history.lookUp(call, model, (lookup) ->
             {
                 final OrderInfo stored = 0 == missing.eventSeq() ? null : lookup.ask(
@@ -113,9 +115,17 @@ public final class OrderLifeResource
                     store.closedOrder(wanted.orderId(), missing) :
                     store.order(wanted.accountId(), HistoryQuery.EVERYWHERE, wanted.clientOrderId(), missing), null);
                 // The model may still have the order's fills, now that its account is known.
-                call.continueWith(cluster.withModel(call, (again) -> show(call, again, wanted, stored, lookup)));
+                call.continueWith(cluster.withModel(call, (again) ->
+                    show(call, again, wanted, freshest(again, stored), lookup)));
             });
         });
+    }
+
+    /** The store also finds an open order by an earlier client order id, and its row may lag behind the model. */
+    private static OrderInfo freshest(final ReadModel model, final OrderInfo stored)
+    {
+        final OrderInfo retained = null == stored ? null : model.order(stored.orderId());
+        return null == retained ? stored : retained;
     }
 
     /**

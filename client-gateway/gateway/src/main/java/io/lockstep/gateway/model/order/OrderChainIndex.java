@@ -14,7 +14,13 @@ public final class OrderChainIndex
 
     /** Only chains with a replacement. */
     private final KeyedSet<OrderView> latestByChain = new KeyedSet<>(OrderView::chainOrderId);
-    private final Map<String, Long> chainsByAlias = new LinkedHashMap<>();
+    private final Map<String, Alias> chainsByAlias = new LinkedHashMap<>();
+    private long lastEvictedEventSeq;
+
+    /** @param eventSeq the order got the alias no later than with this event. */
+    private record Alias(long chainOrderId, long eventSeq)
+    {
+    }
 
     public void add(final OrderView order)
     {
@@ -48,17 +54,26 @@ public final class OrderChainIndex
     /** Remembers a client order id that means the order, although the order does not have it. */
     public void addAlias(final OrderView order, final String clientOrderId)
     {
-        chainsByAlias.put(order.accountId() + " " + clientOrderId, order.chainOrderId());
+        chainsByAlias.put(
+            order.accountId() + " " + clientOrderId, new Alias(order.chainOrderId(), order.updateEventSeq()));
         if (chainsByAlias.size() > MAX_ALIASES)
         {
-            chainsByAlias.remove(chainsByAlias.keySet().iterator().next());
+            final Alias evicted = chainsByAlias.remove(chainsByAlias.keySet().iterator().next());
+            lastEvictedEventSeq = Math.max(lastEvictedEventSeq, evicted.eventSeq());
         }
     }
 
     /** Returns a chain order id, or {@link OrderView#NO_ORDER}. */
     public long chainOf(final long accountId, final String alias)
     {
-        return chainsByAlias.getOrDefault(accountId + " " + alias, OrderView.NO_ORDER);
+        final Alias known = chainsByAlias.get(accountId + " " + alias);
+        return null == known ? OrderView.NO_ORDER : known.chainOrderId();
+    }
+
+    /** Aliases that an order got up to this event may have been evicted; 0 if none was. */
+    public long lastEvictedEventSeq()
+    {
+        return lastEvictedEventSeq;
     }
 
     public int aliasCount()

@@ -208,6 +208,47 @@ class BackOfficeTest
             ask("GET", "order", "accountId=1002&orderId=1", 404).get("detail").asText());
     }
 
+    private void rename(final long orderId, final String oldId, final String newId)
+    {
+        script.renamed(orderId, ALICE, oldId, newId).reduced(orderId, ALICE, Side.SELL, 1, CloseReason.USER_REQUEST);
+    }
+
+    @Test
+    void shouldFindAnOrderByEveryClientOrderIdThatItHasHad()
+    {
+        sell(1);
+        rename(1, "a1", "second");
+        rename(1, "second", "third");
+        final JsonNode open = get("order", "orderId=1");
+        for (final String id : List.of("a1", "second", "third"))
+        {
+            assertEquals(open, get("order", "accountId=1001&clientOrderId=" + id), id);
+            ask("GET", "order", "accountId=1002&clientOrderId=" + id, 404);
+        }
+
+        cancel(1, 0);
+        assertEquals("CANCELED", get("order", "accountId=1001&clientOrderId=a1").at("/order/status").asText());
+        script.limit(2, ALICE, Side.SELL, TimeInForce.GTC, PRICE, 10_000, "a1");
+        assertEquals(2, get("order", "accountId=1001&clientOrderId=a1").at("/order/orderId").asLong());
+    }
+
+    @Test
+    void shouldAskTheStoreForAnEarlierClientOrderIdThatTheModelHasEvicted()
+    {
+        sell(1);
+        rename(1, "a1", "renamed");
+        script.limit(2, ALICE, Side.SELL, TimeInForce.GTC, PRICE, 10_000, "n0");
+        for (int i = 0; i < 100_000; i++)
+        {
+            script.renamed(2, ALICE, "n" + i, "n" + (i + 1));
+        }
+        final String query = "accountId=1001&clientOrderId=a1";
+        assertTrue(ask("GET", "order", query, 404).toString().contains("the CQL store cannot be reached"));
+
+        http.store = http.everything();
+        assertEquals("renamed", get("order", query).at("/order/clientOrderId").asText());
+    }
+
     @Test
     void shouldShowAnOrdersLifeWithItsRejectsAndWhoCancelledIt()
     {
