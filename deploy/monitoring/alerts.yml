@@ -414,5 +414,5 @@ groups:
       severity: warning
     annotations:
       summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}.
-      description: Once it has expired, clients cannot connect over TLS. Renew http.tls.certificate.file, and restart the gateway.
+      description: Once it has expired, clients cannot connect over TLS. Renew the certificate and key files, which needs no restart. If you have, the log of the process says why it rejects them.
       runbook: docs/reference/alerts.md#lockstepcertificateexpires

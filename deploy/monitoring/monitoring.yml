@@ -426,7 +426,7 @@ alerts:
   expr: lockstep_certificate_expiry_timestamp_seconds - time() < 14 * 86400
   summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}.
   meaning: Once it has expired, clients cannot connect over TLS.
-  action: Renew http.tls.certificate.file, and restart the gateway.
+  action: Renew the certificate and key files, which needs no restart. If you have, the log of the process says why it rejects them.
 
 dashboards:
 

@@ -7,7 +7,7 @@ import io.lockstep.gateway.api.order.FeedStatusClient;
 import io.lockstep.gateway.api.order.PublicIdLookup;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.http.ConnectionLimits;
-import io.lockstep.gateway.http.HttpServer;
+import io.lockstep.gateway.http.ServerCertificate;
 import io.lockstep.gateway.json.ExecutionIds;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.report.ReportStore;
@@ -28,7 +28,6 @@ import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.StoreCredentials;
-import io.netty.handler.ssl.SslContext;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
@@ -372,9 +371,9 @@ public final class GatewayConfiguration
     }
 
     /** The server's TLS context, or null for plain HTTP. */
-    SslContext tls() throws IOException
+    ServerCertificate tls() throws IOException
     {
-        return HttpServer.tlsOf(tlsCertificateFile(), values.get(TLS_KEY_FILE));
+        return ServerCertificate.load(tlsCertificateFile(), values.get(TLS_KEY_FILE));
     }
 
     ClusterConnection.Settings cluster()

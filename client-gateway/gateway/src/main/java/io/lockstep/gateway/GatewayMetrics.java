@@ -5,6 +5,7 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.fix.FixMetrics;
+import io.lockstep.gateway.http.CertificateWatcher;
 import io.lockstep.gateway.json.ExecutionIds;
 import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.gateway.report.ReportStore;
@@ -19,17 +20,8 @@ import io.lockstep.metrics.UnsafeDefaultsMetric;
 import io.lockstep.sbe.FillLimit;
 import io.lockstep.settings.ChangedDefault;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Renders the gateway's Prometheus metrics. Thread-safe. */
 final class GatewayMetrics
@@ -66,11 +58,10 @@ final class GatewayMetrics
     private static final Metric WEBSOCKETS = LIST.gauge("lockstep_gateway_websockets", "Open WebSocket connections.");
     private static final Metric WEBSOCKET_LIMIT = LIST.gauge(
         "lockstep_gateway_websockets_limit", "Limit on open WebSocket connections: websocket.max.connections.");
-    private static final Metric CERTIFICATE = LIST.gauge("lockstep_certificate_expiry_timestamp_seconds",
-        "When the first of the HTTP and FIX certificates expires, in seconds since the epoch.");
 
     static
     {
+        LIST.addAll(CertificateWatcher.metrics());
         LIST.addAll(UnsafeDefaultsMetric.all()).addAll(RequestMetrics.all()).addAll(FixMetrics.all());
         LIST.addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
     }
@@ -80,6 +71,7 @@ final class GatewayMetrics
     private final ClusterConnection connection;
     private final RequestMetrics requests;
     private final FixMetrics fix;
+    private final CertificateWatcher certificates;
     private final ProcessMetrics process;
 
     GatewayMetrics(
@@ -87,13 +79,15 @@ final class GatewayMetrics
         final ClusterAgent agent,
         final ClusterConnection connection,
         final RequestMetrics requests,
-        final FixMetrics fix)
+        final FixMetrics fix,
+        final CertificateWatcher certificates)
     {
         this.configuration = configuration;
         this.agent = agent;
         this.connection = connection;
         this.requests = requests;
         this.fix = fix;
+        this.certificates = certificates;
         this.process = new ProcessMetrics(Map.of("aeron.dir", Path.of(connection.aeronDirectoryName())));
     }
 
@@ -116,7 +110,7 @@ final class GatewayMetrics
             .add(REPORT_LOSSES, reports.lossCount())
             .add(WEBSOCKETS, webSockets)
             .add(WEBSOCKET_LIMIT, configuration.webSocketLimits().maxConnections());
-        addCertificate(scrape);
+        certificates.addTo(scrape);
         addDefaults(scrape, null == status.notReady() && status.eventSeq() > 0, apiKeys.store());
         requests.addTo(scrape);
         fix.addTo(scrape);
@@ -143,31 +137,6 @@ final class GatewayMetrics
                 scrape, ChangedDefault.FILL_LIMIT, FillLimit.UNLIMITED == agent.referenceData().maxFills(0));
             UnsafeDefaultsMetric.add(scrape, ChangedDefault.ROUTE_SIGNATURES,
                 !keys.staff().stream().allMatch(ApiKey::requiresRouteSignature));
-        }
-    }
-
-    /**
-     * Reads the file on every scrape, so this reports the certificate on disk, which may be newer than the loaded one.
-     */
-    private void addCertificate(final Scrape scrape)
-    {
-        Stream.of(configuration.tlsCertificateFile(), configuration.fix().certificateFile())
-            .filter(Objects::nonNull).distinct().flatMapToLong(GatewayMetrics::expirySeconds).min()
-            .ifPresent((seconds) -> scrape.add(CERTIFICATE, seconds));
-    }
-
-    private static LongStream expirySeconds(final Path file)
-    {
-        try (InputStream in = Files.newInputStream(file))
-        {
-            final X509Certificate own =
-                (X509Certificate)CertificateFactory.getInstance("X.509").generateCertificate(in);
-            return LongStream.of(own.getNotAfter().getTime() / 1_000);
-        }
-        catch (final IOException | CertificateException ex)
-        {
-            // The file was readable at start-up but is not now: omit the metric.
-            return LongStream.empty();
         }
     }
 }

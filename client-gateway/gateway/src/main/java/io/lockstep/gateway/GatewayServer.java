@@ -10,7 +10,9 @@ import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
 import io.lockstep.gateway.fix.FixAcceptor;
 import io.lockstep.gateway.fix.LogonReplayGuard;
+import io.lockstep.gateway.http.CertificateWatcher;
 import io.lockstep.gateway.http.HttpServer;
+import io.lockstep.gateway.http.ServerCertificate;
 import io.lockstep.gateway.report.ReplayServer;
 import io.lockstep.gateway.report.ReportRecorder;
 import io.lockstep.gateway.report.ReportStore;
@@ -24,7 +26,6 @@ import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.stream.StreamPublisher;
 import io.lockstep.gateway.websocket.WebSocketAcceptor;
 import io.lockstep.preflight.Preflight;
-import io.netty.handler.ssl.SslContext;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemEpochMicroClock;
@@ -82,6 +83,7 @@ public final class GatewayServer implements AutoCloseable
     private final WebSocketAcceptor webSockets;
     private final FixAcceptor fixSessions;
     private final HttpServer server;
+    private final CertificateWatcher certificates;
 
     /**
      * Starts a gateway. It is listening on return, and ready once {@code /readyz} reports so.
@@ -91,9 +93,10 @@ public final class GatewayServer implements AutoCloseable
     public GatewayServer(final GatewayConfiguration configuration) throws IOException
     {
         final ApiKeyFile keyFile = ApiKeyFile.load(configuration.apiKeysFile(), configuration.modelFile());
-        final SslContext tls = configuration.tls();
+        final ServerCertificate tls = configuration.tls();
         final FixConfiguration fix = configuration.fix();
-        final SslContext fixTls = HttpServer.tlsOf(fix.certificateFile(), fix.keyFile());
+        final ServerCertificate fixTls = ServerCertificate.load(fix.certificateFile(), fix.keyFile(), tls);
+        certificates = new CertificateWatcher(tls, fixTls);
         warmUp(configuration.rehearsalOrders(), !fix.ports().isEmpty());
         final ClusterAgent agent = agentOf(configuration);
         apiKeys = new ApiKeyKeeper(configuration, keyFile, agent);
@@ -126,7 +129,7 @@ public final class GatewayServer implements AutoCloseable
                 hub, new StreamNameResolver(agent, hub, listenKeys), gate, configuration.webSocketLimits(),
                 epochMicros);
             final GatewayMetrics metrics =
-                new GatewayMetrics(configuration, agent, opened, gate.counts(), fixSessions.metrics());
+                new GatewayMetrics(configuration, agent, opened, gate.counts(), fixSessions.metrics(), certificates);
             final Supplier<String> metricsText =
                 () -> metrics.text(webSockets.size(), apiKeys, reports);
             gate.serveMetrics(configuration.metricsReaders(), fileExecutor, metricsText);
@@ -145,6 +148,7 @@ public final class GatewayServer implements AutoCloseable
             throw ex;
         }
         connection = opened;
+        certificates.start();
         apiKeys.start(
             connection.importHistory(),
             ((Consumer<String>)webSockets::endAccountStreams).andThen(fixSessions::endSessions));
@@ -256,7 +260,7 @@ public final class GatewayServer implements AutoCloseable
     {
         fileExecutor.shutdown();
         historyExecutor.shutdownNow();
-        CloseHelper.quietCloseAll(storedHistory, reports);
+        CloseHelper.quietCloseAll(storedHistory, reports, certificates);
     }
 
     private static int run(final String[] args)

@@ -101,6 +101,7 @@ public final class GatewayWarmUp implements AsyncClusterClient
         final ApiRequestFilter gate = GatewayRoutes.create(
             this, keys, Runnable::run, listenKeys, RateLimits.UNLIMITED, HistoryPager.RECENT, "XXXX", () -> 0);
         final StreamHub hub = new StreamHub();
+        // No certificate: the requests pass through memory.
         final ConnectionInitializer initializer = new ConnectionInitializer(
             new ConnectionLimits(CONNECTIONS, 0, MAX_BODY_BYTES), gate, null, new WebSocketAcceptor(
             hub, new StreamNameResolver(this, hub, listenKeys), gate,

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -18,10 +19,17 @@ public record TestCertificate(String certificateFile, String keyFile, SSLContext
 
     public static TestCertificate create(final Path directory) throws Exception
     {
-        final Path file = directory.resolve("keys.p12");
+        return create(directory, "+0d", 90);
+    }
+
+    /** @param start of its validity, relative to now, such as {@code -5d}. */
+    public static TestCertificate create(final Path directory, final String start, final int days) throws Exception
+    {
+        final Path file = Files.createDirectories(directory).resolve("keys.p12");
         final Process keytool = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-alias", ALIAS,
             "-keyalg", "EC", "-dname", "CN=gateway", "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
+            "-startdate", start, "-validity", Integer.toString(days),
             "-storepass", PASSWORD, "-keystore", file.toString()).inheritIO().start();
         assertEquals(0, keytool.waitFor());
         final KeyStore keys = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
@@ -29,6 +37,29 @@ public record TestCertificate(String certificateFile, String keyFile, SSLContext
             pem(directory, "CERTIFICATE", keys.getCertificate(ALIAS).getEncoded()),
             pem(directory, "PRIVATE KEY", keys.getKey(ALIAS, PASSWORD.toCharArray()).getEncoded()),
             contextTrusting(keys));
+    }
+
+    /** Whether a local port serves this certificate to a new connection. */
+    public boolean isServedAt(final int port)
+    {
+        try (SSLSocket socket = (SSLSocket)trustingContext.getSocketFactory().createSocket("127.0.0.1", port))
+        {
+            socket.startHandshake();
+            // A resumed session would prove nothing.
+            socket.getSession().invalidate();
+            return true;
+        }
+        catch (final IOException ex)
+        {
+            return false;
+        }
+    }
+
+    /** Overwrites another certificate's files. */
+    public void copyTo(final TestCertificate other) throws IOException
+    {
+        Files.write(Path.of(other.certificateFile), Files.readAllBytes(Path.of(certificateFile)));
+        Files.write(Path.of(other.keyFile), Files.readAllBytes(Path.of(keyFile)));
     }
 
     private static String pem(final Path directory, final String kind, final byte[] encoded) throws IOException

@@ -8,6 +8,10 @@ import io.lockstep.gateway.fix.RawFixClient;
 import io.lockstep.gateway.fix.SessionFixture;
 import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.gateway.http.HttpServer;
+import io.lockstep.gateway.websocket.KeyGateway;
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +25,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Properties;
 import java.util.stream.IntStream;
 
@@ -78,10 +84,47 @@ class TlsTest
         }
     }
 
+    @Test
+    @Tag("system")
+    void shouldServeARenewedCertificateOnEveryPortAndReportItsExpiry() throws Exception
+    {
+        final TestCertificate old = TestCertificate.create(directory.resolve("old"), "+0d", 10);
+        final TestCertificate renewed = TestCertificate.create(directory.resolve("renewed"), "+0d", 90);
+        try (TestCluster cluster = TestCluster.launch(1))
+        {
+            final int fixPort = cluster.freePort();
+            final Map<String, String> settings = Map.of("fix.order.entry.port", "" + fixPort,
+                "http.tls.certificate.file", old.certificateFile(), "http.tls.key.file", old.keyFile());
+            try (KeyGateway gateway = new KeyGateway(cluster, directory.resolve("api.keys"), "", settings))
+            {
+                Files.write(Path.of(old.certificateFile()), Files.readAllBytes(Path.of(renewed.certificateFile())));
+                assertEquals(10, daysLeft(old, gateway.port), "the key is still the old one");
+
+                renewed.copyTo(old);
+                Await.until("the renewed certificate is served", () -> renewed.isServedAt(gateway.port));
+                assertTrue(renewed.isServedAt(fixPort));
+                assertEquals(90, daysLeft(renewed, gateway.port));
+            }
+        }
+    }
+
+    private static long daysLeft(final TestCertificate served, final int port) throws Exception
+    {
+        final String line = get(trusting(served), "https", port, "/metrics").lines()
+            .filter((each) -> each.startsWith("lockstep_certificate_expiry")).findFirst().orElseThrow();
+        return Math.round((Double.parseDouble(line.split(" ")[1]) - Instant.now().getEpochSecond()) / 86_400);
+    }
+
     private static String get(final HttpClient client, final String scheme, final int port) throws Exception
     {
+        return get(client, scheme, port, "/");
+    }
+
+    private static String get(final HttpClient client, final String scheme, final int port, final String path)
+        throws Exception
+    {
         return client.send(
-            HttpRequest.newBuilder(URI.create(scheme + "://127.0.0.1:" + port + "/")).build(),
+            HttpRequest.newBuilder(URI.create(scheme + "://127.0.0.1:" + port + path)).build(),
             HttpResponse.BodyHandlers.ofString()).body();
     }
 

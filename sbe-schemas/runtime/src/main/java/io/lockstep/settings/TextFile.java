@@ -142,6 +142,12 @@ public final class TextFile
         return charset;
     }
 
+    /** Returns the whole text, with line feeds as its line endings. */
+    public String text()
+    {
+        return String.join("\n", lines);
+    }
+
     /** Returns all lines, without their line endings. */
     List<String> lines()
     {

@@ -2,7 +2,7 @@ package io.lockstep.gateway.feed;
 
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.http.ConnectionLimits;
-import io.lockstep.gateway.http.HttpServer;
+import io.lockstep.gateway.http.ServerCertificate;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.preflight.ProcessPlan;
 import io.lockstep.settings.Endpoint;
@@ -11,7 +11,6 @@ import io.lockstep.settings.Setting;
 import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
 import io.lockstep.settings.SettingsException;
-import io.netty.handler.ssl.SslContext;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -122,9 +121,9 @@ public final class FeedConfiguration
     }
 
     /** Null for plain WebSocket. */
-    SslContext tls() throws IOException
+    ServerCertificate tls() throws IOException
     {
-        return HttpServer.tlsOf(values.get(TLS_CERTIFICATE_FILE), values.get(TLS_KEY_FILE));
+        return ServerCertificate.load(values.get(TLS_CERTIFICATE_FILE), values.get(TLS_KEY_FILE));
     }
 
     String httpHost()

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.feed;
 
 import io.aeron.driver.MediaDriver;
+import io.lockstep.gateway.http.CertificateWatcher;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;
@@ -39,13 +40,14 @@ final class FeedMetrics implements AutoCloseable
 
     static
     {
-        LIST.addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
+        LIST.addAll(CertificateWatcher.metrics()).addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
     }
 
     private final FeedAgent agent;
     private final AeronFeedPublisher udp;
     private final WebSocketFeedPublisher webSockets;
     private final CheckpointStore checkpoints;
+    private final CertificateWatcher certificates;
     private final ProcessMetrics process;
     private CountersReader counters;
 
@@ -54,6 +56,7 @@ final class FeedMetrics implements AutoCloseable
         final AeronFeedPublisher udp,
         final WebSocketFeedPublisher webSockets,
         final CheckpointStore checkpoints,
+        final CertificateWatcher certificates,
         final Path dataDir,
         final MediaDriver.Context driver)
     {
@@ -61,6 +64,7 @@ final class FeedMetrics implements AutoCloseable
         this.udp = udp;
         this.webSockets = webSockets;
         this.checkpoints = checkpoints;
+        this.certificates = certificates;
         process = new ProcessMetrics(Map.of("data.dir", dataDir, "aeron.dir", driver.aeronDirectory().toPath()));
         counters = new CountersReader(driver.countersMetaDataBuffer(), driver.countersValuesBuffer());
     }
@@ -83,6 +87,7 @@ final class FeedMetrics implements AutoCloseable
             .add(SLOW, webSockets.slowCount())
             .add(CHECKPOINT, checkpoints.savedEventSeq())
             .add(CHECKPOINT_FAILING, checkpoints.isFailing());
+        certificates.addTo(scrape);
         process.addTo(scrape);
         if (null != counters)
         {

@@ -7,7 +7,9 @@ import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.cluster.SnapshotFetcher;
+import io.lockstep.gateway.http.CertificateWatcher;
 import io.lockstep.gateway.http.HttpServer;
+import io.lockstep.gateway.http.ServerCertificate;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.idle.AgentIdleStrategy;
@@ -15,7 +17,6 @@ import io.lockstep.idle.WakeupGroup;
 import io.lockstep.net.MediaDrivers;
 import io.lockstep.preflight.Preflight;
 import io.lockstep.projection.feed.PacketSink;
-import io.netty.handler.ssl.SslContext;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentRunner;
@@ -70,8 +71,11 @@ public final class FeedServer implements AutoCloseable
             final CheckpointStore checkpoints =
                 own(new CheckpointStore(configuration.dataDir(), SystemEpochClock.INSTANCE));
             final WebSocketFeedPublisher webSockets = new WebSocketFeedPublisher(configuration.maxPendingBytes());
+            final ServerCertificate tls = configuration.tls();
+            final CertificateWatcher certificates = own(new CertificateWatcher(tls));
+            certificates.start();
             // This comes before the driver, so that a second start fails before it touches the first one's directory.
-            own(serveWebSockets(configuration, webSockets));
+            own(serveWebSockets(configuration, webSockets, tls));
             final MediaDriver driver = own(launchDriver(configuration));
             final String aeronDir = driver.aeronDirectoryName();
             final AeronFeedPublisher udp = own(new AeronFeedPublisher(
@@ -83,8 +87,8 @@ public final class FeedServer implements AutoCloseable
             final AgentIdleStrategy idleStrategy = wakeups.newAgent((streamId) -> true);
             AgentRunner.startOnThread(own(
                 new AgentRunner(idleStrategy, (error) -> LOGGER.error("the feed failed", error), null, agent)));
-            final FeedMetrics metrics = own(
-                new FeedMetrics(agent, udp, webSockets, checkpoints, configuration.dataDir(), driver.context()));
+            final FeedMetrics metrics = own(new FeedMetrics(
+                agent, udp, webSockets, checkpoints, certificates, configuration.dataDir(), driver.context()));
             statusServer = own(new HttpServer(
                 configuration.httpHost(), configuration.httpPort(), 1, MAX_STATUS_CONNECTIONS, MAX_BODY_BYTES,
                 new FeedStatusResource(agent, metrics, idleStrategy::wake, new FeedLookupSigner(key)).dispatcher(),
@@ -106,9 +110,8 @@ public final class FeedServer implements AutoCloseable
     }
 
     private static HttpServer serveWebSockets(
-        final FeedConfiguration configuration, final WebSocketFeedPublisher webSockets) throws IOException
+        final FeedConfiguration configuration, final WebSocketFeedPublisher webSockets, final ServerCertificate tls)
     {
-        final SslContext tls = configuration.tls();
         try
         {
             return new HttpServer(

@@ -2,10 +2,10 @@ package io.lockstep.gateway.fix;
 
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.http.ConnectionLimiter;
+import io.lockstep.gateway.http.ServerCertificate;
 import io.lockstep.gateway.security.ApiKey;
 import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochClock;
@@ -23,7 +23,7 @@ public final class FixAcceptor implements AutoCloseable
     private static final WriteBufferWaterMark BACK_PRESSURE = new WriteBufferWaterMark(128 * 1024, 256 * 1024);
 
     private final SessionServices services;
-    private final SslContext tls;
+    private final ServerCertificate tls;
 
     /**
      * @param tls null for connections in the clear.
@@ -34,7 +34,7 @@ public final class FixAcceptor implements AutoCloseable
         final ApiRequestFilter gate,
         final Map<SessionKind, FixApplication.Factory> applications,
         final FixLimits limits,
-        final SslContext tls,
+        final ServerCertificate tls,
         final LongSupplier epochMicros,
         final Path dir,
         final EpochClock clusterClock,

@@ -5,7 +5,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.timeout.IdleStateHandler;
 
 /** Builds the Netty pipeline of each connection. Thread-safe. */
@@ -27,13 +26,13 @@ public final class ConnectionInitializer extends ChannelInitializer<Channel>
     private final ConnectionLimiter connections;
     private final int maxBodyBytes;
     private final RequestDispatcher dispatcher;
-    private final SslContext tls;
+    private final ServerCertificate tls;
     private final ConnectionUpgrade upgrade;
 
     public ConnectionInitializer(
         final ConnectionLimits limits,
         final RequestDispatcher dispatcher,
-        final SslContext tls,
+        final ServerCertificate tls,
         final ConnectionUpgrade upgrade)
     {
         this.connections = new ConnectionLimiter(limits.total(), limits.perAddress());

@@ -13,15 +13,12 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,7 +69,7 @@ public final class HttpServer implements AutoCloseable
         final int maxConnections,
         final int maxBodyBytes,
         final RequestDispatcher dispatcher,
-        final SslContext tls)
+        final ServerCertificate tls)
     {
         this(
             hosts, port, eventLoops, new ConnectionLimits(maxConnections, 0, maxBodyBytes), dispatcher, tls,
@@ -92,7 +89,7 @@ public final class HttpServer implements AutoCloseable
         final int eventLoops,
         final ConnectionLimits limits,
         final RequestDispatcher dispatcher,
-        final SslContext tls,
+        final ServerCertificate tls,
         final ConnectionUpgrade upgrade)
     {
         final ConnectionInitializer initializer = new ConnectionInitializer(limits, dispatcher, tls, upgrade);
@@ -137,15 +134,6 @@ public final class HttpServer implements AutoCloseable
         final List<Channel> bound = bind(bootstrap, addressesOf(hostKey, hosts), port, hostKey + ", " + portKey);
         servers.addAll(bound);
         return portOf(bound.get(0));
-    }
-
-    /** The TLS context of a server with these PEM files; null without a certificate. */
-    public static SslContext tlsOf(final Path certificateFile, final Path keyFile) throws IOException
-    {
-        return null == certificateFile ? null : SslContextBuilder
-            .forServer(certificateFile.toFile(), keyFile.toFile())
-            .protocols("TLSv1.3", "TLSv1.2")
-            .build();
     }
 
     private ServerBootstrap bootstrapOf(final ChannelInitializer<Channel> initializer)

@@ -261,6 +261,11 @@ class FeedServerTest
             () -> !increments(secure.packets).isEmpty() && !increments(udp.poll().packets).isEmpty());
         assertEquals(increments(udp.packets), increments(secure.packets));
         assertThrows(CompletionException.class, () -> new WebSocketReader(portA));
+
+        final TestCertificate renewed = TestCertificate.create(directory.resolve("renewed"));
+        renewed.copyTo(certificate);
+        Await.until("the renewed certificate is served", () -> renewed.isServedAt(portA));
+        assertTrue(get(portA + 1, "/metrics", "none").body().contains("\nlockstep_certificate_expiry_timestamp"));
     }
 
     private <T extends AutoCloseable> T own(final T resource)

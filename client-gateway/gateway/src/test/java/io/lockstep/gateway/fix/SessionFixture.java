@@ -6,13 +6,13 @@ import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.http.ConnectionLimits;
 import io.lockstep.gateway.http.ConnectionUpgrade;
 import io.lockstep.gateway.http.HttpServer;
+import io.lockstep.gateway.http.ServerCertificate;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.Scrape;
-import io.netty.handler.ssl.SslContext;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ public final class SessionFixture implements AutoCloseable
         }
     }
 
-    public SessionFixture(final Path directory, final SslContext tls) throws IOException
+    public SessionFixture(final Path directory, final ServerCertificate tls) throws IOException
     {
         this(directory, LIMITS, new ConnectionLimits(100, 0, 1_024), RateLimits.UNLIMITED, tls);
     }
@@ -92,7 +92,7 @@ public final class SessionFixture implements AutoCloseable
         final FixLimits limits,
         final ConnectionLimits connections,
         final RateLimits rates,
-        final SslContext tls) throws IOException
+        final ServerCertificate tls) throws IOException
     {
         final Path file = Files.writeString(directory.resolve("fix.keys"), Stream.of(
             FixExchange.ALICE, FixExchange.BOB, FixExchange.ALICE_ED25519, FixExchange.ADMIN, READER, ELSEWHERE, ROUTED)
