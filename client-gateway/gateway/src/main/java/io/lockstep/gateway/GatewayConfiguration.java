@@ -28,6 +28,7 @@ import io.lockstep.settings.SettingValues;
 import io.lockstep.settings.Settings;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.StoreCredentials;
+import io.lockstep.settings.TextFile;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
@@ -326,7 +327,7 @@ public final class GatewayConfiguration
         final Path file = values.get(WATCHED_PROCESSES_FILE);
         try
         {
-            final String text = null == file ? "" : Files.readString(file).strip();
+            final String text = null == file ? "" : TextFile.read(file).text().strip();
             final List<Endpoint> more = text.isEmpty() ? List.of() : Rule.endpoints().parse(text);
             if (null == more)
             {

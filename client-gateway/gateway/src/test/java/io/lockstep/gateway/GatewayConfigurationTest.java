@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +61,9 @@ class GatewayConfigurationTest
 
         Files.writeString(file, "b:2,s:3\n");
         assertEquals("[n:1, b:2, s:3]", configuration.watchedProcesses().toString());
+
+        Files.writeString(file, "b:2\r\n", StandardCharsets.UTF_16);
+        assertEquals("[n:1, b:2]", configuration.watchedProcesses().toString());
 
         Files.writeString(file, "bridge");
         assertEquals(file + ": must hold host:port,host:port,..., not bridge",

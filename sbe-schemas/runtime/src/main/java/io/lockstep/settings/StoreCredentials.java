@@ -3,7 +3,6 @@ package io.lockstep.settings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -174,9 +173,9 @@ public final class StoreCredentials
         final Path file = values.get(setting);
         try
         {
-            return null == file ? null : Files.readString(file);
+            return null == file ? null : TextFile.read(file).text();
         }
-        catch (final IOException ex)
+        catch (final IOException | SettingsException ex)
         {
             throw values.error(setting, "cannot be read as text: " + file);
         }

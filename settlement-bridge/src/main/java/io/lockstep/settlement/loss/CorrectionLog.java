@@ -126,25 +126,7 @@ final class CorrectionLog
      */
     Set<String> keptIds() throws IOException
     {
-        final Path copy = record.folder().resolve(LossRecord.CORRECTIONS);
-        final List<String> lines = Files.readAllLines(copy);
-        if (!lines.contains(Correction.HEADER))
-        {
-            // A full disk or a failed save leaves an empty file, which must not prune every correction.
-            throw new LossException(copy + ": must keep its header line; copy " + LossRecord.PROPOSED + " over it");
-        }
-        final Set<String> ids = new HashSet<>();
-        for (int i = 0; i < lines.size(); i++)
-        {
-            final String line = lines.get(i);
-            if (!line.isBlank() && !proposed.contains(line))
-            {
-                throw new LossException(copy + ", line " + (i + 1) + ": must be a line of " + LossRecord.PROPOSED +
-                    ", because lines may be deleted but not changed, not: " + line);
-            }
-            ids.add(line.substring(0, Math.max(0, line.indexOf(','))));
-        }
-        return ids;
+        return new CorrectionCopyReader(record.folder().resolve(LossRecord.CORRECTIONS), proposed).keptIds();
     }
 
     /** Appends an outcome. It is durable after {@link #sync}. */

@@ -1,6 +1,8 @@
 package io.lockstep.settlement.sink;
 
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.settings.SettingsException;
+import io.lockstep.settings.TextFile;
 import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +71,7 @@ public final class SinkCommands
     {
         try
         {
-            final String text = Files.readString(file(command)).strip();
+            final String text = TextFile.read(file(command)).text().strip();
             if (text.matches(command.pattern))
             {
                 return text;
@@ -83,6 +85,12 @@ public final class SinkCommands
         }
         catch (final NoSuchFileException ex)
         {
+            return null;
+        }
+        catch (final SettingsException ex)
+        {
+            LOG.error(ex.getMessage());
+            done(command);
             return null;
         }
         catch (final IOException ex)

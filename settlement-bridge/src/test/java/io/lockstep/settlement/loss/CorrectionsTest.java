@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -236,6 +238,22 @@ class CorrectionsTest
             assertEquals(List.of(), restore.apply(record));
             assertEquals(eventCount, restore.restoredEvents().size());
             assertTrue(Files.readString(record.folder().resolve("corrections.log")).contains("1.1,PRUNED"));
+        }
+    }
+
+    @Test
+    void shouldApplyTheLinesThatASpreadsheetHasSaved() throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            final LossRecord record = restore.recordAll();
+            final Path file = record.folder().resolve("corrections.csv");
+            Files.writeString(file, Files.readAllLines(file).stream()
+                .map((line) -> '"' + line.replace(",", "\";\"") + "\"\r\n").collect(Collectors.joining()),
+                StandardCharsets.UTF_16);
+
+            assertEquals(List.of(), restore.apply(record));
+            assertFalse(Files.readString(record.folder().resolve("corrections.log")).contains("PRUNED"));
         }
     }
 

@@ -1,11 +1,11 @@
 package io.lockstep.deploy.command.admin;
 
+import io.lockstep.settings.TextFile;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -84,7 +84,7 @@ record AdminArgument(String option, String label, String parameter, Kind kind, b
             {
                 case TEXT, FLAG -> text;
                 case START_TIME, END_TIME -> text.matches("[0-9]{13,}") ? text : Long.toString(epochMs(text));
-                case FILE -> Files.readString(Path.of(text));
+                case FILE -> TextFile.read(Path.of(text)).text();
             };
         }
         catch (final DateTimeParseException ex)
