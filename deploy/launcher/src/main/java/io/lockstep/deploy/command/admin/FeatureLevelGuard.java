@@ -41,15 +41,16 @@ final class FeatureLevelGuard
             " or later: nodes, standbys, gateways, feeds and bridges");
         err.println("  to the client of " + CONSUMERS.get(level) +
             " or later: your consumers of the event stream, the event archive and engine.outputs");
-        err.println("Programs that trade over SBE, FIX or HTTP need no upgrade.");
 
         final List<SystemStatus.Entry> nodes =
             processes.stream().filter((process) -> process.name().startsWith(Role.NODE.word())).toList();
+        ChangedAnswers.print(nodes.stream().filter((node) -> !node.page().isEmpty())
+            .mapToLong(FeatureLevelGuard::levelOf).min().orElse(0), level, err);
         if (nodes.isEmpty())
         {
             err.println("The nodes were not checked. With the --dir of the exchange, they are.");
         }
-        nodes.stream().mapToLong((node) -> Json.number(node.page().getOrDefault("featureLevel", 0)))
+        nodes.stream().mapToLong(FeatureLevelGuard::levelOf)
             .filter((current) -> current > level).max()
             .ifPresent((current) -> err.println("The exchange stays at its higher level " + current + "."));
         nodes.stream().filter((node) -> node.page().isEmpty())
@@ -64,6 +65,11 @@ final class FeatureLevelGuard
             throw new CommandFailure("level " + level + " is not raised, because the replicas would diverge: " +
                 String.join(", ", earlier) + ". Upgrade the nodes, or give a lower LEVEL");
         }
+    }
+
+    private static long levelOf(final SystemStatus.Entry node)
+    {
+        return Json.number(node.page().getOrDefault("featureLevel", 0));
     }
 
     private static long latestLevelOf(final SystemStatus.Entry node)

@@ -56,6 +56,20 @@ class FeatureLevelGuardTest
     }
 
     @Test
+    void shouldNameTheAnswersThatChangeWithTheRaisedLevels()
+    {
+        final List<SystemStatus.Entry> atLevel7 =
+            List.of(process("node0", Map.of("featureLevel", 7L, "latestFeatureLevel", 9L)));
+        final String raise = check(9, atLevel7);
+        assertTrue(raise.contains("level 8: FIX: a G whose OrderQty is not above CumQty cancels the rest"), raise);
+        assertFalse(raise.contains("level 7:") || raise.contains("need no upgrade"), raise);
+
+        assertTrue(check(7, atLevel7).contains("No answer to a program that trades"));
+        final String unknown = check(7, List.of());
+        assertTrue(unknown.contains("level 6: ") && unknown.contains("level 7: ") && !unknown.contains("level 8:"));
+    }
+
+    @Test
     void shouldSayThatAHigherLevelStays()
     {
         assertTrue(check(6, HALF_UPGRADED).contains("The exchange stays at its higher level 7."));
