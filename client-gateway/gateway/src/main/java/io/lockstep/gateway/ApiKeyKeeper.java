@@ -8,6 +8,7 @@ import io.lockstep.gateway.cluster.KeyMigrator;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.ImportHistory;
+import io.lockstep.gateway.security.KeyReplica;
 import io.lockstep.gateway.security.KeysInDoubtException;
 import io.lockstep.settings.KeyLine;
 import org.slf4j.Logger;
@@ -50,21 +51,30 @@ final class ApiKeyKeeper implements AutoCloseable
         throws IOException
     {
         final long maxAgeNs = TimeUnit.MILLISECONDS.toNanos(configuration.apiKeysMaxAgeMs());
-        // It names the fault of an invalid file.
-        PrincipalKey.read(configuration.keyFile());
-        final byte[] principalSecret = Base64.getDecoder().decode(KeyLine.read(configuration.keyFile()).secret());
-        store = new ApiKeyStore(
-            configuration.importsApiKeys() ? file : file.withoutKeys(), file.sealer(principalSecret), agent, maxAgeNs);
-        if (configuration.importsApiKeys() && null != configuration.apiKeysSourceFile())
-        {
-            store.reconciler().follow(configuration.apiKeysSourceFile());
-        }
+        store = newStore(configuration, file, agent);
         migrator = new KeyMigrator(agent, store, configuration.doubtPolicy());
         genesis = null == configuration.genesisChainId() ? null : new GenesisStarter(
             agent, configuration.genesisChainId(), configuration.admin().defaults(),
             Path.of(configuration.apiKeysFile() + ".genesis"),
             new BridgeProbe(configuration.watchedProcesses())::hasEvents);
         agent.confirmKeys(Math.min(MAX_PROBE_INTERVAL_NS, maxAgeNs / MIN_PROBES_PER_MAX_AGE), store::whyStale);
+    }
+
+    static ApiKeyStore newStore(
+        final GatewayConfiguration configuration, final ApiKeyFile file, final KeyReplica replica) throws IOException
+    {
+        // It names the fault of an invalid file.
+        PrincipalKey.read(configuration.keyFile());
+        final byte[] principalSecret = Base64.getDecoder().decode(KeyLine.read(configuration.keyFile()).secret());
+        final ApiKeyStore store = new ApiKeyStore(
+            configuration.importsApiKeys() ? file : file.withoutKeys(), file.sealer(principalSecret), replica,
+            TimeUnit.MILLISECONDS.toNanos(configuration.apiKeysMaxAgeMs()));
+        if (configuration.importsApiKeys() && null != configuration.apiKeysSourceFile())
+        {
+            store.reconciler().follow(configuration.apiKeysSourceFile());
+        }
+
+        return store;
     }
 
     ApiKeyStore store()

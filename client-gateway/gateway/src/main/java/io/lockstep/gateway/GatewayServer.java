@@ -277,7 +277,8 @@ public final class GatewayServer implements AutoCloseable
         }
         if (Preflight.isAsked(args))
         {
-            return Preflight.report(args, (file) -> GatewayConfiguration.load(file).plan(true), System.out);
+            return Preflight.report(
+                args, (file) -> GatewayConfiguration.load(file).plan(true), KeyFileChecker::check, System.out);
         }
         final boolean isPrint = 2 == args.length && "--print-config".equals(args[0]);
         if (!isPrint && 1 != args.length)

@@ -3,6 +3,7 @@ package io.lockstep.preflight;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.util.Threads;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -34,6 +35,20 @@ public final class Preflight
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long LONGEST_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Compares a process's files of keys with the state of the running cluster. */
+    @FunctionalInterface
+    public interface KeyComparison
+    {
+        /**
+         * Returns what it has found to be in order, or null if there is nothing to compare.
+         *
+         * @param isClusterUp whether a node has accepted the process's key.
+         * @throws IllegalArgumentException if the process would not start.
+         * @throws IllegalStateException if the cluster's state cannot be read.
+         */
+        String run(Path configurationFile, boolean isClusterUp) throws IOException;
+    }
+
     private Preflight()
     {
     }
@@ -52,6 +67,16 @@ public final class Preflight
      */
     public static int report(final String[] args, final Function<Path, ProcessPlan> planner, final PrintStream out)
     {
+        return report(args, planner, (file, isClusterUp) -> null, out);
+    }
+
+    /** As {@link #report(String[], Function, PrintStream)}. The comparison runs last, unless a check has failed. */
+    public static int report(
+        final String[] args,
+        final Function<Path, ProcessPlan> planner,
+        final KeyComparison comparison,
+        final PrintStream out)
+    {
         final ProcessPlan plan;
         try
         {
@@ -63,10 +88,37 @@ public final class Preflight
             return EXIT_FAILED;
         }
         final List<CheckResult> findings = checkHost(plan);
+        final List<CheckResult> ofNodes = new ArrayList<>();
         plan.nodes().stream().map((node) -> inBackground(() -> checkNode(plan, node))).toList()
-            .forEach((check) -> findings.addAll(check.join()));
+            .forEach((check) -> ofNodes.addAll(check.join()));
+        findings.addAll(ofNodes);
+        if (findings.stream().noneMatch((finding) -> finding.isAtLeast(FAILED)))
+        {
+            findings.addAll(compare(comparison, Path.of(args[0].substring(OPTION.length())), ofNodes));
+        }
         findings.forEach(out::println);
         return findings.stream().anyMatch((finding) -> finding.isAtLeast(FAILED)) ? EXIT_FAILED : 0;
+    }
+
+    private static List<CheckResult> compare(
+        final KeyComparison comparison, final Path file, final List<CheckResult> ofNodes)
+    {
+        final boolean isClusterUp =
+            ofNodes.stream().anyMatch((finding) -> OK == finding.level() && KeyCheck.TOPIC.equals(finding.topic()));
+        try
+        {
+            final String text = comparison.run(file, isClusterUp);
+            return null == text ? List.of() : List.of(OK.of(KeyCheck.TOPIC, text));
+        }
+        catch (final IllegalArgumentException | IOException ex)
+        {
+            return List.of(FAILED.of(KeyCheck.TOPIC,
+                "the process would exit at its start: " + String.valueOf(ex.getMessage()).replace('\n', ' ')));
+        }
+        catch (final IllegalStateException ex)
+        {
+            return List.of(NOT_CHECKED.of(KeyCheck.TOPIC, ex.getMessage()));
+        }
     }
 
     /**

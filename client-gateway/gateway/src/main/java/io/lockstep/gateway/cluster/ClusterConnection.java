@@ -62,7 +62,7 @@ public final class ClusterConnection implements AutoCloseable
             settings.udp().configure(MediaDrivers.context(settings.aeronDirectory(), wakeups, errorHandler)));
         counters = new CountersReader(
             driver.context().countersMetaDataBuffer(), driver.context().countersValuesBuffer());
-        tails = () -> tailContext(settings, key, errorHandler);
+        tails = () -> tailContext(settings, key, aeronDirectoryName(), errorHandler);
         mark = new HistoryMark(Path.of(settings.modelFile() + HistoryMark.GATEWAY_SUFFIX), LOGGER::warn);
         agent.feed().markIn(mark);
         final LeaderGuard guard = new LeaderGuard(mark, tails.get(), this::onRefusal);
@@ -112,14 +112,14 @@ public final class ClusterConnection implements AutoCloseable
         }
     }
 
-    private EventTail.Context tailContext(
-        final Settings settings, final PrincipalKey key, final ErrorHandler errorHandler)
+    static EventTail.Context tailContext(
+        final Settings settings, final PrincipalKey key, final String aeronDirectory, final ErrorHandler errorHandler)
     {
         return new EventTail.Context()
             .archives(settings.archives())
             .eventArchive(settings.eventArchive())
             .responseHost(settings.egressHost())
-            .aeronDirectoryName(aeronDirectoryName())
+            .aeronDirectoryName(aeronDirectory)
             .key(key)
             .errorHandler(errorHandler);
     }

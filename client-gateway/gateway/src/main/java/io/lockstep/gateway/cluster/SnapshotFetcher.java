@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Fetches the nodes' latest snapshot from their Aeron Archives. Calls block. Not thread-safe. */
 public final class SnapshotFetcher
@@ -45,13 +46,19 @@ public final class SnapshotFetcher
      */
     public SnapshotModelBuilder newest(final long minEventSeq, final BooleanSupplier isStopped)
     {
+        return newest(minEventSeq, isStopped, SnapshotModelBuilder::new);
+    }
+
+    SnapshotModelBuilder newest(
+        final long minEventSeq, final BooleanSupplier isStopped, final Supplier<SnapshotModelBuilder> builders)
+    {
         while (!isStopped.getAsBoolean())
         {
             for (final String endpoint : archives.split(","))
             {
                 try (AeronArchive archive = connect(endpoint))
                 {
-                    return newest(archive, minEventSeq);
+                    return newest(archive, minEventSeq, builders);
                 }
                 catch (final AeronException ex)
                 {
@@ -77,12 +84,13 @@ public final class SnapshotFetcher
             .credentialsSupplier(key));
     }
 
-    private SnapshotModelBuilder newest(final AeronArchive archive, final long minEventSeq)
+    private SnapshotModelBuilder newest(
+        final AeronArchive archive, final long minEventSeq, final Supplier<SnapshotModelBuilder> builders)
     {
         // Skip incomplete snapshots, as the nodes do.
         for (final SnapshotRecording recording : SnapshotRecording.newestFirst(archive))
         {
-            final SnapshotModelBuilder snapshot = new SnapshotModelBuilder();
+            final SnapshotModelBuilder snapshot = builders.get();
             final BooleanSupplier isTooOld = () -> snapshot.hasBegun() && snapshot.eventSeq() < minEventSeq;
             recording.replay(egressHost, snapshot::onRecord, isTooOld);
             if (isTooOld.getAsBoolean())

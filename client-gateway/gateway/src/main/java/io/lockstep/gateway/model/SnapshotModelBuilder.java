@@ -91,6 +91,15 @@ public final class SnapshotModelBuilder
     private final OrderFieldValues fields = new OrderFieldValues();
     private long decrementedLots;
     private boolean isWhole;
+    private boolean hasOnlyKeys;
+
+    /** A builder whose model has only the API keys, and so needs little memory. */
+    public static SnapshotModelBuilder ofApiKeys()
+    {
+        final SnapshotModelBuilder builder = new SnapshotModelBuilder();
+        builder.hasOnlyKeys = true;
+        return builder;
+    }
 
     /**
      * Applies the record whose SBE message header is at {@code offset}.
@@ -109,6 +118,11 @@ public final class SnapshotModelBuilder
             throw new IllegalArgumentException("snapshot record is out of order: templateId=" + templateId);
         }
         recordCount++;
+        if (hasOnlyKeys && hasBegun() &&
+            ApiKeyRecordDecoder.TEMPLATE_ID != templateId && SnapshotEndDecoder.TEMPLATE_ID != templateId)
+        {
+            return;
+        }
         switch (templateId)
         {
             case SnapshotBeginDecoder.TEMPLATE_ID -> onBegin(begin.wrap(buffer, body, length, version));

@@ -117,6 +117,31 @@ public final class KeyFileReconciler
         return withoutLine;
     }
 
+    /** Whether {@link #recordNewKeys} can throw. After one start, it can only once the source has been edited. */
+    public boolean mayFindDoubts()
+    {
+        return journal.isNew() || null != source && source.mayBeEdited();
+    }
+
+    /**
+     * Throws what {@link #recordNewKeys} would, and writes no file. Discard this reconciler afterwards.
+     *
+     * @throws KeysInDoubtException if the policy does not decide on a key.
+     */
+    public void dryRun(final DoubtPolicy policy)
+    {
+        if (journal.isNew())
+        {
+            beginJournal(policy);
+        }
+        doubtIfFileWasLost();
+        if (null != source)
+        {
+            final SealedKeys cluster = replica.sealedKeys();
+            source.findWithdrawals(cluster, new KeySourceAuditor(file, cluster, sealer, imports), policy);
+        }
+    }
+
     private long beginJournal(final DoubtPolicy policy)
     {
         final List<SealedKey> records = replica.sealedKeys().oldestFirst();

@@ -53,15 +53,9 @@ final class KeySourceMerger
      */
     void merge(final SealedKeys cluster, final KeySourceAuditor auditor, final DoubtPolicy policy) throws IOException
     {
-        removed.clear();
-        added.clear();
-        if (null == base)
+        findWithdrawals(cluster, auditor, policy);
+        if (null != base)
         {
-            begin(cluster, auditor, policy);
-        }
-        else
-        {
-            mergeDeletions(cluster, policy);
             source.all().stream().filter((key) -> !key.isSameAs(base.find(key.key())))
                 .forEach((key) -> mergeEdit(base.find(key.key()), key, null != cluster.find(key.digest())));
         }
@@ -78,6 +72,26 @@ final class KeySourceMerger
         if (null == base || !Arrays.equals(content, Files.readAllBytes(basePath)))
         {
             ApiKeyFile.write(basePath, content, ".new");
+        }
+    }
+
+    boolean mayBeEdited()
+    {
+        return null == base || base.all().stream().anyMatch((key) -> !key.isSameAs(source.find(key.key())));
+    }
+
+    /** The part of {@link #merge} that can find keys in doubt. It writes no file. */
+    void findWithdrawals(final SealedKeys cluster, final KeySourceAuditor auditor, final DoubtPolicy policy)
+    {
+        removed.clear();
+        added.clear();
+        if (null == base)
+        {
+            begin(cluster, auditor, policy);
+        }
+        else
+        {
+            mergeDeletions(cluster, policy);
         }
     }
 

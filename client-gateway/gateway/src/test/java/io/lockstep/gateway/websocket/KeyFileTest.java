@@ -2,7 +2,9 @@ package io.lockstep.gateway.websocket;
 
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +27,7 @@ import static io.lockstep.gateway.websocket.KeyGateway.lines;
 import static io.lockstep.gateway.websocket.KeyGateway.ok;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The import, the edits and the sealing keys of two gateways' key files. Each test has an exchange of its own. */
@@ -119,10 +122,11 @@ class KeyFileTest
     }
 
     @Test
-    void shouldLetTheOperatorDecideOnTheEditedKeysOfAnImportThatLeftNoJournal() throws IOException
+    void shouldLetTheOperatorDecideOnTheEditedKeysOfAnImportThatLeftNoJournal() throws Exception
     {
         startAtLevel7(FILE, 5);
         Files.deleteIfExists(directory.resolve("first.journal"));
+        assertPreflightFindsTheEdits();
 
         first.close();
         first = new KeyGateway(cluster, directory.resolve("first"), EDITED_FILE, Map.of());
@@ -139,6 +143,34 @@ class KeyFileTest
 
         restartFirst(ADMIN_LINES + trader(ALICE) + trader(BOB));
         assertEquals(List.of(0, 0), tradeCodes(first, ALICE, BOB));
+    }
+
+    /** The gateway runs meanwhile. One key's state is in a snapshot, and the end of another only in later events. */
+    private void assertPreflightFindsTheEdits() throws IOException, InterruptedException
+    {
+        final Path config = directory.resolve("gateway.properties");
+        final NewKey erin = new NewKey("erin", "secret-of-erin");
+        second = launch("second", trader(erin));
+        Await.until("erin is imported", () -> 200 == first.statusFor(erin));
+        second.close();
+        second = null;
+        try (TestClient client = cluster.connect(TestPrincipals.ADMIN))
+        {
+            assertTrue(client.requestSnapshot());
+        }
+        Await.until("the snapshot is taken", () -> cluster.node(0).snapshotCount() > 0);
+        ok(first.signed("DELETE", KEYS, "apiKey=erin", ADMIN));
+        Files.deleteIfExists(directory.resolve("first.journal"));
+        Files.writeString(directory.resolve("first"), EDITED_FILE);
+
+        final String failed = first.preflight(config, Map.of());
+        assertTrue(failed.contains("FAILED: keys: the process would exit at its start: api.keys.file has no journal") &&
+            failed.contains("It lacks the imported key:") && failed.endsWith("exit 2"), failed);
+        assertEquals(3, failed.split("\\(account 1001\\)").length - 1, failed);
+        final String passed = first.preflight(config, Map.of("api.keys.in.doubt", "reject"));
+        assertTrue(passed.contains("ok: keys: no API key") && passed.endsWith("exit 0"), passed);
+        assertFalse(Files.exists(directory.resolve("first.journal")));
+        assertEquals(EDITED_FILE, textOf("first"));
     }
 
     @Test

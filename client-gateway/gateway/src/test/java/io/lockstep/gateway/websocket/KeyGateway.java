@@ -14,10 +14,12 @@ import org.agrona.ExpandableArrayBuffer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -37,6 +39,7 @@ public final class KeyGateway implements AutoCloseable
     private static final AtomicLong LAST_TIME_MS = new AtomicLong();
 
     public final int port;
+    private final Properties properties = new Properties();
     private final HttpClient http = HttpClient.newHttpClient();
     private final GatewayServer server;
 
@@ -45,7 +48,6 @@ public final class KeyGateway implements AutoCloseable
         final TestCluster cluster, final Path keyFile, final String text, final Map<String, String> settings)
     {
         port = cluster.freePort();
-        final Properties properties = new Properties();
         properties.setProperty("http.port", "" + port);
         properties.setProperty("http.rehearsal.orders", "0");
         properties.setProperty("cluster.ingress", cluster.ingressEndpoints());
@@ -122,6 +124,26 @@ public final class KeyGateway implements AutoCloseable
     {
         Await.until("the gateway gives up", server.startFailure()::isDone);
         return server.startFailure().join().getMessage();
+    }
+
+    /** Runs the preflight check of this configuration in a process of its own. Returns its output and exit code. */
+    String preflight(final Path file, final Map<String, String> settings) throws IOException, InterruptedException
+    {
+        final Properties all = new Properties();
+        all.putAll(properties);
+        all.putAll(settings);
+        try (Writer writer = Files.newBufferedWriter(file))
+        {
+            all.store(writer, null);
+        }
+        final Process process = new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:TieredStopAtLevel=1",
+            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
+            "-cp", System.getProperty("java.class.path"), GatewayServer.class.getName(), "--preflight=" + file)
+            .redirectErrorStream(true).start();
+
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8) + "exit " +
+            process.waitFor();
     }
 
     /** The HTTP status of a read that the key signs. */
