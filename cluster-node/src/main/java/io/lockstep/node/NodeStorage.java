@@ -53,7 +53,7 @@ public final class NodeStorage implements AutoCloseable
 
     private static FrameProtocol protocol(final NodeConfiguration configuration)
     {
-        return new FrameProtocol(Principals.read(configuration.principalsFile()).nodeCredentials().deriveKey("frames"));
+        return new FrameProtocol(Principals.read(configuration.principalsFile()).deriveNodeKeys("frames"));
     }
 
     IntegrityStatus status()

@@ -11,6 +11,8 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,7 +30,7 @@ public final class FrameProtocol
         "&from=(\\d{1,18})&to=(\\d{1,18})&term=(-1|\\d{1,18})&base=(\\d{1,18})&committed=(true|false)" +
         "&nonce=[0-9a-f]{16})&mac=([0-9a-f]{64})");
 
-    private final byte[] key;
+    private final List<byte[]> keys;
 
     /** Reads a page of a peer's status server. */
     public interface Transport
@@ -36,10 +38,10 @@ public final class FrameProtocol
         byte[] get(String path) throws IOException;
     }
 
-    /** @param key for this purpose only. */
-    public FrameProtocol(final byte[] key)
+    /** @param keys for this purpose only. It asks with the first, and answers any, as a rotation needs. */
+    public FrameProtocol(final List<byte[]> keys)
     {
-        this.key = key.clone();
+        this.keys = List.copyOf(keys);
     }
 
     /** A source that asks a peer. A peer of release 0.7.0 or earlier is {@code SILENT}. */
@@ -75,26 +77,26 @@ public final class FrameProtocol
             "&from=" + request.from() + "&to=" + request.to() + "&term=" + request.termId() +
             "&base=" + request.termBase() + "&committed=" + request.isCommitted() +
             "&nonce=" + HexFormat.of().toHexDigits(new SecureRandom().nextLong());
-        return fields + "&mac=" + HexFormat.of().formatHex(mac(fields, new byte[0], 0));
+        return fields + "&mac=" + HexFormat.of().formatHex(mac(keys.get(0), fields, new byte[0], 0));
     }
 
     private FrameSource.Answer decode(final String query, final byte[] body) throws IOException
     {
         final int length = body.length - MAC_LENGTH;
         if (length < 1 ||
-            !MessageDigest.isEqual(mac(query, body, length), Arrays.copyOfRange(body, length, body.length)))
+            !MessageDigest.isEqual(
+                mac(keys.get(0), query, body, length), Arrays.copyOfRange(body, length, body.length)))
         {
             throw new IOException("the answer has a wrong HMAC");
         }
         return new FrameSource.Answer(FrameSource.Outcome.values()[body[0]], Arrays.copyOfRange(body, 1, length));
     }
 
-    /** Returns null unless the query is well-formed, and was made with the key. */
+    /** Returns null unless the query is well-formed, and was made with a key. */
     FrameSource.Request parse(final String query)
     {
         final Matcher it = QUERY.matcher(String.valueOf(query));
-        if (!it.matches() ||
-            !MessageDigest.isEqual(mac(it.group(1), new byte[0], 0), HexFormat.of().parseHex(it.group(9))))
+        if (!it.matches() || keyOf(query).isEmpty())
         {
             return null;
         }
@@ -103,14 +105,23 @@ public final class FrameProtocol
             Boolean.parseBoolean(it.group(8)));
     }
 
+    private Optional<byte[]> keyOf(final String query)
+    {
+        final Matcher it = QUERY.matcher(query);
+        return keys.stream().filter((key) -> it.matches() &&
+            MessageDigest.isEqual(mac(key, it.group(1), new byte[0], 0), HexFormat.of().parseHex(it.group(9))))
+            .findFirst();
+    }
+
+    /** @param query one that {@link #parse} has accepted. */
     byte[] encode(final String query, final FrameSource.Answer answer)
     {
         final ByteBuffer body = ByteBuffer.allocate(1 + answer.frames().length + MAC_LENGTH)
             .put((byte)answer.outcome().ordinal()).put(answer.frames());
-        return body.put(mac(query, body.array(), body.position())).array();
+        return body.put(mac(keyOf(query).orElseThrow(), query, body.array(), body.position())).array();
     }
 
-    private byte[] mac(final String query, final byte[] body, final int length)
+    private static byte[] mac(final byte[] key, final String query, final byte[] body, final int length)
     {
         final Mac mac = Digests.hmacSha256(key);
         mac.update(query.getBytes(StandardCharsets.US_ASCII));

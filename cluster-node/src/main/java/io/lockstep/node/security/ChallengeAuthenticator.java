@@ -12,6 +12,8 @@ import org.slf4j.LoggerFactory;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -132,7 +134,8 @@ public final class ChallengeAuthenticator implements Authenticator
     /** Returns the encoded principal, or null to reject the session. */
     private byte[] authenticate(final Pending pending, final byte[] response, final long nowMs)
     {
-        final Principals.Entry entry = null == pending.entry ? issuedEntry(pending, response) : pending.entry;
+        final Principals.Entry entry = null == pending.entry ? issuedEntry(pending, response) :
+            answering(principals.secretsOf(pending.entry.principal().id()), pending, response).orElse(pending.entry);
         final byte[] challenge = pending.nonce;
         final byte[] secret = null == entry ? NO_SECRET : entry.secret();
         final boolean hasProof = ProofLogon.isAccepted(secret, challenge, response);
@@ -170,10 +173,16 @@ public final class ChallengeAuthenticator implements Authenticator
         {
             return null;
         }
-        return principals.issuedAs(pending.name).stream()
+        return answering(principals.issuedAs(pending.name), pending, response).orElse(null);
+    }
+
+    private static Optional<Principals.Entry> answering(
+        final List<Principals.Entry> entries, final Pending pending, final byte[] response)
+    {
+        return entries.stream()
             .filter((entry) -> ProofLogon.isAccepted(entry.secret(), pending.nonce, response) ||
                 MessageDigest.isEqual(ChallengeResponse.respond(entry.secret(), pending.nonce), response))
-            .findAny().orElse(null);
+            .findFirst();
     }
 
     private byte[] encode(final Principals.Entry entry, final byte[] sessionKey)

@@ -18,13 +18,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -42,7 +45,7 @@ public final class Principals
     private static final int KEY_DIGEST_LENGTH = 16;
     private static final String SECRET_WORDING = "base64 of " + SECRET_LENGTH + " bytes";
     private static final Pattern NAME =
-        Pattern.compile("(?i:principal)\\.(.+)\\.((?i)roles|accounts|secret|proof|sessions)");
+        Pattern.compile("(?i:principal)\\.(.+)\\.((?i)roles|accounts|secret|overlap|retired|proof|sessions)");
     private static final Rule<byte[]> SECRET = Rule.of(SECRET_WORDING, Principals::secret);
     private static final Rule<String> ROLES = Rule.of(
         "one or more of " + Arrays.stream(Role.values()).map(Role::name).collect(Collectors.joining(", ")),
@@ -54,6 +57,10 @@ public final class Principals
         Rule.matching("required or optional", Pattern.compile("(?i)required|optional"));
 
     private final Map<String, Entry> byId = new HashMap<>();
+    /** A second secret with which a principal may log on, during a rotation. */
+    private final Map<String, Entry> overlapById = new HashMap<>();
+    /** Earlier secrets of gateways. They admit the SBE keys that they have issued, and nothing else. */
+    private final List<Entry> retired = new ArrayList<>();
     private final Map<String, Long> maxSessionsById = new HashMap<>();
     private IssuedPrincipals issued = new IssuedPrincipals();
 
@@ -75,6 +82,7 @@ public final class Principals
     /**
      * Reads the principals file, which must not be readable by anyone but its owner. It holds the Java properties
      * {@code principal.<id>.roles}, {@code .accounts} (for traders), {@code .secret} (32 bytes in base64),
+     * {@code .overlap} (a second secret), {@code .retired} (a gateway's earlier secrets),
      * {@code .proof} (required or optional) and {@code .sessions} (the most at a time).
      *
      * @throws SettingsException if the file is invalid. The message never contains a secret.
@@ -139,7 +147,8 @@ public final class Principals
             final Matcher name = NAME.matcher(entry.key());
             if (!name.matches())
             {
-                throw entry.error("unknown key; must be principal.<id>.roles, .accounts, .secret, .proof or .sessions");
+                throw entry.error("unknown key; must be principal.<id>.roles, .accounts, .secret, .overlap, " +
+                    ".retired, .proof or .sessions");
             }
             fieldsById.computeIfAbsent(name.group(1), (id) -> new HashMap<>())
                 .put(name.group(2).toLowerCase(Locale.ROOT), entry);
@@ -159,12 +168,7 @@ public final class Principals
     private void add(final String id, final Map<String, PropertiesParser.Entry> fields, final Path file)
     {
         final PropertiesParser.Entry secret = required(id, "secret", fields, file);
-        final byte[] secretBytes = SECRET.parse(secret.value());
-        if (null == secretBytes)
-        {
-            // Rule.read is not used here, because its error message would quote the secret.
-            throw secret.error("must be " + SECRET_WORDING);
-        }
+        final byte[] secretBytes = secretIn(secret, secret.value());
         final PropertiesParser.Entry accounts = fields.get("accounts");
         final String roles = ROLES.read(required(id, "roles", fields, file));
         final String accountIds = null == accounts ? "" : ACCOUNTS.read(accounts);
@@ -194,10 +198,42 @@ public final class Principals
             throw proof.error("must be optional for the role NODE, whose backup queries have no proof of sender");
         }
         byId.put(id, new Entry(principal, secretBytes, requiresProof));
+        addOtherSecrets(byId.get(id), fields.get("overlap"), fields.get("retired"));
         if (fields.containsKey("sessions"))
         {
             maxSessionsById.put(id, SESSIONS.read(fields.get("sessions")));
         }
+    }
+
+    private void addOtherSecrets(
+        final Entry first, final PropertiesParser.Entry overlap, final PropertiesParser.Entry earlier)
+    {
+        final Principal principal = first.principal();
+        if (null != overlap)
+        {
+            overlapById.put(
+                principal.id(), new Entry(principal, secretIn(overlap, overlap.value()), first.requiresProof()));
+        }
+        if (null != earlier)
+        {
+            if (!principal.has(Role.GATEWAY))
+            {
+                throw earlier.error("needs the role GATEWAY, which issues SBE keys");
+            }
+            Stream.of(earlier.value().split(",", -1))
+                .forEach((text) -> retired.add(new Entry(principal, secretIn(earlier, text.strip()), true)));
+        }
+    }
+
+    private static byte[] secretIn(final PropertiesParser.Entry line, final String text)
+    {
+        final byte[] secret = SECRET.parse(text);
+        if (null == secret)
+        {
+            // Rule.read is not used here, because its error message would quote the secret.
+            throw line.error("must be " + SECRET_WORDING);
+        }
+        return secret;
     }
 
     private static PropertiesParser.Entry required(
@@ -245,6 +281,13 @@ public final class Principals
         return credentials(NODE_PRINCIPAL_ID);
     }
 
+    /** A key for another purpose from each secret of the node principal, first from the one that this node uses. */
+    public List<byte[]> deriveNodeKeys(final String purpose)
+    {
+        return secretsOf(NODE_PRINCIPAL_ID).stream()
+            .map((entry) -> new ChallengeResponse(NODE_PRINCIPAL_ID, entry.secret()).deriveKey(purpose)).toList();
+    }
+
     /** The credentials of a principal that exists. */
     public ChallengeResponse credentials(final String id)
     {
@@ -267,7 +310,8 @@ public final class Principals
         }
         final Entry entry = get(ofSession.id());
         return null != entry && entry.principal().covers(ofSession) &&
-            (ofSession.secretId().isEmpty() || ofSession.secretId().equals(entry.secretId())) &&
+            (ofSession.secretId().isEmpty() ||
+            secretsOf(ofSession.id()).stream().anyMatch((it) -> it.secretId().equals(ofSession.secretId()))) &&
             !(entry.requiresProof() && null == ofSession.sessionKey());
     }
 
@@ -276,6 +320,8 @@ public final class Principals
     {
         final Principals copy = new Principals();
         copy.byId.putAll(byId);
+        copy.overlapById.putAll(overlapById);
+        copy.retired.addAll(retired);
         copy.maxSessionsById.putAll(maxSessionsById);
         copy.issued = issuedPrincipals;
         return copy;
@@ -283,7 +329,8 @@ public final class Principals
 
     private Stream<Entry> issuers()
     {
-        return byId.values().stream().filter((entry) -> entry.principal().has(Role.GATEWAY));
+        return Stream.of(byId.values(), overlapById.values(), retired).flatMap(Collection::stream)
+            .filter((entry) -> entry.principal().has(Role.GATEWAY));
     }
 
     /** Returns an issued principal once for each gateway that may have issued it, with the id of that one's secret. */
@@ -307,6 +354,12 @@ public final class Principals
         final long maxSessions = maxSessionsById.getOrDefault(principal.id(), Long.MAX_VALUE);
         return principal.isIssued() ? issued.exceededLimit(principal.id()) :
             issued.sessionsFromFile(principal.id()) >= maxSessions ? "it has " + maxSessions + " sessions" : null;
+    }
+
+    /** Returns the principal once for each secret with which it may log on. */
+    List<Entry> secretsOf(final String id)
+    {
+        return Stream.of(byId.get(id), overlapById.get(id)).filter(Objects::nonNull).toList();
     }
 
     /** Returns null for an unknown id. */

@@ -2,6 +2,7 @@ package io.lockstep.node.integrity;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -14,7 +15,7 @@ class FrameProtocolTest
     private static final FrameSource.Answer ANSWER =
         new FrameSource.Answer(FrameSource.Outcome.FOUND, new byte[]{1, 2});
 
-    private final FrameProtocol protocol = new FrameProtocol(new byte[]{42});
+    private final FrameProtocol protocol = new FrameProtocol(List.of(new byte[]{42}));
     private String query;
 
     private FrameSource.Answer ask(final UnaryOperator<byte[]> network)
@@ -33,8 +34,17 @@ class FrameProtocolTest
 
         assertEquals(REQUEST, protocol.parse(query));
         assertNull(protocol.parse(query.replace("to=128", "to=999")));
-        assertNull(new FrameProtocol(new byte[]{43}).parse(query));
+        assertNull(new FrameProtocol(List.of(new byte[]{43})).parse(query));
         assertNull(protocol.parse(null));
+    }
+
+    @Test
+    void shouldServeAPeerThatHasTheOtherKeyOfARotation()
+    {
+        final FrameProtocol rotated = new FrameProtocol(List.of(new byte[]{43}, new byte[]{42}));
+
+        assertArrayEquals(ANSWER.frames(), ask((body) -> rotated.encode(query, ANSWER)).frames());
+        assertEquals(REQUEST, rotated.parse(query));
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -124,6 +125,7 @@ class ChallengeAuthenticatorTest implements SessionProxy
         8 | roles=TRADER,CASHIER accounts=5-8,20                | false
         8 | roles=TRADER,CASHIER accounts=5-9,20 proof=required | false
         8 | roles=TRADER,CASHIER accounts=5-9,20 secret=NEW     | false
+        8 | roles=TRADER,CASHIER accounts=5-9,20 overlap=NEW    | true
         7 | roles=TRADER,CASHIER accounts=5-9,20                | true
         6 | roles=TRADER accounts=5-9,20                        | false
         """)
@@ -136,6 +138,26 @@ class ChallengeAuthenticatorTest implements SessionProxy
 
         assertEquals(isAdmitted, withFirm(later.replace("NEW", "A".repeat(43) + '=')).admits(session));
         assertFalse(read("").admits(session));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"overlap, true", "retired, false"})
+    void shouldTakeAnEarlierSecretForALogonOnlyDuringTheOverlap(final String field, final boolean isAdmitted)
+        throws IOException
+    {
+        final ChallengeResponse client = new ChallengeResponse("firm", secret());
+        authenticator = ChallengeAuthenticator.ofCluster(withFirm("roles=GATEWAY"), () -> 8);
+        final Principal session = Principal.decode(logOn(client).getBytes(StandardCharsets.US_ASCII));
+        principals = withFirm("roles=GATEWAY secret=" + "A".repeat(43) + "= " + field + "=" + SECRET);
+
+        assertEquals(isAdmitted, principals.admits(session));
+        for (final ChallengeAuthenticator server : List.of(
+            ChallengeAuthenticator.ofCluster(principals, () -> 8), ChallengeAuthenticator.ofArchive(principals)))
+        {
+            authenticator = server;
+            assertTrue(logOn(plain("firm")).startsWith("firm;"));
+            assertEquals(isAdmitted, logOn(client).startsWith("firm;"));
+        }
     }
 
     @Test
@@ -163,6 +185,11 @@ class ChallengeAuthenticatorTest implements SessionProxy
         assertEquals("rejected", logOn(client));
         final Principal session = Principal.decode(logOn(client.withProof(signer)).getBytes(StandardCharsets.US_ASCII));
         assertTrue(session.isIssued() && session.tradesFor(7) && principals.admits(session));
+        final Principals rotated =
+            withFirm("roles=GATEWAY secret=" + "A".repeat(43) + "= retired=" + SECRET).with(issued);
+        assertTrue(rotated.admits(session));
+        assertTrue(rotated.issuedAs("abc").stream()
+            .anyMatch((entry) -> Arrays.equals(ProofLogon.issuedSecret(secret(), "abc", 5), entry.secret())));
         assertFalse(withFirm("roles=GATEWAY secret=" + "A".repeat(43) + '=').admits(session));
 
         Map.of(session.id(), 8, "other", 80).forEach((id, limit) ->

@@ -262,7 +262,7 @@ final class Causes
     {
         faulty = follower();
         exchange.restart(faulty, PlantedFault.plant("cluster-node", "io/lockstep/node/NodeStorage.java",
-            "deriveKey(\"frames\")", "deriveKey(\"planted\")", folder("lonely-node")));
+            "deriveNodeKeys(\"frames\")", "deriveNodeKeys(\"planted\")", folder("lonely-node")));
         exchange.awaitReady();
         final Path dataDir = exchange.instance().data(faulty);
         FileCorrupter.flipBit(FileKind.EVENTS.files(dataDir).get(0), 0, 0);
