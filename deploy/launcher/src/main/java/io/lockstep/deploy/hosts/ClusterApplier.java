@@ -8,6 +8,7 @@ import io.lockstep.deploy.process.UsageFailure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -23,6 +24,7 @@ public final class ClusterApplier
     private final ClusterDirectory directory;
     private final Function<ClusterDescription, RemoteHosts> connector;
     private final Function<ClusterDescription, ClusterWatcher> watchers;
+    private final SecretRotator rotator;
     private final Consumer<String> out;
     private ClusterDescription cluster;
     private RemoteHosts hosts;
@@ -41,6 +43,7 @@ public final class ClusterApplier
     {
         // The changes that matter here are those on the hosts, not those since the bundles were last written.
         this.directory = new ClusterDirectory(dir, out, (change) -> {});
+        this.rotator = new SecretRotator(dir);
         this.connector = connector;
         this.watchers = watchers;
         this.out = out;
@@ -72,6 +75,24 @@ public final class ClusterApplier
         {
             requireLevel(release, watcher.poll());
         }
+        Optional<SecretRotator.Round> round;
+        do
+        {
+            round = rotator.round();
+            round.map(SecretRotator.Round::title).ifPresent(out);
+            applyOnce(deb, release, mode);
+        }
+        while (Mode.APPLY == mode && round.isPresent() && rotator.advance());
+        if (Mode.APPLY == mode && round.equals(Optional.of(SecretRotator.Round.USE)))
+        {
+            out.accept("The old secrets are still accepted. To end them, run lockstep cluster rotate --finish, and " +
+                "this command again.");
+        }
+    }
+
+    private void applyOnce(final Path deb, final Release release, final Mode mode)
+    {
+        rotator.writeKeys();
         final ClusterDirectory.Rendering rendering = directory.render(deb, Mode.DRY_RUN != mode);
         cluster = rendering.cluster();
         final List<HostState> states = rendering.bundles().values().stream()

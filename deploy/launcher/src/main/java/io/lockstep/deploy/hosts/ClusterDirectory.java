@@ -148,6 +148,7 @@ public final class ClusterDirectory
         final DebianPackage deb = cluster.debianPackage().map(DebianPackage::of).orElse(null);
         final Release release = null == deb ? Release.UNKNOWN : deb.release();
         warnAboutUnknownKeys(cluster, release);
+        SecretRotator.requireReadable(instance.principalsFile(), release);
         final BundleAssembler assembler = new BundleAssembler(cluster, keys(), site.offersGenesis(cluster), release);
         final Map<String, Bundle> bundles = new LinkedHashMap<>();
         cluster.hosts().forEach((host) -> bundles.put(host, assembler.bundleOf(host)));

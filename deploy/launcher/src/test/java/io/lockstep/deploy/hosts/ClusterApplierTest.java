@@ -167,6 +167,19 @@ class ClusterApplierTest
         assertEquals("", apply(null, Mode.APPLY));
     }
 
+    @Test
+    void shouldCarryOutEachRoundOfARotationOnlyAfterAllHostsHaveTheLast()
+    {
+        new SecretRotator(dir).begin(List.of("bridge"), false, false);
+        down.add("n2");
+        assertRefused("the node on n2 (down)", null);
+        down.clear();
+
+        assertEquals("n1 n2 move n0 " + "n0 n2 move n1 b " + "n1 n2 move n0", apply(null, Mode.APPLY));
+
+        assertEquals("", apply(null, Mode.APPLY));
+    }
+
     private void edit(final String line) throws IOException
     {
         Files.writeString(dir.resolve(ClusterDescription.FILE), line + "\n", StandardOpenOption.APPEND);

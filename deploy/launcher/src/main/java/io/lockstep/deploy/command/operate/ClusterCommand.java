@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     description = "Set up an exchange on several hosts, change it, or replace a node.",
     subcommands = {
-        ClusterInitCommand.class, ClusterApplyCommand.class, ClusterJoinCommand.class, ClusterReplaceCommand.class})
+        ClusterInitCommand.class, ClusterApplyCommand.class, ClusterRotateCommand.class, ClusterJoinCommand.class,
+        ClusterReplaceCommand.class})
 public final class ClusterCommand
 {
 }

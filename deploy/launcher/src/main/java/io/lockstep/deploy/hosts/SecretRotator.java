@@ -1,0 +1,277 @@
+package io.lockstep.deploy.hosts;
+
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.restore.DurableFiles;
+import java.io.File;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Replaces secrets in the keys of a cluster, in rounds that {@code cluster apply} carries to the hosts. Any two
+ * consecutive rounds work together. The state is saved before the key files follow it, so a crash loses nothing. Not
+ * thread-safe.
+ */
+public final class SecretRotator
+{
+    /** Stands for the key with which the gateways seal the API keys. */
+    private static final String SEALING = "sealing";
+    private static final String GATEWAY = Role.GATEWAY.word();
+    private static final List<String> OWN = List.of("node", GATEWAY, "bridge", "feed", "standby", "admin", "cashier");
+    /** The entry of the sealing keys that stands for the gateway's secret. */
+    private static final String DERIVED_SEALING_KEY = "cluster.key";
+    private static final Pattern NEWER_FIELD = Pattern.compile("(?im)^\\s*principal\\.\\S+\\.(overlap|retired)\\b");
+    private static final int SECRET_BYTES = 32;
+
+    private static final String ROUND = "round";
+    private static final String KEEPS_OLD = "keep.old";
+    private static final String ENDS_SBE_KEYS = "end.sbe.keys";
+    private static final String OLD = "old.";
+    private static final String NEW = "new.";
+
+    private final Instance instance;
+    private final Path stateFile;
+
+    /** What the hosts do in a round. */
+    enum Round
+    {
+        ACCEPT("the hosts learn the new secrets"),
+        USE("the hosts use the new secrets, and still accept the old ones"),
+        RETIRE("the nodes reject the old secrets");
+
+        private final String words;
+
+        Round(final String words)
+        {
+            this.words = words;
+        }
+
+        String title()
+        {
+            return "rotation, round " + (ordinal() + 1) + " of " + values().length + ": " + words;
+        }
+    }
+
+    public SecretRotator(final Path dir)
+    {
+        instance = new Instance(dir);
+        stateFile = instance.principalsFile().resolveSibling("rotation.properties");
+    }
+
+    /**
+     * @param names principals, or {@code sealing}; empty for all that the cluster has generated for itself.
+     * @param keepsOld whether the last round waits for {@link #finish}.
+     * @param endsSbeKeys whether the SBE keys that earlier secrets of the gateway have issued end too.
+     * @return the names.
+     */
+    public List<String> begin(final List<String> names, final boolean keepsOld, final boolean endsSbeKeys)
+    {
+        if (!Files.exists(instance.dir().resolve(ClusterDescription.FILE)))
+        {
+            throw new UsageFailure("--dir: must be the directory of lockstep cluster init, but " + instance.dir() +
+                " has no " + ClusterDescription.FILE);
+        }
+        if (round().isPresent())
+        {
+            throw new CommandFailure("a rotation is under way; complete it with " + instance.command("cluster apply") +
+                (state().containsKey(KEEPS_OLD) ? ", after lockstep cluster rotate --finish" : ""));
+        }
+        ClusterDescription.in(instance.dir()).flatMap(ClusterDescription::debianPackage).map(DebCheck::requireComplete)
+            .filter((release) -> release.isBefore(Release.FIRST_GUARDED)).ifPresent((release) ->
+            {
+                throw new CommandFailure("release " + release.version() + " takes one secret for each principal, so " +
+                    "upgrade the cluster first");
+            });
+        final Map<String, String> principals = HostFiles.properties(instance.principalsFile());
+        final List<String> chosen = !names.isEmpty() ? names : Stream.concat(
+            OWN.stream().filter((id) -> principals.containsKey(key(id, "secret"))), Stream.of(SEALING)).toList();
+        if (endsSbeKeys && !chosen.contains(GATEWAY))
+        {
+            throw new UsageFailure("--end-sbe-keys: needs a new secret for " + GATEWAY + ", which issues them");
+        }
+        final Map<String, String> state = new TreeMap<>(Map.of(ROUND, Round.ACCEPT.name()));
+        for (final String name : chosen)
+        {
+            state.put(NEW + name, newSecret());
+            state.put(OLD + name, SEALING.equals(name) ? "" : secretOf(name, principals));
+        }
+        state.compute(KEEPS_OLD, (key, none) -> keepsOld ? "true" : null);
+        state.compute(ENDS_SBE_KEYS, (key, none) -> endsSbeKeys ? "true" : null);
+        save(state);
+        return chosen;
+    }
+
+    private String secretOf(final String id, final Map<String, String> principals)
+    {
+        if (!principals.containsKey(key(id, "secret")))
+        {
+            throw new UsageFailure(
+                "NAME: must be " + SEALING + " or a principal of " + instance.principalsFile() + ", not " + id);
+        }
+        if (principals.containsKey(key(id, "overlap")))
+        {
+            throw new CommandFailure(key(id, "overlap") + ": " + id + " has two secrets already; remove this line " +
+                "from " + instance.principalsFile() + " first");
+        }
+        return principals.get(key(id, "secret"));
+    }
+
+    /** Lets the next {@code cluster apply} go on to the last round. */
+    public void finish()
+    {
+        final Map<String, String> state = state();
+        if (null == state.remove(KEEPS_OLD))
+        {
+            throw new CommandFailure("no rotation with --keep-old is under way in " + instance.dir());
+        }
+        save(state);
+    }
+
+    Optional<Round> round()
+    {
+        return Optional.ofNullable(state().get(ROUND)).map(Round::valueOf);
+    }
+
+    /** Call it once all hosts have the present round. Returns whether another round has begun. */
+    boolean advance()
+    {
+        final Map<String, String> state = state();
+        final Round round = round().orElse(Round.RETIRE);
+        if (Round.RETIRE == round)
+        {
+            DirectoryTree.delete(stateFile);
+            return false;
+        }
+        if (Round.USE == round && state.containsKey(KEEPS_OLD))
+        {
+            return false;
+        }
+        state.put(ROUND, Round.values()[round.ordinal() + 1].name());
+        save(state);
+        return true;
+    }
+
+    /** Makes the key files agree with the saved round. It can be repeated. */
+    void writeKeys()
+    {
+        final Map<String, String> state = state();
+        round().ifPresent((round) ->
+        {
+            state.keySet().stream().filter((key) -> key.startsWith(NEW)).map((key) -> key.substring(NEW.length()))
+                .filter((name) -> !SEALING.equals(name)).forEach((id) -> writePrincipal(id, round, state));
+            writeSealingKeys(round, state);
+        });
+    }
+
+    /** @throws CommandFailure if the release's nodes would reject the principals file. */
+    static void requireReadable(final Path principalsFile, final Release release)
+    {
+        if (release.isBefore(Release.FIRST_GUARDED) && NEWER_FIELD.matcher(HostFiles.read(principalsFile)).find())
+        {
+            throw new CommandFailure("release " + release.version() + " rejects the fields overlap and retired in " +
+                principalsFile + "; complete the rotation, and delete each line with .retired, which ends the SBE " +
+                "keys from before it");
+        }
+    }
+
+    private void writePrincipal(final String id, final Round round, final Map<String, String> state)
+    {
+        final String old = state.get(OLD + id);
+        final String next = state.get(NEW + id);
+        String text = HostFiles.read(instance.principalsFile());
+        text = withValue(text, key(id, "secret"), Round.ACCEPT == round ? old : next);
+        text = withValue(text, key(id, "overlap"), List.of(next, old, "").get(round.ordinal()));
+        final Map<String, String> principals = HostFiles.parse(text);
+        if (Round.RETIRE == round && principals.getOrDefault(key(id, "roles"), "").matches("(?i).*GATEWAY.*"))
+        {
+            final Stream<String> earlier =
+                DescriptionReader.items(principals.getOrDefault(key(id, "retired"), "")).stream();
+            text = withValue(text, key(id, "retired"), state.containsKey(ENDS_SBE_KEYS) ? "" :
+                String.join(",", Stream.concat(earlier, Stream.of(old)).distinct().toList()));
+        }
+        write(instance.principalsFile(), text);
+        if (Round.ACCEPT != round)
+        {
+            Stream.of(stateFile.getParent().toFile().listFiles((dir, name) -> name.endsWith(".key"))).map(File::toPath)
+                .filter((file) -> HostFiles.read(file).contains(id + ":" + old))
+                .forEach((file) -> write(file, HostFiles.read(file).replace(id + ":" + old, id + ":" + next)));
+        }
+    }
+
+    /** No entry is removed, because backups and the log hold keys that were sealed with it. */
+    private void writeSealingKeys(final Round round, final Map<String, String> state)
+    {
+        final String text = HostFiles.read(instance.apiKeysFile());
+        final List<String> before = SealingKeys.in(text);
+        final List<String> entries = new ArrayList<>(before.isEmpty() ? List.of(DERIVED_SEALING_KEY) : before);
+        final String gateways = state.get(OLD + GATEWAY);
+        if (null != gateways && entries.contains(DERIVED_SEALING_KEY) && !entries.contains(gateways))
+        {
+            // The derived key would change with the gateway's secret.
+            entries.add(entries.indexOf(DERIVED_SEALING_KEY), gateways);
+        }
+        final String next = state.get(NEW + SEALING);
+        if (null != next)
+        {
+            entries.remove(next);
+            entries.add(Round.ACCEPT == round ? entries.size() : 0, next);
+        }
+        if (entries.size() > 1 && !entries.equals(before))
+        {
+            write(instance.apiKeysFile(), SealingKeys.replace(text, entries));
+        }
+    }
+
+    /** An empty value removes the line. A line that exists keeps its place, so a repetition gives the same text. */
+    private static String withValue(final String text, final String key, final String value)
+    {
+        final Pattern line = Pattern.compile("(?m)^[ \\t]*" + Pattern.quote(key) + "[=: \\t].*\\R?");
+        final String replacement = value.isEmpty() ? "" : key + "=" + value + "\n";
+        if (line.matcher(text).find())
+        {
+            return line.matcher(text).replaceAll(Matcher.quoteReplacement(replacement));
+        }
+        return text.endsWith("\n") ? text + replacement : text + "\n" + replacement;
+    }
+
+    private static String key(final String id, final String field)
+    {
+        return "principal." + id + "." + field;
+    }
+
+    private static String newSecret()
+    {
+        final byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        return Base64.getEncoder().encodeToString(secret);
+    }
+
+    private Map<String, String> state()
+    {
+        return HostFiles.properties(stateFile);
+    }
+
+    private void save(final Map<String, String> state)
+    {
+        write(stateFile, HostFiles.format("A rotation that lockstep cluster apply has yet to complete.", state));
+        writeKeys();
+    }
+
+    private static void write(final Path file, final String text)
+    {
+        DurableFiles.writeSecret(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+}
