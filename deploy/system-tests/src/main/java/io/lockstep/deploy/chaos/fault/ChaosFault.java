@@ -127,6 +127,8 @@ public enum ChaosFault
     CUSTOMER_ADMITTED(Facility.PACKAGE),
     /** The same for the gateways' certificate. */
     CERTIFICATE_RENEWED(Facility.PACKAGE),
+    /** An operator runs {@code cluster rotate} for all secrets, and {@code cluster apply}. */
+    SECRETS_ROTATED(Facility.PACKAGE),
     /** An operator tries to change the nodes while one is down. */
     CHANGE_REJECTED(Facility.PACKAGE),
     /** An operator upgrades from a release with {@code cluster apply}, goes back, and upgrades again. */

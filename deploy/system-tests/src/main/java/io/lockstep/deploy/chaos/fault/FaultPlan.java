@@ -61,7 +61,7 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         leader-paused           0 0   2 1    0 0
         gateway-killed          0 0   1 1    2 0
         second-gateway-killed   0 0   1 1    2 0
-        connections-cut         0 0   4 1    6 0
+        connections-cut         0 0   4 1    5 0
         feed-killed             0 0   1 1    2 0
         both-feeds-killed       0 0   1 1    1 0
         leader-moved            0 0   0 0    5 1
@@ -69,6 +69,7 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         setting-changed         0 0   0 0    1 0
         customer-admitted       0 0   0 0    1 0
         certificate-renewed     0 0   0 0    1 0
+        secrets-rotated         0 0   0 0    1 0
         change-rejected         0 0   0 0    1 0
         rolled-back             0 0   0 0    0 0
         fatal-command           0 0   0 0    0 0

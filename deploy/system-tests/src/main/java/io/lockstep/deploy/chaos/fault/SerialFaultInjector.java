@@ -101,6 +101,7 @@ public final class SerialFaultInjector implements FaultInjector
             case SETTING_CHANGED -> ((InstalledTopology)topology).changes().changeSetting();
             case CUSTOMER_ADMITTED -> ((InstalledTopology)topology).changes().admitCustomer();
             case CERTIFICATE_RENEWED -> ((InstalledTopology)topology).changes().renewCertificate();
+            case SECRETS_ROTATED -> ((InstalledTopology)topology).changes().rotateSecrets();
             case CHANGE_REJECTED -> ((InstalledTopology)topology).changes().changeWithNodeDown();
             case ROLLED_BACK -> ((InstalledTopology)topology).upgradeAndRollBack(recovery::awaitRecovery);
             // Its restore ends the history that this round checks, so the preset injects it after the checks.

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.chaos.topology;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.instance.ServerIdentity;
 import io.lockstep.deploy.parts.TextFile;
 import io.lockstep.deploy.process.CommandFailure;
@@ -17,10 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -29,8 +34,12 @@ import javax.net.ssl.SSLSocket;
  */
 public final class ChangeRunner
 {
+    /** The clients' principal. They would otherwise share the gateway's secret, which a rotation ends. */
+    static final String CLIENTS = "clients";
+
     private static final List<String> NODES = Topology.NODES.stream().map(Instance::node).toList();
     private static final List<String> GATEWAYS = List.of(Instance.gateway(1), Instance.gateway(2));
+    private static final String DONE = "hosts are current";
 
     private final InstalledTopology topology;
     private final Instance exchange;
@@ -73,6 +82,31 @@ public final class ChangeRunner
         {
             throw new CommandFailure("cannot issue a certificate: " + ex.getMessage(), ex);
         }
+    }
+
+    void addClientsPrincipal()
+    {
+        final byte[] bytes = new byte[32];
+        new SecureRandom().nextBytes(bytes);
+        final String secret = Base64.getEncoder().encodeToString(bytes);
+        SecretFile.create(exchange.clusterKeyFile(CLIENTS), CLIENTS + ":" + secret + "\n");
+        UncheckedIo.run(() -> Files.writeString(exchange.principalsFile(),
+            "principal.%1$s.roles=GATEWAY,CASHIER,ADMIN\nprincipal.%1$s.secret=%2$s\n".formatted(CLIENTS, secret),
+            StandardOpenOption.APPEND));
+    }
+
+    /** Afterwards no host has an old secret of a principal, but for the gateway's, which has issued SBE keys. */
+    public List<String> rotateSecrets()
+    {
+        final List<String> old = Stream.of("node", "bridge", "feed", "standby", "admin", "cashier")
+            .map((id) -> UncheckedIo.properties(exchange.principalsFile()).getProperty("principal." + id + ".secret"))
+            .toList();
+        commands.lockstep("cluster", "rotate", "--dir", exchange.dir().toString());
+        final List<String> lines = apply("all secrets");
+        require("all three rounds have run", 3 == lines.stream().filter((it) -> it.contains(DONE)).count());
+        topology.onEachHost((host) -> host.run("! grep -rlF -e " + String.join(" -e ", old) + " /etc/lockstep"));
+        topology.smoke();
+        return List.copyOf(topology.statusPages().keySet());
     }
 
     /** An edit of the description restarts every node. A second run finds nothing to do. */
@@ -164,7 +198,7 @@ public final class ChangeRunner
     {
         final long beginMs = progress.elapsedMs();
         final List<String> lines = output(options);
-        requireLine(lines, "hosts are current");
+        requireLine(lines, DONE);
         progress.say(String.format(Locale.ROOT, "cluster apply for %s took %.0f s: %s",
             what, (progress.elapsedMs() - beginMs) / 1e3, lines.get(lines.size() - 1)));
         return lines;
@@ -175,7 +209,7 @@ public final class ChangeRunner
         final List<String> command = new ArrayList<>(List.of(
             LauncherScript.program(), "cluster", "apply", "--dir", exchange.dir().toString(), "--ssh", ssh.command()));
         command.addAll(List.of(options));
-        return commands.output("apply-" + serial++, command);
+        return commands.output("apply-" + serial++, command, TimeUnit.HOURS.toMillis(1));
     }
 
     private Path description()

@@ -36,7 +36,7 @@ public final class CommandRunner
 
     void run(final List<String> command)
     {
-        final int code = exitCode(command, log);
+        final int code = exitCode(command, log, Await.TIMEOUT_MS);
         if (0 != code)
         {
             throw new CommandFailure(String.join(" ", command) + " exited with code " + code + "; " + log +
@@ -53,9 +53,14 @@ public final class CommandRunner
     /** Returns the output, whatever the exit code. */
     List<String> output(final String name, final List<String> command)
     {
+        return output(name, command, Await.TIMEOUT_MS);
+    }
+
+    List<String> output(final String name, final List<String> command, final long timeoutMs)
+    {
         final Path file = log.resolveSibling(name + ".log");
         DirectoryTree.delete(file);
-        exitCode(command, file);
+        exitCode(command, file, timeoutMs);
         return UncheckedIo.get(() -> Files.readAllLines(file, StandardCharsets.ISO_8859_1));
     }
 
@@ -72,10 +77,10 @@ public final class CommandRunner
         }
     }
 
-    private static int exitCode(final List<String> command, final Path output)
+    private static int exitCode(final List<String> command, final Path output, final long timeoutMs)
     {
         return Foreground.run(
-            command.get(0), builder(command, output).redirectInput(new File("/dev/null")), Await.TIMEOUT_MS);
+            command.get(0), builder(command, output).redirectInput(new File("/dev/null")), timeoutMs);
     }
 
     private static ProcessBuilder builder(final List<String> command, final Path output)

@@ -12,6 +12,7 @@ import io.lockstep.tools.BlockingClient;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -77,7 +78,8 @@ public record Endpoints(
     /** The key of a principal that may act for every account, and read the events. */
     public Path gatewayKeyFile()
     {
-        return keyOwner.clusterKeyFile(Instance.GATEWAY);
+        final Path own = keyOwner.clusterKeyFile(ChangeRunner.CLIENTS);
+        return Files.exists(own) ? own : keyOwner.clusterKeyFile(Instance.GATEWAY);
     }
 
     public ApiKey apiKey(final String permission)

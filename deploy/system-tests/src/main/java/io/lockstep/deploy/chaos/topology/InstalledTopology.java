@@ -165,6 +165,7 @@ public final class InstalledTopology extends Topology
         }
         describeCluster(program, null == release ? deb : release);
         Endpoints.addFollower(exchangeDir);
+        Optional.ofNullable(changes).ifPresent(ChangeRunner::addClientsPrincipal);
         if (null != changes && null == release)
         {
             changes.apply("the install");
