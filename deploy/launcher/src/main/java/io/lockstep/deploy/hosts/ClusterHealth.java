@@ -1,13 +1,10 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.parts.SystemStatus;
-import io.lockstep.json.Json;
-import io.lockstep.raft.Leadership;
-import io.lockstep.raft.RaftStatus;
+import io.lockstep.status.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -36,7 +33,7 @@ record ClusterHealth(List<Fault> faults, String leader, long featureLevel, boole
     static ClusterHealth of(final List<ClusterProcess> processes, final SystemStatus status)
     {
         final List<Fault> faults = new ArrayList<>();
-        final List<Map<String, Object>> nodes = new ArrayList<>();
+        final List<NodeStatus> nodes = new ArrayList<>();
         for (int i = 0; i < processes.size(); i++)
         {
             final ClusterProcess process = processes.get(i);
@@ -44,7 +41,7 @@ record ClusterHealth(List<Fault> faults, String leader, long featureLevel, boole
             final boolean isNode = Role.NODE == process.role();
             if (isNode)
             {
-                nodes.add(entry.page());
+                nodes.add(entry.node());
             }
             if (!entry.ready() && !(isNode && ClusterPoller.NO_GENESIS.equals(entry.reason())))
             {
@@ -53,12 +50,11 @@ record ClusterHealth(List<Fault> faults, String leader, long featureLevel, boole
         }
         return new ClusterHealth(
             faults,
-            Leadership.ofIds(nodes).confirmed().map((id) -> processes.get(id).host()).orElse(""),
-            nodes.stream().filter((page) -> page.containsKey("featureLevel"))
-                .mapToLong((page) -> Json.number(page.get("featureLevel"))).max().orElse(UNKNOWN),
+            NodeStatus.leadershipById(nodes).confirmed().map((id) -> processes.get(id).host()).orElse(""),
+            nodes.stream().filter(NodeStatus::hasAnswered).mapToLong(NodeStatus::featureLevel).max().orElse(UNKNOWN),
             status.eventSeq() > 0,
-            // Both came with 0.7.0.
-            nodes.stream().allMatch((page) -> page.isEmpty() || null != RaftStatus.of(page).leaderId()));
+            // The leader's id and the handover both came with 0.7.0.
+            nodes.stream().filter(NodeStatus::hasAnswered).allMatch((node) -> null != node.raft().leaderId()));
     }
 
     boolean has(final Predicate<Fault> kind)
