@@ -67,7 +67,7 @@ final class ClusterJoinCommand extends BaseCommand implements Runnable
         final String notReady = joiner.join(mode());
         out.flush();
         // It fails no join, because a peer's firewall may not know this host until that peer has its new bundle.
-        if (0 != new CommandLine(new PreflightCommand()).setOut(out).execute())
+        if (!passesPreflight(out))
         {
             out.println("warning: a check failed. Repeat it once all hosts have their bundles: lockstep preflight");
         }
@@ -78,6 +78,19 @@ final class ClusterJoinCommand extends BaseCommand implements Runnable
         out.println(bundle.host() + (joiner.hasChanged() ? " has joined" : " is up to date") +
             (isHeld ? "; no process was started" : "; see the cluster with: lockstep status"));
         out.flush();
+    }
+
+    private static boolean passesPreflight(final PrintWriter out)
+    {
+        return 0 == new CommandLine(new PreflightCommand()).setOut(out).setExecutionExceptionHandler((ex, line, args) ->
+        {
+            if (!(ex instanceof CommandFailure))
+            {
+                throw ex;
+            }
+            out.println(ex.getMessage());
+            return 1;
+        }).execute();
     }
 
     private GuardedJoiner.Mode mode()
