@@ -8,7 +8,6 @@ import io.lockstep.settings.PropertiesParser;
 import io.lockstep.tools.roles.ProcessRole;
 import io.lockstep.util.UncheckedIo;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,7 +96,7 @@ public record SmallMachineOverlay(Instance instance, boolean hasStores, int core
     {
         final Path own = instance.ownSettings(role.word());
         final String text =
-            Files.exists(own) ? UncheckedIo.get(() -> Files.readString(own, StandardCharsets.ISO_8859_1)) : "";
+            Files.exists(own) ? UncheckedIo.get(() -> io.lockstep.settings.TextFile.read(own).text()) : "";
         return PropertiesParser.without(text, key::equals).length() < text.length();
     }
 }

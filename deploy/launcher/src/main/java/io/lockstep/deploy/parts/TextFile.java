@@ -38,10 +38,14 @@ public final class TextFile
         {
             throw new CommandFailure("cannot read " + own + ": " + ex.getMessage(), ex);
         }
-        final String ownText = new String(overrides, StandardCharsets.ISO_8859_1);
+        final var decoded = io.lockstep.settings.TextFile.decode(own.toString(), overrides);
+        final String ownText = decoded.text();
+        // UTF-16 cannot follow ASCII. Other bytes stay, so that the process names a line in an unknown encoding.
+        final byte[] appended =
+            StandardCharsets.UTF_8 == decoded.charset() ? overrides : ownText.getBytes(StandardCharsets.UTF_8);
         write(file, PropertiesParser.without(
             escape(text), (key) -> PropertiesParser.without(ownText, key::equals).length() < ownText.length()));
-        UncheckedIo.run(() -> Files.write(file, overrides, StandardOpenOption.APPEND));
+        UncheckedIo.run(() -> Files.write(file, appended, StandardOpenOption.APPEND));
     }
 
     /**

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,5 +55,19 @@ class TextFileTest
         TextFile.writeProperties(folder.resolve("all"), "a=1\nb=2\n", own);
 
         assertEquals("a=1\n#a=0\n b : 3", Files.readString(folder.resolve("all")));
+    }
+
+    @Test
+    void shouldOverrideAKeyHoweverAnEditorHasSavedTheFile(@TempDir final Path folder) throws IOException
+    {
+        final Path rendered = folder.resolve("rendered");
+        for (final Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE))
+        {
+            TextFile.writeProperties(
+                rendered, "a=1\nb=2\n", Files.writeString(folder.resolve("own"), "\uFEFFa=3\r\n", charset));
+
+            assertEquals(List.of("b=2", "a=3"), io.lockstep.settings.TextFile.read(rendered).content().stream()
+                .map((line) -> line.text()).toList(), charset.name());
+        }
     }
 }
