@@ -18,7 +18,7 @@ groups:
       severity: critical
     annotations:
       summary: '{{ $labels.job }} {{ $labels.instance }} is down.'
-      description: Without a gateway, the HTTP and WebSocket APIs are unavailable. Without the bridge, both stores lag and catch up later. Read the end of its log, and restart it. A restart loses no data.
+      description: Without a gateway, the HTTP and WebSocket APIs are unavailable. Without the bridge, both stores lag and catch up later. Read its log with "lockstep logs", and restart it. A restart loses no data.
       runbook: docs/reference/alerts.md#lockstepprocessdown
   - alert: LockstepNotReady
     expr: last_over_time(lockstep_ready[1m]) == 0
@@ -63,7 +63,7 @@ groups:
       severity: critical
     annotations:
       summary: The nodes' chain hashes diverge at the same eventSeq.
-      description: The state machine is deterministic, so one node has faulty memory, a faulty disk or a different version. Stop taking orders. Run "verify", which names the node that differs from the other two. Stop that node, keep its data directory, and start it on another machine with an empty one.
+      description: The state machine is deterministic, so one node has faulty memory, a faulty disk or a different version. Stop taking orders. Run "lockstep verify", which names the node that differs from the other two. Stop that node, keep its data directory, and start it on another machine with an empty one.
       runbook: docs/reference/alerts.md#lockstepnodesdiffer
   - alert: LockstepNodeRepaired
     expr: lockstep_storage_repair_age_seconds < 86400 / 24
@@ -144,7 +144,7 @@ groups:
       severity: critical
     annotations:
       summary: The last run of verify found a difference.
-      description: A node, Kafka or the database disagrees with the others. Run "verify" again and read the lines that begin with FAIL. To rebuild a store, see docs/operating/stores.md.
+      description: A node, Kafka or the database disagrees with the others. Run "lockstep verify" again and read the lines that begin with FAIL. To rebuild a store, see docs/operating/stores.md.
       runbook: docs/reference/alerts.md#lockstepverifyfailed
   - alert: LockstepVerifyOld
     expr: time() - lockstep_verify_time_seconds > 2 * 86400
@@ -369,7 +369,7 @@ groups:
       severity: warning
     annotations:
       summary: Node {{ $labels.instance }} has taken no snapshot for {{ $value | humanizeDuration }}.
-      description: A restart replays the log since the last snapshot, so recovery time is growing. Run "snapshot", and look in the leader's log for the reason why none was taken.
+      description: A restart replays the log since the last snapshot, so recovery time is growing. Run "lockstep snapshot", and look in the leader's log for the reason why none was taken.
       runbook: docs/reference/alerts.md#lockstepsnapshotold
   - alert: LockstepSnapshotFailed
     expr: increase(lockstep_snapshot_failures_total[15m]) > 0
@@ -378,7 +378,7 @@ groups:
       severity: warning
     annotations:
       summary: '{{ $labels.instance }} could not write a snapshot.'
-      description: 'Trading continues, and the node retries at the next snapshot. Until then a restart replays more, and the log is not purged. Read its log for the reason. Free disk space: a snapshot leaves the last 128 MB to the log. Then run "snapshot".'
+      description: 'Trading continues, and the node retries at the next snapshot. Until then a restart replays more, and the log is not purged. Read its log for the reason. Free disk space: a snapshot leaves the last 128 MB to the log. Then run "lockstep snapshot".'
       runbook: docs/reference/alerts.md#lockstepsnapshotfailed
   - alert: LockstepEventArchiveStalled
     expr: lockstep_event_archive_stalled_seconds > 60 or lockstep_event_archive_lag_bytes > 1e9
@@ -387,7 +387,7 @@ groups:
       severity: warning
     annotations:
       summary: '{{ $labels.instance }} cannot keep the event archive up to date.'
-      description: The store is full, slow, hung or not mounted, or a file in it is damaged. Trading continues. The node deletes no events that the archive lacks, so its disk fills. Read the node's log for the reason, and mend the store. Move a damaged file out of the folder; the node writes it again. Then run "archive check".
+      description: The store is full, slow, hung or not mounted, or a file in it is damaged. Trading continues. The node deletes no events that the archive lacks, so its disk fills. Read the node's log for the reason, and mend the store. Move a damaged file out of the folder; the node writes it again. Then run "lockstep archive check".
       runbook: docs/reference/alerts.md#lockstepeventarchivestalled
   - alert: LockstepClockOff
     expr: abs(lockstep_clock_offset_seconds) > 1
@@ -405,7 +405,7 @@ groups:
       severity: warning
     annotations:
       summary: The unsafe default {{ $labels.name }}={{ $labels.value }} is in force.
-      description: The exchange keeps a default or the feature level of an earlier release, so that its programs keep working. Run "status", which names the risk, and change the default as docs/operating/defaults.md describes. If your customers still need it, silence the alert for that name.
+      description: The exchange keeps a default or the feature level of an earlier release, so that its programs keep working. Run "lockstep status", which names the risk, and change the default as docs/operating/defaults.md describes. If your customers still need it, silence the alert for that name.
       runbook: docs/reference/alerts.md#lockstepunsafedefault
   - alert: LockstepCertificateExpires
     expr: lockstep_certificate_expiry_timestamp_seconds - time() < 14 * 86400

@@ -20,7 +20,7 @@ alerts:
   meaning: >-
     Without a gateway, the HTTP and WebSocket APIs are unavailable. Without the bridge, both stores lag and catch up
     later.
-  action: Read the end of its log, and restart it. A restart loses no data.
+  action: Read its log with "lockstep logs", and restart it. A restart loses no data.
 
 - name: LockstepNotReady
   severity: critical
@@ -67,7 +67,7 @@ alerts:
   summary: The nodes' chain hashes diverge at the same eventSeq.
   meaning: The state machine is deterministic, so one node has faulty memory, a faulty disk or a different version.
   action: >-
-    Stop taking orders. Run "verify", which names the node that differs from the other two. Stop that node, keep its
+    Stop taking orders. Run "lockstep verify", which names the node that differs from the other two. Stop that node, keep its
     data directory, and start it on another machine with an empty one.
 
 - name: LockstepNodeRepaired
@@ -149,7 +149,7 @@ alerts:
   expr: lockstep_verify_ok == 0
   summary: The last run of verify found a difference.
   meaning: A node, Kafka or the database disagrees with the others.
-  action: Run "verify" again and read the lines that begin with FAIL. To rebuild a store, see docs/operating/stores.md.
+  action: Run "lockstep verify" again and read the lines that begin with FAIL. To rebuild a store, see docs/operating/stores.md.
 
 - name: LockstepVerifyOld
   severity: warning
@@ -376,7 +376,7 @@ alerts:
     and lockstep_snapshot_interval_seconds > 0
   summary: Node {{ $labels.instance }} has taken no snapshot for {{ $value | humanizeDuration }}.
   meaning: A restart replays the log since the last snapshot, so recovery time is growing.
-  action: Run "snapshot", and look in the leader's log for the reason why none was taken.
+  action: Run "lockstep snapshot", and look in the leader's log for the reason why none was taken.
 
 - name: LockstepSnapshotFailed
   severity: warning
@@ -387,7 +387,7 @@ alerts:
     Trading continues, and the node retries at the next snapshot. Until then a restart replays more, and the log is not
     purged.
   action: >-
-    Read its log for the reason. Free disk space: a snapshot leaves the last 128 MB to the log. Then run "snapshot".
+    Read its log for the reason. Free disk space: a snapshot leaves the last 128 MB to the log. Then run "lockstep snapshot".
 
 - name: LockstepEventArchiveStalled
   severity: warning
@@ -399,7 +399,7 @@ alerts:
     events that the archive lacks, so its disk fills.
   action: >-
     Read the node's log for the reason, and mend the store. Move a damaged file out of the folder; the node writes it
-    again. Then run "archive check".
+    again. Then run "lockstep archive check".
 
 - name: LockstepClockOff
   severity: warning
@@ -417,7 +417,7 @@ alerts:
   summary: The unsafe default {{ $labels.name }}={{ $labels.value }} is in force.
   meaning: The exchange keeps a default or the feature level of an earlier release, so that its programs keep working.
   action: >-
-    Run "status", which names the risk, and change the default as docs/operating/defaults.md describes. If your
+    Run "lockstep status", which names the risk, and change the default as docs/operating/defaults.md describes. If your
     customers still need it, silence the alert for that name.
 
 - name: LockstepCertificateExpires

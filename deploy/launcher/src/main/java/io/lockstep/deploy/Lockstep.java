@@ -1,6 +1,7 @@
 package io.lockstep.deploy;
 
 import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.command.HostRouter;
 import io.lockstep.deploy.command.admin.AdminCommand;
 import io.lockstep.deploy.command.audit.ArchiveCommand;
 import io.lockstep.deploy.command.audit.CqlCommand;
@@ -109,6 +110,7 @@ public final class Lockstep extends BaseCommand implements Runnable
             .sectionKeys(List.of(HELP)).sectionMap(Map.of(HELP, (help) -> UncheckedIo.get(Lockstep::readHelp)));
         return lockstep
             .setCaseInsensitiveEnumValuesAllowed(true)
+            .setExecutionStrategy(new HostRouter())
             .setExecutionExceptionHandler((failure, commandLine, parsed) ->
             {
                 commandLine.getErr().println("lockstep: " + explain(failure));

@@ -8,18 +8,23 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.net.MediaDrivers;
+import io.lockstep.net.ReplyPorts;
 import io.lockstep.net.UdpSettings;
+import io.lockstep.settings.Rule;
 import io.lockstep.tools.BlockingClient;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Opens blocking SBE sessions with an instance's cluster, each on its own embedded media driver. */
 public final class ClusterClients
 {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final Path COMMAND_AERON_DIR = Path.of(CommonContext.generateRandomDirName());
 
     private ClusterClients()
     {
@@ -57,6 +62,24 @@ public final class ClusterClients
     {
         return connect(
             ingress, egressHost, keyFile, Path.of(CommonContext.generateRandomDirName()), "" + keyFile, null, udp);
+    }
+
+    /** Connects as a process with these settings would, but with another key. */
+    public static BlockingClient connect(final ProcessProperties process, final Path keyFile)
+    {
+        final UdpSettings udp = new UdpSettings(
+            process.find(UdpSettings.REPLY_PORTS, ReplyPorts.rule()).orElse(ReplyPorts.EPHEMERAL),
+            process.find(UdpSettings.DATAGRAM_BYTES, UdpSettings.datagramRule()).map(Long::intValue)
+            .orElse(UdpSettings.DEFAULT.datagramBytes()), Set.of());
+        return connect(process.get("cluster.ingress", Rule.members()),
+            process.find("cluster.egress.host", Rule.host()).orElse("127.0.0.1"), keyFile, aeronDir(), "" + keyFile,
+            null, udp);
+    }
+
+    /** The media driver's directory of a command's one session with a cluster on other machines. */
+    public static Path aeronDir()
+    {
+        return COMMAND_AERON_DIR;
     }
 
     private static BlockingClient connect(

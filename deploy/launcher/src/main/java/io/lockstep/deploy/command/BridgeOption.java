@@ -1,30 +1,36 @@
 package io.lockstep.deploy.command;
 
-import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.hosts.Deployment;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
 
-/** Picocli mixin that selects a local exchange, or an installed bridge. */
+/** Picocli mixin that selects an exchange, or the settings of one bridge. */
 public final class BridgeOption
 {
     @Mixin
     private InstanceOption instanceOption;
 
     @Option(names = "--config", paramLabel = "FILE",
-        description = "An installed bridge's properties file, instead of --dir.")
+        description = "A bridge's properties file, instead of --dir.")
     private Path config;
 
-    /** The local exchange, or null with {@code --config}. */
-    public Instance instance()
+    /** The exchange, or null with {@code --config}. */
+    public Deployment deployment()
     {
-        return null == config ? instanceOption.instance() : null;
+        return null == config ? Deployment.of(instanceOption.instance()) : null;
+    }
+
+    /** The command that shows the exchange's state. */
+    public String statusCommand()
+    {
+        return instanceOption.instance().command("status");
     }
 
     /** The bridge's properties file. */
     public Path file()
     {
-        return null == config ? Path.of(BridgeTools.configuration(instance())) : config;
+        return null == config ? deployment().bridgeSettings() : config;
     }
 }

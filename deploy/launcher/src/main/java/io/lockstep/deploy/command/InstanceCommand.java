@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command;
 
+import io.lockstep.deploy.hosts.Deployment;
 import io.lockstep.deploy.instance.Instance;
 import picocli.CommandLine.Mixin;
 
@@ -14,5 +15,10 @@ public abstract class InstanceCommand extends BaseCommand implements Callable<In
     protected final Instance instance()
     {
         return instanceOption.instance();
+    }
+
+    protected final Deployment deployment()
+    {
+        return Deployment.of(instance());
     }
 }

@@ -33,7 +33,7 @@ public enum Role
         return name().toLowerCase(Locale.ROOT);
     }
 
-    String unit()
+    public String unit()
     {
         return "lockstep-" + word() + ".service";
     }

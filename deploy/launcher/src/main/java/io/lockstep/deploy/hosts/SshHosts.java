@@ -141,7 +141,8 @@ final class SshHosts implements RemoteHosts
         return lines;
     }
 
-    private List<String> command(final String host, final String script)
+    /** The command line that runs a shell script as root on a host. */
+    List<String> command(final String host, final String script)
     {
         final List<String> command = new ArrayList<>(ssh);
         // A terminal would alter the bundle's bytes. Without keep-alives, a lost host would never end the wait.

@@ -17,7 +17,13 @@ public final class SinkControlClient
 
     public SinkControlClient(final Instance instance)
     {
-        journal = instance.data("journal");
+        this(instance.data("journal"));
+    }
+
+    /** @param journal the bridge's {@code journal.dir}. */
+    public SinkControlClient(final Path journal)
+    {
+        this.journal = journal;
     }
 
     /**

@@ -1,8 +1,11 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.settings.Endpoint;
+import io.lockstep.status.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -18,13 +21,43 @@ public final class SnapshotRequester
 {
     private static final long NONE = -1;
 
-    private final Instance instance;
-    private final NodeStatusClient nodes;
+    private final List<Node> nodes;
+    private final String statusCommand;
+
+    /** @param request creates the node's trigger file; null if this machine cannot. */
+    public record Node(Endpoint status, Runnable request)
+    {
+    }
 
     public SnapshotRequester(final Instance instance)
     {
-        this.instance = instance;
-        this.nodes = new NodeStatusClient(instance);
+        this(nodesOf(instance), instance.command("status"));
+    }
+
+    /** @param nodes all of the cluster, in the order of their ids. */
+    public SnapshotRequester(final List<Node> nodes, final String statusCommand)
+    {
+        this.nodes = nodes;
+        this.statusCommand = statusCommand;
+    }
+
+    private static List<Node> nodesOf(final Instance instance)
+    {
+        final PortLayout ports = instance.settings().ports();
+        return IntStream.range(0, ports.nodes().size())
+            .mapToObj((id) -> new Node(new Endpoint(ports.nodeHost(id), ports.nodeHttp(id)), () -> ask(instance, id)))
+            .toList();
+    }
+
+    /** The ids of the nodes that this machine can ask. */
+    public List<Integer> askable()
+    {
+        return IntStream.range(0, nodes.size()).filter((id) -> null != nodes.get(id).request).boxed().toList();
+    }
+
+    public boolean canAskAll()
+    {
+        return askable().size() == nodes.size();
     }
 
     /**
@@ -38,21 +71,19 @@ public final class SnapshotRequester
      */
     public long take(final long timeoutMs)
     {
-        final int leader = nodes.leader();
-        if (NodeStatusClient.NO_LEADER == leader)
-        {
-            throw new CommandFailure("cannot take a snapshot: no node is the leader; see " +
-                instance.command("status"));
-        }
+        final int leader = NodeStatus.leadershipById(IntStream.range(0, nodes.size()).mapToObj(this::status).toList())
+            .likeliest().orElseThrow(
+            () -> new CommandFailure("cannot take a snapshot: no node is the leader; see " + statusCommand));
+        final List<Integer> askable = askable();
         final long startNs = System.nanoTime();
         final long[] before = positions();
         for (int i = 0; i < before.length; i++)
         {
             final int node = (leader + i) % before.length;
-            if (position(node) <= before[node])
+            if (askable.contains(node) && position(node) <= before[node])
             {
-                ask(node);
-                Await.until(timeoutMs / before.length, () -> position(node) > before[node]);
+                nodes.get(node).request.run();
+                Await.until(timeoutMs / askable.size(), () -> position(node) > before[node]);
             }
         }
         final List<String> missing = new ArrayList<>();
@@ -61,19 +92,19 @@ public final class SnapshotRequester
         {
             missing.clear();
             final long[] now = positions();
-            IntStream.range(0, now.length).filter((node) -> now[node] <= before[node])
+            askable.stream().filter((node) -> now[node] <= before[node])
                 .forEach((node) -> missing.add(Instance.node(node)));
             return missing.isEmpty();
         });
         if (!everywhere)
         {
             throw new CommandFailure("after " + timeoutMs / 1000 + " s there is no new snapshot on " +
-                String.join(", ", missing) + "; see " + instance.command("status"));
+                String.join(", ", missing) + "; see " + statusCommand);
         }
-        return IntStream.range(0, before.length).mapToLong(this::position).min().orElse(NONE);
+        return askable.stream().mapToLong(this::position).min().orElse(NONE);
     }
 
-    private void ask(final int node)
+    private static void ask(final Instance instance, final int node)
     {
         try
         {
@@ -87,17 +118,17 @@ public final class SnapshotRequester
 
     private long[] positions()
     {
-        return IntStream.range(0, instance.settings().ports().nodes().size()).mapToLong(this::position).toArray();
+        return IntStream.range(0, nodes.size()).mapToLong(this::position).toArray();
     }
 
     /** Requests a snapshot from every node without waiting. Skips a node whose trigger file cannot be written. */
     public void begin()
     {
-        for (int node = 0; node < instance.settings().ports().nodes().size(); node++)
+        for (final int node : askable())
         {
             try
             {
-                ask(node);
+                nodes.get(node).request.run();
             }
             catch (final CommandFailure ex)
             {
@@ -108,6 +139,11 @@ public final class SnapshotRequester
 
     private long position(final int node)
     {
-        return nodes.status(node).snapshotLogPosition();
+        return status(node).snapshotLogPosition();
+    }
+
+    private NodeStatus status(final int node)
+    {
+        return StatusPageClient.node(nodes.get(node).status.host(), nodes.get(node).status.port());
     }
 }

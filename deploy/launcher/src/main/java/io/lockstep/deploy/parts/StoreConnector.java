@@ -15,6 +15,7 @@ import io.lockstep.settings.Settings;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.StoreCredentials;
 
+import java.util.HashMap;
 import javax.net.ssl.SSLException;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Connects the launcher's own clients to an instance's stores, whether embedded or the user's. Immutable. */
+/** Connects the launcher's own clients to an exchange's stores, whether embedded or the user's. Immutable. */
 public final class StoreConnector
 {
     /** The keys with which a client reaches a store. */
@@ -31,10 +32,12 @@ public final class StoreConnector
         "(cql|kafka)\\.(contact|bootstrap|datacenter|key\\.file|sasl\\.mechanism|tls(\\.(ca|certificate|key)\\.file)?)";
     private static final Pattern AUTH_OUTAGE = Pattern.compile("Unable to perform|Cannot achieve consistency");
     private static final Settings KEYS = new Settings();
-    private static final Setting<List<Endpoint>> CONTACT = KEYS.addRequired("cql.contact", Rule.endpoints(), "");
+    private static final Setting<List<Endpoint>> CONTACT =
+        KEYS.add("cql.contact", Rule.endpoints(), "127.0.0.1:9042", "");
     private static final Setting<String> DATACENTER = KEYS.add("cql.datacenter", Rule.name(), "datacenter1", "");
     private static final StoreCredentials.Keys CQL_ACCESS = new StoreCredentials.Keys(KEYS, "cql");
-    private static final Setting<List<Endpoint>> BOOTSTRAP = KEYS.addRequired("kafka.bootstrap", Rule.endpoints(), "");
+    private static final Setting<List<Endpoint>> BOOTSTRAP =
+        KEYS.add("kafka.bootstrap", Rule.endpoints(), "127.0.0.1:9093", "");
     private static final Setting<String> MECHANISM = KEYS.add("kafka.sasl.mechanism", Rule.name(), "scram_sha_512", "");
     private static final StoreCredentials.Keys KAFKA_ACCESS = new StoreCredentials.Keys(KEYS, "kafka");
 
@@ -47,13 +50,24 @@ public final class StoreConnector
     /** @throws CommandFailure if a setting is invalid, or names a file that cannot be read. */
     public StoreConnector(final Instance instance)
     {
-        final InstanceSettings settings = instance.settings();
-        own = OwnStores.of(instance);
-        statusCommand = instance.command("status");
+        this(settingsOf(instance), instance.command("status"), "--stores: ");
+    }
+
+    /**
+     * @param bridge a bridge's settings.
+     * @throws CommandFailure if a setting is invalid, or names a file that cannot be read.
+     */
+    public StoreConnector(final Map<String, String> bridge, final String statusCommand)
+    {
+        this(bridge, statusCommand, "");
+    }
+
+    private StoreConnector(final Map<String, String> bridge, final String statusCommand, final String origin)
+    {
+        own = new OwnStores(bridge);
+        this.statusCommand = statusCommand;
         final Properties properties = new Properties();
-        properties.setProperty(CONTACT.name(), settings.storeHost(1) + ":" + settings.ports().cql());
-        properties.setProperty(BOOTSTRAP.name(), settings.storeHost(1) + ":" + settings.ports().kafka());
-        properties.putAll(own.settings());
+        properties.putAll(bridge);
         properties.keySet().removeIf((key) -> !key.toString().matches(CLIENT_KEYS));
         try
         {
@@ -63,8 +77,17 @@ public final class StoreConnector
         }
         catch (final SettingsException ex)
         {
-            throw new CommandFailure("--stores: " + ex.getMessage(), ex);
+            throw new CommandFailure(origin + ex.getMessage(), ex);
         }
+    }
+
+    private static Map<String, String> settingsOf(final Instance instance)
+    {
+        final InstanceSettings settings = instance.settings();
+        final Map<String, String> bridge = new HashMap<>(OwnStores.of(instance).settings());
+        bridge.putIfAbsent(CONTACT.name(), settings.storeHost(1) + ":" + settings.ports().cql());
+        bridge.putIfAbsent(BOOTSTRAP.name(), settings.storeHost(1) + ":" + settings.ports().kafka());
+        return bridge;
     }
 
     /** Whether the gateway has this key of the bridge too. */

@@ -11,6 +11,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.settings.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +106,17 @@ class SnapshotRequesterTest
         assertEquals(1_500, new SnapshotRequester(instance).take(TIMEOUT_MS));
         assertEquals(List.of(1, 2, 0), taken);
         assertEquals(1, mostWishes, "wishes at a time");
+    }
+
+    @Test
+    void shouldWaitOnlyForTheNodeOfThisHost()
+    {
+        final List<SnapshotRequester.Node> nodes = IntStream.range(0, NODES).mapToObj((id) ->
+            new SnapshotRequester.Node(new Endpoint("127.0.0.1", servers.get(id).getAddress().getPort()),
+            0 == id ? () -> TextFile.write(wish(id), "") : null)).toList();
+
+        assertEquals(positions[0] + 1_000, new SnapshotRequester(nodes, "status").take(TIMEOUT_MS));
+        assertEquals(List.of(0), taken);
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.lockstep.deploy.command.admin;
 
 import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.hosts.ClusterDeployment;
 import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.DefaultsReport;
+import io.lockstep.deploy.hosts.Deployment;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
@@ -49,11 +51,11 @@ public final class AdminCommand implements Runnable
     private boolean isJson;
 
     @Option(names = "--url", paramLabel = "URL", scope = ScopeType.INHERIT, order = 101,
-        description = "The gateway, such as https://api.example.com. Default: that of the local exchange.")
+        description = "The gateway, such as https://api.example.com. Default: that of the exchange.")
     private URI url;
 
     @Option(names = "--key-file", paramLabel = "FILE", scope = ScopeType.INHERIT, order = 102,
-        description = "One line apiKey:secret. Default: the local exchange's ADMIN key, or its CASHIER key.")
+        description = "One line apiKey:secret. Default: the exchange's initial ADMIN key, or its CASHIER key.")
     private Path keyFile;
 
     @Option(names = "--dir", paramLabel = "DIR", scope = ScopeType.INHERIT, order = 103,
@@ -165,20 +167,23 @@ public final class AdminCommand implements Runnable
             return List.of();
         }
         final Instance instance = InstanceOption.instanceIn(dir);
-        final List<ClusterProcess> cluster = ClusterProcess.in(instance.dir());
+        final List<ClusterProcess> cluster = clusterProcesses();
         return cluster.isEmpty() && !instance.exists() ? List.of() : ClusterPoller.poll(cluster, instance).entries();
     }
 
     DefaultsReport defaultsOf(final List<SystemStatus.Entry> processes)
     {
-        return DefaultsReport.poll(
-            processes.isEmpty() ? List.of() : ClusterProcess.in(InstanceOption.instanceIn(dir).dir()), processes);
+        return DefaultsReport.poll(processes.isEmpty() ? List.of() : clusterProcesses(), processes);
     }
 
-    private static URI gatewayOf(final Instance instance)
+    private List<ClusterProcess> clusterProcesses()
     {
-        return ClusterProcess.gatewayOf(ClusterProcess.in(instance.dir()))
-            .orElseGet(() -> URI.create("http://127.0.0.1:" + instance.settings().ports().gateway()));
+        return deployment() instanceof ClusterDeployment cluster ? cluster.processes() : List.of();
+    }
+
+    private Deployment deployment()
+    {
+        return Deployment.of(InstanceOption.instanceIn(dir));
     }
 
     private AdminClient connect(final CommandLine command, final AdminRoute route)
@@ -193,13 +198,11 @@ public final class AdminCommand implements Runnable
         {
             throw new ParameterException(command, "--url needs --key-file");
         }
-        final URI gateway = null != url ? url : gatewayOf(InstanceOption.instanceIn(dir));
+        final URI gateway = null != url ? url : deployment().gateway();
         final String permission = route.path.startsWith("/api/v1/admin/") ? "ADMIN" : "CASHIER";
         try
         {
-            final Path file = null != keyFile ? keyFile : InstanceOption.instanceIn(dir).apiKeyFile(permission);
-
-            return new AdminClient(gateway, ApiKey.read(file));
+            return new AdminClient(gateway, null != keyFile ? ApiKey.read(keyFile) : deployment().apiKey(permission));
         }
         catch (final IllegalArgumentException ex)
         {

@@ -37,7 +37,7 @@ public final class CqlCommand extends InstanceCommand
     @Override
     public Integer call()
     {
-        final StoreConnector stores = new StoreConnector(instance());
+        final StoreConnector stores = deployment().stores();
         try (CqlSession session = stores.openCql())
         {
             print(CqlSessions.await(session.executeAsync(statement)), out());

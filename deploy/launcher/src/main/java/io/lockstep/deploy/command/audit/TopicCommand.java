@@ -41,7 +41,7 @@ public final class TopicCommand extends InstanceCommand
     public Integer call()
     {
         final Instance instance = instance();
-        final StoreConnector stores = new StoreConnector(instance);
+        final StoreConnector stores = deployment().stores();
         final String name = topic.matches(Pattern.quote(stores.topic("")) + "\\w+\\..+") ? topic : stores.topic(topic);
         final PrintWriter out = out();
         try (TopicReader reader = new TopicReader(stores.kafkaSettings()))

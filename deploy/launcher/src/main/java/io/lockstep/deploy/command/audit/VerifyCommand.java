@@ -1,10 +1,11 @@
 package io.lockstep.deploy.command.audit;
 
-import io.lockstep.deploy.command.BridgeTools;
 import io.lockstep.deploy.command.InstanceCommand;
-import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.hosts.Deployment;
+import io.lockstep.deploy.hosts.LocalDeployment;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Foreground;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,14 +54,28 @@ public final class VerifyCommand extends InstanceCommand
     @Override
     public Integer call()
     {
-        final Instance instance = instance();
-        instance.settings();
-        // Fails if the bridge never ran.
-        BridgeTools.configuration(instance);
-        final ExchangeParts parts = new ExchangeParts(SourceTree.find(), instance);
-        return Foreground.run("verify", new ProcessBuilder(parts.verifyCommand(options()))
-            .directory(instance.dir().toFile())
-            .inheritIO(), TIMEOUT_MS);
+        final Deployment deployment = deployment();
+        if (deployment instanceof LocalDeployment local)
+        {
+            local.instance().settings();
+            // Fails if the bridge never ran.
+            local.bridgeSettings();
+            final List<String> command = new ExchangeParts(SourceTree.find(), instance()).verifyCommand(options());
+            return run(new ProcessBuilder(command).directory(instance().dir().toFile()));
+        }
+
+        final List<String> arguments = new ArrayList<>(List.of(options()));
+        arguments.add(deployment.bridgeSettings().toString());
+        final List<String> command = new ArrayList<>(
+            ToolCommandFactory.settlement(SourceTree.find(), "io.lockstep.settlement.verify.Verify", arguments));
+        // A tool's default heap would take the memory of the host's services.
+        command.add(1, "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_VERIFY_HEAP", "4g"));
+        return run(new ProcessBuilder(command));
+    }
+
+    private static int run(final ProcessBuilder verifier)
+    {
+        return Foreground.run("verify", verifier.inheritIO(), TIMEOUT_MS);
     }
 
     private String[] options()

@@ -23,7 +23,7 @@ public final class CheckStoresCommand extends InstanceCommand
     private static final int EXIT_NOT_CHECKED = 2;
 
     @Parameters(paramLabel = "CONFIG", arity = "0..1",
-        description = "A bridge's properties file, which names the stores. Default: the local instance's")
+        description = "A bridge's properties file, which names the stores. Default: the exchange's")
     private Path file;
 
     @Option(names = "--only", paramLabel = "STORE", description = "Check one store: cql or kafka.")
@@ -35,7 +35,7 @@ public final class CheckStoresCommand extends InstanceCommand
         final List<String> arguments = new ArrayList<>(null == only ? List.of() : List.of("--only", only));
         try
         {
-            arguments.add(null == file ? BridgeTools.configuration(instance()) : file.toString());
+            arguments.add(null == file ? deployment().bridgeSettings().toString() : file.toString());
         }
         catch (final CommandFailure ex)
         {

@@ -25,7 +25,7 @@ final class ClusterApplyCommand extends BaseCommand implements Runnable
         description = "Upgrade to this package, or go back to it while the feature level allows that.")
     private Path deb;
 
-    @Option(names = "--ssh", paramLabel = "COMMAND", defaultValue = "ssh",
+    @Option(names = "--ssh", paramLabel = "COMMAND", defaultValue = "${env:LOCKSTEP_SSH:-ssh}",
         description = "The program and its options, such as 'ssh -l admin'. The user must be root, or may run sudo " +
             "without a password. Default: ${DEFAULT-VALUE}")
     private String ssh;

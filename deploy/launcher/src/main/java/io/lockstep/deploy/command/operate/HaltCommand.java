@@ -4,6 +4,7 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Attempt;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Result;
+import io.lockstep.deploy.hosts.Deployment;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.util.Threads;
 import picocli.CommandLine.Command;
@@ -47,12 +48,13 @@ public final class HaltCommand extends InstanceCommand
     public Integer call() throws InterruptedException
     {
         require(timeoutSeconds >= 1, "--timeout must be at least 1, not " + timeoutSeconds);
+        final Deployment deployment = deployment();
         final MarketCommandSender sender = new MarketCommandSender(
-            instance(), ExchangeCommands::haltTrading, "/api/v1/admin/trading-halt", reason);
+            deployment, ExchangeCommands::haltTrading, "/api/v1/admin/trading-halt", reason);
 
         final long beginNs = System.nanoTime();
-        final Thread toNodes = start("halt-nodes", sender::toNodes);
-        start("halt-gateway", sender::toGateway);
+        final Thread toNodes = start("halt-nodes", deployment.hasAdminKey(), sender::toNodes);
+        start("halt-gateway", deployment.hasApiKeys(), sender::toGateway);
         try
         {
             report(verdict.get(timeoutSeconds, TimeUnit.SECONDS), System.nanoTime() - beginNs);
@@ -73,9 +75,9 @@ public final class HaltCommand extends InstanceCommand
     }
 
     /** The losing thread is left to the exit of the process, because an interrupt breaks Aeron's own shutdown. */
-    private Thread start(final String name, final Supplier<Attempt> way)
+    private Thread start(final String name, final boolean hasKey, final Supplier<Attempt> way)
     {
-        final Thread thread = Threads.daemon(name, () -> keepTrying(way));
+        final Thread thread = Threads.daemon(name, hasKey ? () -> keepTrying(way) : () -> {});
         thread.start();
         return thread;
     }

@@ -4,11 +4,11 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.command.OperatorName;
+import io.lockstep.deploy.hosts.Deployment;
+import io.lockstep.deploy.hosts.LocalDeployment;
 import io.lockstep.deploy.instance.DirectoryTree;
-import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.common.RejectCode;
-import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.Reply;
 import io.lockstep.tools.ToolException;
@@ -22,10 +22,9 @@ import java.util.function.ToLongFunction;
  */
 final class MarketCommandSender
 {
-    private static final String PRINCIPAL = "admin";
     private static final int MAX_REASON_BYTES = 128;
 
-    private final Instance instance;
+    private final Deployment deployment;
     private final ToLongFunction<ExchangeCommands> command;
     private final String path;
     private final String reason;
@@ -55,7 +54,8 @@ final class MarketCommandSender
 
     /** @param reason for the audit trail, or null. */
     MarketCommandSender(
-        final Instance instance, final ToLongFunction<ExchangeCommands> command, final String path, final String reason)
+        final Deployment deployment, final ToLongFunction<ExchangeCommands> command, final String path,
+        final String reason)
     {
         final int reasonBytes = null == reason ? 0 : reason.getBytes(StandardCharsets.UTF_8).length;
         if (reasonBytes > MAX_REASON_BYTES)
@@ -63,9 +63,18 @@ final class MarketCommandSender
             throw new CommandFailure("--reason must have at most " + MAX_REASON_BYTES + " bytes, not " + reasonBytes);
         }
         // Fails at once for a directory without an exchange, which no retry would mend.
-        instance.settings();
+        if (deployment instanceof LocalDeployment local)
+        {
+            local.instance().settings();
+        }
+        if (!deployment.hasAdminKey() && !deployment.hasApiKeys())
+        {
+            throw new CommandFailure("run this command with sudo on the host of a node, a bridge or the first " +
+                "gateway, because no other has an administrator's key. On the operator's machine, give it the --dir " +
+                "of cluster init");
+        }
 
-        this.instance = instance;
+        this.deployment = deployment;
         this.command = command;
         this.path = path;
         this.reason = reason;
@@ -73,7 +82,7 @@ final class MarketCommandSender
 
     Attempt toNodes()
     {
-        try (BlockingClient client = ClusterClients.connect(instance, PRINCIPAL))
+        try (BlockingClient client = deployment.connectAsAdmin())
         {
             if (isAbandoned)
             {
@@ -99,9 +108,8 @@ final class MarketCommandSender
 
     Attempt toGateway()
     {
-        final ApiKey key = ApiKey.read(instance.apiKeyFile("ADMIN"));
-        final GatewayJsonClient.Reply reply = new GatewayJsonClient(instance.settings().ports().gateway())
-            .signed(key, "POST", path, null == reason ? new String[0] : new String[]{"reason", reason});
+        final GatewayJsonClient.Reply reply = new GatewayJsonClient(deployment.gateway()).signed(
+            deployment.apiKey("ADMIN"), "POST", path, null == reason ? new String[0] : new String[]{"reason", reason});
         if (200 == reply.code())
         {
             return applied(Boolean.TRUE.equals(reply.json().get("duplicate")));
@@ -114,7 +122,14 @@ final class MarketCommandSender
     void abandon()
     {
         isAbandoned = true;
-        DirectoryTree.delete(ClusterClients.aeronDir(instance, PRINCIPAL));
+        if (deployment instanceof LocalDeployment local)
+        {
+            DirectoryTree.delete(ClusterClients.aeronDir(local.instance(), LocalDeployment.ADMIN));
+        }
+        else
+        {
+            DirectoryTree.delete(ClusterClients.aeronDir());
+        }
     }
 
     private static Attempt applied(final boolean isDuplicate)

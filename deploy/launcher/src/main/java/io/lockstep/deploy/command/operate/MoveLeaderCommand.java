@@ -3,6 +3,8 @@ package io.lockstep.deploy.command.operate;
 import io.lockstep.deploy.cluster.LeaderMove;
 import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.RunsOnHost;
+import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.CommandFailure;
@@ -25,10 +27,10 @@ import java.util.stream.IntStream;
 @Command(
     name = "move-leader",
     sortOptions = false,
-    description = "Make another node the leader, and wait until it serves. No process restarts. For installed nodes, " +
-        "run it on any node's host, as root or as the node's user.",
+    description = "Make another node the leader, and wait until it serves. No process restarts.",
     footer = {"", "Exit codes: 0 the node leads, 1 rejected and nothing changed, 2 usage error, " +
         "3 the move was requested but the node does not lead."})
+@RunsOnHost(role = Role.NODE, reason = "a file in a node's data.dir starts the move", choice = RunsOnHost.Choice.READY)
 final class MoveLeaderCommand extends BaseCommand implements Callable<Integer>
 {
     private static final Path INSTALLED_CONFIG = Path.of("/etc/lockstep/node.properties");
@@ -43,7 +45,7 @@ final class MoveLeaderCommand extends BaseCommand implements Callable<Integer>
             "/etc/lockstep/node.properties")
     private Path config;
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "Directory of a local instance.")
+    @Option(names = "--dir", paramLabel = "DIR", description = "Directory of a local instance, or of cluster init.")
     private Path dir;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "30",
@@ -77,8 +79,7 @@ final class MoveLeaderCommand extends BaseCommand implements Callable<Integer>
         final Instance instance = InstanceOption.instanceIn(dir);
         if (null != dir && !instance.exists())
         {
-            throw new UsageFailure("--dir: must be the directory of a local instance, not " + instance.dir() +
-                "; for a cluster, run the command on a node's host");
+            throw new UsageFailure("--dir: must be the directory of up or of cluster init, not " + instance.dir());
         }
         // The configuration's directory may be closed to this user. Reading the file then gives the reason.
         if (null == dir && !instance.exists() && !Files.notExists(INSTALLED_CONFIG))

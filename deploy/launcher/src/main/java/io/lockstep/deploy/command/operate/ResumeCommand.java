@@ -4,6 +4,7 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Attempt;
 import io.lockstep.deploy.command.operate.MarketCommandSender.Result;
+import io.lockstep.deploy.hosts.Deployment;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,10 +27,11 @@ public final class ResumeCommand extends InstanceCommand
     @Override
     public Integer call()
     {
+        final Deployment deployment = deployment();
         final MarketCommandSender sender = new MarketCommandSender(
-            instance(), ExchangeCommands::resumeTrading, "/api/v1/admin/trading-resume", reason);
-        Attempt attempt = sender.toNodes();
-        if (Result.NOT_SENT == attempt.result())
+            deployment, ExchangeCommands::resumeTrading, "/api/v1/admin/trading-resume", reason);
+        Attempt attempt = deployment.hasAdminKey() ? sender.toNodes() : sender.toGateway();
+        if (Result.NOT_SENT == attempt.result() && deployment.hasApiKeys())
         {
             err().println(attempt.problem() + "; trying the gateway");
             attempt = sender.toGateway();

@@ -1,11 +1,18 @@
 package io.lockstep.deploy.command.operate;
 
 import io.lockstep.deploy.command.BaseCommand;
-import io.lockstep.deploy.command.InstanceOption;
+import io.lockstep.deploy.command.BridgeOption;
+import io.lockstep.deploy.command.RunsOnHost;
+import io.lockstep.deploy.command.RunsOnHost.Choice;
+import io.lockstep.deploy.hosts.LocalDeployment;
+import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.settings.Endpoint;
+import io.lockstep.settings.Rule;
 import io.lockstep.status.BridgeStatus;
 import io.lockstep.status.BridgeStatus.Stage;
 import io.lockstep.status.BridgeStatus.State;
@@ -15,6 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +36,8 @@ public final class SettlementCommand extends BaseCommand
 {
     private static final String KAFKA = "kafka";
     private static final String CQL = "cql";
+    private static final String CONTROL_FILES = "the bridge takes requests as files in its journal.dir";
+    private static final long BRIDGE_PORT = 3011;
     private static final long PAUSED_WITHIN_MS = TimeUnit.SECONDS.toMillis(60);
     private static final long CONNECTED_WITHIN_MS = TimeUnit.SECONDS.toMillis(30);
 
@@ -43,6 +53,33 @@ public final class SettlementCommand extends BaseCommand
         }
     }
 
+    /** A bridge on this machine. */
+    private record Bridge(String name, SinkControlClient requests, Endpoint status, String statusCommand)
+    {
+        static Bridge of(final BridgeOption option)
+        {
+            if (option.deployment() instanceof LocalDeployment local)
+            {
+                final Instance instance = local.instance();
+                return new Bridge(instance.dir().toString(), new SinkControlClient(instance),
+                    new Endpoint("127.0.0.1", instance.settings().ports().bridge()), option.statusCommand());
+            }
+            final ProcessProperties settings = new ProcessProperties(option.file());
+            final Path journal = settings.get("journal.dir", Rule.path());
+            final String host = settings.find("http.host", Rule.host()).filter((bound) -> !"0.0.0.0".equals(bound))
+                .orElse("127.0.0.1");
+            final long port = settings.find("http.port", Rule.number(0, 65_535, "")).orElse(BRIDGE_PORT);
+            return new Bridge(settings.file().toString(),
+                new SinkControlClient(settings.requireOwn("journal.dir", journal.toAbsolutePath())),
+                new Endpoint(host, (int)port), option.statusCommand());
+        }
+
+        Stage stage(final String sink)
+        {
+            return new BridgeStatus(StatusPageClient.get(status.host(), status.port(), "/status").fields()).stage(sink);
+        }
+    }
+
     /** Picocli mixin for {@code --yes}, which skips the prompt before an irreversible operation. */
     static final class Confirmation
     {
@@ -52,33 +89,36 @@ public final class SettlementCommand extends BaseCommand
 
     @Command(name = "pause", mixinStandardHelpOptions = true,
         description = "Stop writing to a store until it is resumed. The pause survives restarts of the bridge.")
+    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.EACH, writesData = true)
     int pause(
-        @Mixin final InstanceOption instanceOption,
+        @Mixin final BridgeOption option,
         @Parameters(paramLabel = "kafka|cql") final Store store,
         @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "by an operator",
             description = "Shown in the status. Default: ${DEFAULT-VALUE}") final String reason)
     {
-        final Instance instance = existing(instanceOption);
-        new SinkControlClient(instance).give(store.word(), "pause", reason);
+        final Bridge bridge = Bridge.of(option);
+        bridge.requests.give(store.word(), "pause", reason);
         final boolean paused =
-            Await.until(PAUSED_WITHIN_MS, () -> State.PAUSED == stage(instance, store.word()).state());
-        report(instance, store.word(), paused);
+            Await.until(PAUSED_WITHIN_MS, () -> State.PAUSED == bridge.stage(store.word()).state());
+        report(bridge, store.word(), paused);
         return paused ? 0 : 1;
     }
 
     @Command(name = "resume", mixinStandardHelpOptions = true,
         description = "Resume after a pause, or after a halt whose cause is fixed.")
+    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.EACH, writesData = true)
     int resume(
-        @Mixin final InstanceOption instanceOption, @Parameters(paramLabel = "kafka|cql") final Store store)
+        @Mixin final BridgeOption option, @Parameters(paramLabel = "kafka|cql") final Store store)
     {
-        return order(existing(instanceOption), store.word(), "resume", "");
+        return order(Bridge.of(option), store.word(), "resume", "");
     }
 
     @Command(name = "reset", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Rewrite all rows after an event, for example after restoring an old database backup. The " +
             "writes are idempotent.")
+    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.WRITER, writesData = true)
     int reset(
-        @Mixin final InstanceOption instanceOption,
+        @Mixin final BridgeOption option,
         @Parameters(paramLabel = "cql") final Store store,
         @Option(names = "--to-seq", paramLabel = "N", required = true,
             description = "The last eventSeq whose rows are complete; 0 for none.") final long eventSeq,
@@ -86,52 +126,55 @@ public final class SettlementCommand extends BaseCommand
     {
         require(Store.CQL == store, "a topic cannot be rewritten from an offset; use rebuild-topic");
         require(eventSeq >= 0, "--to-seq: must be at least 0, not " + eventSeq);
-        final Instance instance = existing(instanceOption);
+        final Bridge bridge = Bridge.of(option);
         requireYes(confirmation, "write all rows after event " + eventSeq + " again");
-        new SinkControlClient(instance).give(CQL, "reset", Long.toString(eventSeq));
+        bridge.requests.give(CQL, "reset", Long.toString(eventSeq));
         out().println(
-            "reset requested; follow its progress with: " + instance.command("status"));
+            "reset requested; follow its progress with: " + bridge.statusCommand);
         return 0;
     }
 
     @Command(name = "skip", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Skip the event at which a store has halted. The reason is recorded, and verify reports the " +
             "missing data.")
+    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.WRITER, writesData = true)
     int skip(
-        @Mixin final InstanceOption instanceOption,
+        @Mixin final BridgeOption option,
         @Parameters(paramLabel = "kafka|cql") final Store store,
         @Option(names = "--seq", paramLabel = "N", required = true,
             description = "The eventSeq, as shown by status.") final long eventSeq,
         @Option(names = "--reason", paramLabel = "TEXT", required = true) final String reason,
         @Mixin final Confirmation confirmation)
     {
-        final Instance instance = existing(instanceOption);
-        final Stage stage = stage(instance, store.word());
+        final Bridge bridge = Bridge.of(option);
+        final Stage stage = bridge.stage(store.word());
         require(stage.isHaltedAt(eventSeq), store.word() + " has not halted at event " + eventSeq + ": " + note(stage));
         require(!reason.isBlank() && reason.indexOf('\n') < 0, "--reason must be one line of text");
         requireYes(confirmation, "leave event " + eventSeq + " out of " + store.word() + " permanently");
-        return order(instance, store.word(), "skip", eventSeq + " " + reason.strip());
+        return order(bridge, store.word(), "skip", eventSeq + " " + reason.strip());
     }
 
     @Command(name = "rebuild-db", mixinStandardHelpOptions = true,
         description = "Drop the bridge's tables and rebuild them from the first event.")
-    int rebuildDb(@Mixin final InstanceOption instanceOption, @Mixin final Confirmation confirmation)
+    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.CQL_WRITER, writesData = true)
+    int rebuildDb(@Mixin final BridgeOption option, @Mixin final Confirmation confirmation)
     {
-        final Instance instance = existing(instanceOption);
-        requireYes(confirmation, "drop the tables of " + instance.dir() + " and rebuild them");
-        return order(instance, CQL, "rebuild", "");
+        final Bridge bridge = Bridge.of(option);
+        requireYes(confirmation, "drop the tables of " + bridge.name + " and rebuild them");
+        return order(bridge, CQL, "rebuild", "");
     }
 
     @Command(name = "rebuild-topic", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Delete topics and rebuild them from the first event. Consumers must start over.")
+    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.KAFKA_WRITER, writesData = true)
     int rebuildTopic(
-        @Mixin final InstanceOption instanceOption,
+        @Mixin final BridgeOption option,
         @Parameters(paramLabel = "TOPIC", arity = "0..*",
             description = "engine.outputs, balance.events or reference.data. Default: all three")
         final List<String> topics,
         @Mixin final Confirmation confirmation)
     {
-        final Instance instance = existing(instanceOption);
+        final Bridge bridge = Bridge.of(option);
         final List<String> all = List.of("engine.outputs", "balance.events", "reference.data");
         final List<String> wanted = null == topics || topics.isEmpty() ? all : topics;
         for (final String topic : wanted)
@@ -140,14 +183,7 @@ public final class SettlementCommand extends BaseCommand
                 topic + " cannot be rebuilt from events; expected one of " + String.join(", ", all));
         }
         requireYes(confirmation, "delete " + String.join(", ", wanted) + " and rebuild them");
-        return order(instance, KAFKA, "rebuild", String.join(" ", wanted));
-    }
-
-    private static Instance existing(final InstanceOption instanceOption)
-    {
-        final Instance instance = instanceOption.instance();
-        instance.settings();
-        return instance;
+        return order(bridge, KAFKA, "rebuild", String.join(" ", wanted));
     }
 
     private void requireYes(final Confirmation confirmation, final String what)
@@ -164,25 +200,25 @@ public final class SettlementCommand extends BaseCommand
             "not confirmed, so nothing was done; --yes skips the prompt");
     }
 
-    private int order(final Instance instance, final String sink, final String order, final String text)
+    private int order(final Bridge bridge, final String sink, final String order, final String text)
     {
-        final SinkControlClient orders = new SinkControlClient(instance);
+        final SinkControlClient orders = bridge.requests;
         orders.give(sink, order, text);
         final boolean isDone = orders.isDone(sink, order);
         if (isDone)
         {
             // Until the bridge has reconnected to the store, its status still shows the state before the request.
-            Await.until(CONNECTED_WITHIN_MS, () -> State.RUNNING == stage(instance, sink).state());
+            Await.until(CONNECTED_WITHIN_MS, () -> bridge.stage(sink).isServed());
         }
-        return exitCode(isDone, report(instance, sink, isDone));
+        return exitCode(isDone, report(bridge, sink, isDone));
     }
 
-    private State report(final Instance instance, final String sink, final boolean done)
+    private State report(final Bridge bridge, final String sink, final boolean done)
     {
         final PrintWriter out = out();
-        final Stage stage = stage(instance, sink);
+        final Stage stage = bridge.stage(sink);
         out.println(done ? sink + ": " + note(stage) :
-            "the request stays pending until the bridge carries it out (see: " + instance.command("status") + ")");
+            "the request stays pending until the bridge carries it out (see: " + bridge.statusCommand + ")");
         out.flush();
         return stage.state();
     }
@@ -194,12 +230,6 @@ public final class SettlementCommand extends BaseCommand
     static int exitCode(final boolean done, final State state)
     {
         return done && State.HALTED != state ? 0 : 1;
-    }
-
-    private static Stage stage(final Instance instance, final String sink)
-    {
-        return new BridgeStatus(StatusPageClient.get(instance.settings().ports().bridge(), "/status").fields())
-            .stage(sink);
     }
 
     private static String note(final Stage stage)

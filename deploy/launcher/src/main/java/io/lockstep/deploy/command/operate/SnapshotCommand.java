@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.operate;
 
 import io.lockstep.deploy.command.InstanceCommand;
+import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -12,7 +13,7 @@ import java.util.concurrent.TimeUnit;
     name = "snapshot",
     sortOptions = false,
     description = "Take a snapshot on each node in turn, and wait for it. A restart then replays only the later log. " +
-        "snapshot.mode determines whether trading pauses.",
+        "snapshot.mode determines whether trading pauses. On an installed host, only its own node is asked.",
     footer = {"", "Exit codes: 0 every node has a new snapshot, 1 a node is down or timed out, 2 usage error."})
 public final class SnapshotCommand extends InstanceCommand
 {
@@ -23,9 +24,11 @@ public final class SnapshotCommand extends InstanceCommand
     @Override
     public Integer call()
     {
-        final long logPosition =
-            new SnapshotRequester(instance()).take(TimeUnit.SECONDS.toMillis(timeoutSeconds));
-        out().println("every node has a new snapshot, the oldest at log position " + logPosition);
+        final SnapshotRequester nodes = deployment().snapshots();
+        final long logPosition = nodes.take(TimeUnit.SECONDS.toMillis(timeoutSeconds));
+        out().println(nodes.canAskAll() ? "every node has a new snapshot, the oldest at log position " + logPosition :
+            Instance.node(nodes.askable().get(0)) + " has a new snapshot at log position " + logPosition +
+            "; with the --dir of cluster init, every node takes one");
         return 0;
     }
 }

@@ -4,7 +4,8 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.deploy.cluster.ClusterClients;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.command.OperatorName;
-import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.hosts.Deployment;
+import io.lockstep.deploy.hosts.LocalDeployment;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.StartGuard;
@@ -12,8 +13,6 @@ import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.ProcessProperties;
-import io.lockstep.net.ReplyPorts;
-import io.lockstep.net.UdpSettings;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.status.NodeStatus;
@@ -28,11 +27,10 @@ import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
-/** Picocli mixin that reaches a cluster as an administrator: a local instance's, or the one that a bridge follows. */
+/** Picocli mixin that reaches a cluster as an administrator: a deployment's, or the one that a bridge follows. */
 final class ClusterAccess
 {
     /** A node's status port is its base port + 6, and its archive port is the base port + 1. */
@@ -86,38 +84,45 @@ final class ClusterAccess
 
     ProcessProperties bridge()
     {
-        if (null == config != (null == keyFile))
+        if (isExplicit())
         {
-            throw new ParameterException(spec.commandLine(), "--config and --key-file: each requires the other");
+            return new ProcessProperties(config);
         }
-        if (null == config)
+        final Deployment deployment = Deployment.of(instanceOption.instance());
+        if (deployment instanceof LocalDeployment local)
         {
-            final Instance instance = instanceOption.instance();
-            StartGuard.requireNoUnfinishedRestore(instance);
-            return new ProcessProperties(new ExchangeParts(SourceTree.find(), instance).writeBridgeConfig());
+            StartGuard.requireNoUnfinishedRestore(local.instance());
+            return new ProcessProperties(new ExchangeParts(SourceTree.find(), local.instance()).writeBridgeConfig());
         }
-        if (spec.commandLine().getParseResult().hasMatchedOption("--dir"))
-        {
-            throw new ParameterException(spec.commandLine(), "--config: cannot be used with --dir");
-        }
-        return new ProcessProperties(config);
+        return new ProcessProperties(deployment.bridgeSettings());
     }
 
     BlockingClient connect()
     {
-        final ProcessProperties bridge = bridge();
-        return null == config ? ClusterClients.connect(instanceOption.instance(), "admin") :
-            ClusterClients.connect(
-                bridge.get("cluster.ingress", Rule.members()),
-                bridge.find("cluster.egress.host", Rule.host()).orElse("127.0.0.1"), udp(bridge), keyFile);
+        if (isExplicit())
+        {
+            return ClusterClients.connect(bridge(), keyFile);
+        }
+        final Deployment deployment = Deployment.of(instanceOption.instance());
+        if (deployment instanceof LocalDeployment)
+        {
+            // Fails during an unfinished restore.
+            bridge();
+        }
+        return deployment.connectAsAdmin();
     }
 
-    private static UdpSettings udp(final ProcessProperties process)
+    private boolean isExplicit()
     {
-        return new UdpSettings(
-            process.find(UdpSettings.REPLY_PORTS, ReplyPorts.rule()).orElse(ReplyPorts.EPHEMERAL),
-            process.find(UdpSettings.DATAGRAM_BYTES, UdpSettings.datagramRule()).map(Long::intValue)
-            .orElse(UdpSettings.DEFAULT.datagramBytes()), Set.of());
+        if (null == config != (null == keyFile))
+        {
+            throw new ParameterException(spec.commandLine(), "--config and --key-file: each requires the other");
+        }
+        if (null != config && spec.commandLine().getParseResult().hasMatchedOption("--dir"))
+        {
+            throw new ParameterException(spec.commandLine(), "--config: cannot be used with --dir");
+        }
+        return null != config;
     }
 
     /**

@@ -3,6 +3,8 @@ package io.lockstep.deploy.command.recover;
 import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.BridgeOption;
 import io.lockstep.deploy.command.BridgeTools;
+import io.lockstep.deploy.command.RunsOnHost;
+import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
@@ -34,6 +36,7 @@ public final class LossCommand extends BaseCommand
     public static final int OPEN = 3;
     /** The exit code of the check that the cluster has lost nothing since the record. */
     static final int LOST_AGAIN = 5;
+    static final String RECORD = "the first bridge keeps the record of the changes that a restore has lost";
 
     /** Picocli mixin for the operator's name. */
     static final class NameOption
@@ -45,6 +48,7 @@ public final class LossCommand extends BaseCommand
 
     @Command(name = "record", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Record what the sources hold beyond the restored cluster. A second run adds only what is new.")
+    @RunsOnHost(role = Role.BRIDGE, reason = RECORD, writesData = true)
     int record(
         @Mixin final BridgeOption bridge,
         @Option(names = "--shared-seq", paramLabel = "N",
@@ -107,6 +111,7 @@ public final class LossCommand extends BaseCommand
     }
 
     @Command(name = "status", mixinStandardHelpOptions = true, description = "List the open corrections.")
+    @RunsOnHost(role = Role.BRIDGE, reason = RECORD, writesData = true)
     int status(@Mixin final BridgeOption bridge)
     {
         return run(bridge.file(), "status");
@@ -114,19 +119,21 @@ public final class LossCommand extends BaseCommand
 
     @Command(name = "apply", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Apply the open corrections to the closed exchange. One that fails stays open.")
+    @RunsOnHost(role = Role.BRIDGE, reason = RECORD)
     int apply(
         @Mixin final BridgeOption bridge,
         @Option(names = "--key-file", paramLabel = "FILE",
             description = "With --config: the key of a principal with the roles ADMIN and CASHIER.") final Path keyFile,
         @Mixin final NameOption by)
     {
-        require(null != keyFile || null != bridge.instance(), "--key-file: must be given with --config");
-        final Path key = null == keyFile ? bridge.instance().clusterKeyFile("admin") : keyFile;
+        require(null != keyFile || null != bridge.deployment(), "--key-file: must be given with --config");
+        final Path key = null == keyFile ? bridge.deployment().adminKeyFile() : keyFile;
         return run(bridge.file(), "apply", key.toString(), "--by", by.name);
     }
 
     @Command(name = "waive", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Close corrections without applying them. The reason is recorded.")
+    @RunsOnHost(role = Role.BRIDGE, reason = RECORD, writesData = true)
     int waive(
         @Mixin final BridgeOption bridge,
         @Parameters(paramLabel = "ID", arity = "1..*", description = "As status shows it, or all.")
@@ -140,6 +147,7 @@ public final class LossCommand extends BaseCommand
 
     @Command(name = "realign", mixinStandardHelpOptions = true,
         description = "Have the bridge rebuild Kafka's topics and the CQL store, once a record lists what they lose.")
+    @RunsOnHost(role = Role.BRIDGE, reason = RECORD, writesData = true)
     int realign(@Mixin final BridgeOption bridge)
     {
         return run(bridge.file(), "realign");

@@ -2,6 +2,8 @@ package io.lockstep.deploy.command.recover;
 
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.command.RunsOnHost;
+import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
@@ -25,6 +27,7 @@ import java.util.concurrent.Callable;
     sortOptions = false,
     description = "Open a closed exchange. After a restore, each correction must be applied or waived first.",
     footer = {"", "Exit codes: 0 the exchange is open, 1 it may not be, 2 usage error."})
+@RunsOnHost(role = Role.BRIDGE, reason = LossCommand.RECORD)
 public final class OpenCommand extends BaseCommand implements Callable<Integer>
 {
     /** The new site cannot know whether the old one has lifted its fence since the copy's end. */

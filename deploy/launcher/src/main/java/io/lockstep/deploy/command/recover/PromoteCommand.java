@@ -2,7 +2,9 @@ package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
 import io.lockstep.deploy.command.InstanceCommand;
+import io.lockstep.deploy.command.RunsOnHost;
 import io.lockstep.deploy.hosts.HostRestorer;
+import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.ExchangeParts;
@@ -38,6 +40,7 @@ import java.util.List;
         "and then the steps of the command restore with PREPARED.",
         "",
         "Exit codes: 0 done, 1 failure, 2 usage error."})
+@RunsOnHost(role = Role.STANDBY, reason = "the copy is in the standby's data.dir")
 public final class PromoteCommand extends InstanceCommand
 {
     @Option(names = "--standby", paramLabel = "FILE", description = "Promote the standby with this properties file.")

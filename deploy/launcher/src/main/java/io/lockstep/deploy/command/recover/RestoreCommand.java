@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.command.InstanceCommand;
+import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.HostRestorer;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
@@ -144,6 +145,11 @@ public final class RestoreCommand extends InstanceCommand
         else if (null != gateway)
         {
             restoreGateway(prepared().manifest(), new ProcessProperties(gateway), progress);
+        }
+        else if (!ClusterProcess.in(instance().dir()).isEmpty())
+        {
+            throw new CommandFailure("run this command with sudo on the host that has the backup, because each host " +
+                "replaces its own data. It prints the commands for the other hosts");
         }
         else
         {

@@ -1,7 +1,9 @@
 package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.command.InstanceCommand;
-import io.lockstep.deploy.hosts.InstalledHost;
+import io.lockstep.deploy.command.RunsOnHost;
+import io.lockstep.deploy.hosts.HostDeployment;
+import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
@@ -17,8 +19,9 @@ import java.util.List;
     name = "unbar",
     sortOptions = false,
     description = "Accept the commands again that restore --before has barred. Run it only once every node has the " +
-        "fixed software. For a cluster, run it on a node's host.",
+        "fixed software.",
     footer = {"", "Exit codes: 0 no command is barred, 1 failure, 2 usage error."})
+@RunsOnHost(role = Role.NODE, reason = "it logs on with the node's principals", choice = RunsOnHost.Choice.READY)
 public final class UnbarCommand extends InstanceCommand
 {
     @Option(names = "--node", paramLabel = "FILE", description = "Instead of --dir: a node's properties file.")
@@ -31,10 +34,14 @@ public final class UnbarCommand extends InstanceCommand
     @Override
     public Integer call()
     {
-        final Path config = null != node ? node : instance().isOnInstalledHost() ?
-            new InstalledHost(Path.of("/")).settingsDir().resolve("node.properties") :
-            instance().config(Instance.node(0) + ".properties");
         return Foreground.attached("unbar", ToolCommandFactory.node(
-            SourceTree.find(), "io.lockstep.node.BarLifter", List.of(config.toString(), principal)));
+            SourceTree.find(), "io.lockstep.node.BarLifter",
+            List.of((null == node ? nodeSettings() : node).toString(), principal)));
+    }
+
+    private Path nodeSettings()
+    {
+        return deployment() instanceof HostDeployment host ?
+            host.settingsFile(Role.NODE) : instance().config(Instance.node(0) + ".properties");
     }
 }

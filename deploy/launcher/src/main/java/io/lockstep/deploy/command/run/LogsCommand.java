@@ -1,6 +1,8 @@
 package io.lockstep.deploy.command.run;
 
 import io.lockstep.deploy.command.InstanceCommand;
+import io.lockstep.deploy.hosts.ClusterDeployment;
+import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.LogTail;
@@ -29,7 +31,7 @@ public final class LogsCommand extends InstanceCommand
 
     @Parameters(arity = "0..1", paramLabel = "PROCESS",
         description = "cassandra, kafka, node0, node1, node2, bridge, gateway, market, feed-a, feed-b or standby. " +
-            "Default: all")
+            "Default: all, or all of this host")
     private String process;
 
     @Option(names = {"-n", "--lines"}, paramLabel = "N", defaultValue = "20",
@@ -42,6 +44,11 @@ public final class LogsCommand extends InstanceCommand
     @Override
     public Integer call() throws IOException
     {
+        if (deployment() instanceof ClusterDeployment cluster)
+        {
+            return new JournalPrinter(cluster, lineCount, follow, out()).print(processesOf(cluster)) ? 0 : 1;
+        }
+
         final Instance instance = instance();
         final List<String> all = instance.processNames();
         require(null == process || all.contains(process),
@@ -67,9 +74,25 @@ public final class LogsCommand extends InstanceCommand
         return 0;
     }
 
+    private List<ClusterProcess> processesOf(final ClusterDeployment cluster)
+    {
+        if (null == process)
+        {
+            return cluster.reachable();
+        }
+        // A cluster numbers its feeds, as it does its gateways.
+        final String name = Map.of("feed-a", "feed", "feed-b", "feed2").getOrDefault(process, process);
+        return List.of(cluster.reachable(name, "each host keeps the logs of its own processes"));
+    }
+
     private static String prefix(final String name, final List<String> names)
     {
-        return 1 == names.size() ? "" : String.format("%-9s | ", name);
+        return 1 == names.size() ? "" : prefix(name);
+    }
+
+    static String prefix(final String name)
+    {
+        return String.format("%-9s | ", name);
     }
 
     /** Prints complete lines only, and returns the offset after the last one. */

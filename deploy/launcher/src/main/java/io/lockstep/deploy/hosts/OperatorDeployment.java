@@ -1,0 +1,115 @@
+package io.lockstep.deploy.hosts;
+
+import io.aeron.CommonContext;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.process.Foreground;
+import io.lockstep.deploy.process.ShellQuoter;
+import io.lockstep.tools.ApiKey;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The cluster of a directory of {@code cluster init}. The directory has all keys, so clients run on this machine. What
+ * needs a host's files runs there, over ssh.
+ */
+final class OperatorDeployment extends ClusterDeployment
+{
+    private final ClusterDescription cluster;
+
+    OperatorDeployment(final Instance instance, final ClusterDescription cluster)
+    {
+        super(instance);
+        this.cluster = cluster;
+    }
+
+    @Override
+    public List<ClusterProcess> processes()
+    {
+        return ClusterProcess.of(cluster);
+    }
+
+    @Override
+    public List<ClusterProcess> reachable()
+    {
+        return processes();
+    }
+
+    @Override
+    boolean isDescribed()
+    {
+        return true;
+    }
+
+    @Override
+    public List<String> onHostOf(final ClusterProcess process, final List<String> command)
+    {
+        final List<String> ssh = List.of(System.getenv().getOrDefault("LOCKSTEP_SSH", "ssh").strip().split("\\s+"));
+        // A login without a terminal may lack the folder of runuser.
+        return new SshHosts(ssh, cluster, (line) -> {}).command(process.host(),
+            "PATH=$PATH:/usr/sbin exec " + command.stream().map(ShellQuoter::of).collect(Collectors.joining(" ")));
+    }
+
+    @Override
+    public Path bridgeSettings()
+    {
+        final Map<String, String> settings = bridgeSettingsFor(cluster);
+        settings.replaceAll((key, value) -> key.endsWith(".file") ? ownCopyOf(value) : value);
+        // The tools create neither folder.
+        final String unused = CommonContext.generateRandomDirName();
+        settings.put("aeron.dir", unused);
+        settings.put("journal.dir", unused + "-journal");
+        // Without the mount, the tools read as far back as the nodes' events go.
+        settings.computeIfPresent("events.archive.dir", (key, dir) -> Files.isDirectory(Path.of(dir)) ? dir : null);
+        return temporaryFile(HostFiles.format("The bridge's settings, for a tool on this machine.", settings));
+    }
+
+    /** The file of the directory that a bundle would carry to this path. */
+    private String ownCopyOf(final String path)
+    {
+        final Path copy = instance.principalsFile().resolveSibling(path.substring(path.lastIndexOf('/') + 1));
+        return path.equals(HostFiles.ETC + copy.getFileName()) && Files.exists(copy) ? copy.toString() : path;
+    }
+
+    @Override
+    Path clientSettings()
+    {
+        return bridgeSettings();
+    }
+
+    @Override
+    public boolean hasAdminKey()
+    {
+        return true;
+    }
+
+    @Override
+    public Path adminKeyFile()
+    {
+        return instance.clusterKeyFile(LocalDeployment.ADMIN);
+    }
+
+    @Override
+    public boolean hasApiKeys()
+    {
+        return true;
+    }
+
+    @Override
+    public ApiKey apiKey(final String permission)
+    {
+        return ApiKey.read(instance.apiKeyFile(permission));
+    }
+
+    @Override
+    void requestSnapshot(final ClusterProcess node)
+    {
+        final String file =
+            RoleSettings.of(cluster, node.host(), Role.NODE).get(Role.NODE.dataKey) + "/" + SNAPSHOT_FILE;
+        // A node that was not asked is reported at the timeout, and the others still take their snapshots.
+        Foreground.attached("ssh", onHostOf(node, HostDeployment.asService(List.of("touch", file))));
+    }
+}
