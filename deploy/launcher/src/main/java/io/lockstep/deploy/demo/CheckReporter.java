@@ -28,6 +28,7 @@ public final class CheckReporter
     private final long beginNs = System.nanoTime();
     private int passed;
     private int failed;
+    private int omitted;
     private boolean broken;
 
     public CheckReporter(final PrintStream out)
@@ -109,6 +110,14 @@ public final class CheckReporter
         return held;
     }
 
+    /** Reports a check that could not be made. It neither passes nor fails, and the summary counts it. */
+    public void omit(final String what)
+    {
+        omitted++;
+        out.println("SKIP " + what);
+        out.flush();
+    }
+
     /** Prints a line that is not an assertion. */
     public void note(final String text)
     {
@@ -134,8 +143,8 @@ public final class CheckReporter
     public boolean summary()
     {
         out.println();
-        out.println(String.format(Locale.ROOT, "%s: %d checks passed, %d failed, in %.1f s",
-            allPassed() ? "PASSED" : "FAILED", passed, failed, seconds()));
+        out.println(String.format(Locale.ROOT, "%s: %d checks passed, %d failed, %sin %.1f s",
+            allPassed() ? "PASSED" : "FAILED", passed, failed, 0 == omitted ? "" : omitted + " skipped, ", seconds()));
         out.flush();
         return allPassed();
     }

@@ -37,7 +37,12 @@ final class DemoStoreReader implements AutoCloseable
 
     DemoStoreReader(final Instance instance)
     {
-        connector = new StoreConnector(instance);
+        this(new StoreConnector(instance));
+    }
+
+    DemoStoreReader(final StoreConnector connector)
+    {
+        this.connector = connector;
         session = connector.openCql();
     }
 
@@ -72,7 +77,7 @@ final class DemoStoreReader implements AutoCloseable
         return events;
     }
 
-    private static Event event(final ConsumerRecord<byte[], byte[]> record)
+    static Event event(final ConsumerRecord<byte[], byte[]> record)
     {
         final Map<String, String> headers = new LinkedHashMap<>();
         for (final Header header : record.headers())

@@ -5,10 +5,10 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.StoreConnector;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.tools.ApiKey;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** The smoke test's view of an instance on this machine. Single-threaded. */
@@ -62,12 +62,8 @@ public record LocalSmokeTarget(Instance instance, LocalExchange exchange) implem
             return;
         }
         new DemoContext(checks, instance, exchange, null).awaitStores();
-        try (DemoStoreReader stores = new DemoStoreReader(instance))
-        {
-            final List<Map<String, Object>> rows = stores.rows("SELECT buyer_user_id, seller_user_id FROM " +
-                stores.keyspace() + ".settled_trades WHERE trade_id = " + trade.id());
-            checks.equal("trade " + trade.id() + " in the database",
-                List.of(Map.of("buyer_user_id", trade.buyer(), "seller_user_id", trade.seller())), rows);
-        }
+        final StoredTradeCheck stored = new StoredTradeCheck(checks, new StoreConnector(instance), trade);
+        stored.checkRow();
+        stored.checkRecord();
     }
 }

@@ -1,15 +1,26 @@
 package io.lockstep.deploy.demo;
 
+import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.StoreConnector;
+import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.json.Json;
+import io.lockstep.status.BridgeStatus;
 import io.lockstep.tools.ApiKey;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,10 +29,19 @@ import java.util.stream.Stream;
  *
  * @param gateway base URL of the gateway.
  * @param processes {@code host:port} of the status server of each node and of the bridge.
- * @param keys directory with the administrator's and the cashier's API key files.
+ * @param keys gives the API key with a permission.
+ * @param stores throws a {@link CommandFailure} if this machine lacks the stores' settings.
  */
-public record RemoteSmokeTarget(URI gateway, List<String> processes, Path keys) implements SmokeTarget
+public record RemoteSmokeTarget(
+    URI gateway, List<String> processes, Function<String, ApiKey> keys, Supplier<StoreConnector> stores)
+    implements SmokeTarget
 {
+    /** @param dir has the administrator's and the cashier's API key files. */
+    public static Function<String, ApiKey> keysIn(final Path dir)
+    {
+        return (permission) -> ApiKey.read(dir.resolve("api-" + permission.toLowerCase(Locale.ROOT) + ".key"));
+    }
+
     @Override
     public GatewayJsonClient http()
     {
@@ -31,7 +51,7 @@ public record RemoteSmokeTarget(URI gateway, List<String> processes, Path keys) 
     @Override
     public ApiKey key(final String permission)
     {
-        return ApiKey.read(keys.resolve("api-" + permission.toLowerCase(Locale.ROOT) + ".key"));
+        return keys.apply(permission);
     }
 
     @Override
@@ -51,22 +71,49 @@ public record RemoteSmokeTarget(URI gateway, List<String> processes, Path keys) 
             .collect(Collectors.joining(", "));
     }
 
-    /** Checks the bridge's sink positions, so that this machine needs no credentials for the stores. */
     @Override
     public void checkStored(final CheckReporter checks, final Trade trade)
     {
         final long head = statuses().mapToLong((page) -> Json.number(page.get("eventSeq"))).max().orElse(0);
-        checks.eventually("Kafka and the database hold trade " + trade.id() + " and every event up to " + head, () ->
+        final boolean isWritten = checks.eventually("the bridge reports every event up to " + head + " as stored", () ->
         {
-            final long kafka = sinkSeq("kafka");
-            final long cql = sinkSeq("cql");
+            final long kafka = sinkSeq(BridgeStatus.KAFKA);
+            final long cql = sinkSeq(BridgeStatus.CQL);
             return kafka >= head && cql >= head ? "" : "Kafka holds up to " + kafka + ", the database to " + cql;
         });
+        if (isWritten)
+        {
+            read(checks, "row", () -> new StoredTradeCheck(checks, stores.get(), trade).checkRow());
+            read(checks, "Kafka record", () -> new StoredTradeCheck(checks, stores.get(), trade).checkRecord());
+        }
+    }
+
+    /** The bridge has just written to the store, so one that shuts this machine out is no fault of the exchange. */
+    private static void read(final CheckReporter checks, final String what, final Runnable check)
+    {
+        try
+        {
+            check.run();
+        }
+        catch (final CommandFailure | UnauthorizedException | TimeoutException | AuthenticationException |
+            AuthorizationException ex)
+        {
+            checks.omit("the trade's " + what + ", which this machine cannot read: " + ex.getMessage());
+        }
+        catch (final KafkaException ex)
+        {
+            // The client reports a broker's name that does not resolve in this way.
+            if (!(ex.getCause() instanceof ConfigException))
+            {
+                throw ex;
+            }
+            checks.omit("the trade's " + what + ", which this machine cannot read: " + ex.getCause().getMessage());
+        }
     }
 
     private long sinkSeq(final String sink)
     {
-        return statuses().mapToLong((page) -> Json.number(Json.asObject(page.get(sink)).get("eventSeq")))
+        return statuses().mapToLong((page) -> new BridgeStatus(page).stage(sink).eventSeq())
             .max().orElse(Json.NO_NUMBER);
     }
 

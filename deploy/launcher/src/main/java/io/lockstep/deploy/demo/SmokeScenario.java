@@ -120,7 +120,8 @@ public final class SmokeScenario
 
     private boolean exchangeOrders()
     {
-        if (!ok("deposit", deposit("in-a-", SELLER, COIN, "1")) ||
+        final Reply deposit = deposit("in-a-", SELLER, COIN, "1");
+        if (!ok("deposit", deposit) ||
             !ok("deposit", deposit("in-b-", BUYER, MONEY, "10")) ||
             !hasStatus("an order rests", "NEW", order(SELLER, "SELL")))
         {
@@ -133,12 +134,17 @@ public final class SmokeScenario
         }
         if (buy.json().get("fills") instanceof List<?> fills && !fills.isEmpty())
         {
-            site.checkStored(
-                checks, new SmokeTarget.Trade(Json.asObject(fills.get(0)).get("tradeId"), BUYER, SELLER));
+            site.checkStored(checks, new SmokeTarget.Trade(
+                Json.asObject(fills.get(0)).get("tradeId"), BUYER, SELLER, eventSeqOf(deposit)));
         }
         ok("the buyer withdraws the base asset", withdraw("out-a-", BUYER, COIN, "1"));
         ok("the seller withdraws the quote asset", withdraw("out-b-", SELLER, MONEY, "10"));
         return true;
+    }
+
+    private static long eventSeqOf(final Reply transfer)
+    {
+        return Json.number(transfer.json().get("event_seq"));
     }
 
     private boolean hasStatus(final String what, final String status, final Reply order)

@@ -22,8 +22,8 @@ public interface SmokeTarget
     /** Asserts that the trade has reached the stores. */
     void checkStored(CheckReporter checks, Trade trade);
 
-    /** A trade's id, with the buyer's and the seller's account id. */
-    record Trade(Object id, long buyer, long seller)
+    /** A trade's id, with the buyer's and the seller's account id, and an event that precedes it. */
+    record Trade(Object id, long buyer, long seller, long afterEventSeq)
     {
     }
 }

@@ -48,7 +48,8 @@ class SmokeScenarioTest
         try
         {
             final URI uri = URI.create("http://127.0.0.1:" + gateway.getAddress().getPort());
-            new SmokeScenario(checks, new RemoteSmokeTarget(uri, List.of(), keys)).run();
+            new SmokeScenario(checks, new RemoteSmokeTarget(uri, List.of(), RemoteSmokeTarget.keysIn(keys), null))
+                .run();
         }
         finally
         {

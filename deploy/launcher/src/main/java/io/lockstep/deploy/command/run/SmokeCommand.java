@@ -6,11 +6,13 @@ import io.lockstep.deploy.demo.LocalSmokeTarget;
 import io.lockstep.deploy.demo.RemoteSmokeTarget;
 import io.lockstep.deploy.demo.SmokeScenario;
 import io.lockstep.deploy.demo.SmokeTarget;
+import io.lockstep.deploy.hosts.ClusterDeployment;
 import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.StoreConnector;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -26,8 +28,8 @@ import java.util.concurrent.TimeUnit;
     name = "smoke",
     sortOptions = false,
     description = "Smoke-test a running exchange in seconds: all processes are ready, two orders match, the trade " +
-        "reaches the database, and the nodes agree. It creates a market and two accounts, and leaves them closed and " +
-        "empty. For a cluster, give the --dir of cluster init.",
+        "is in the database and in Kafka, and the nodes agree. It creates a market and two accounts, and leaves " +
+        "them closed and empty. A store that this machine cannot read is reported as SKIP.",
     footer = {"", "Exit codes: 0 all checks passed, 1 a check failed, 2 usage error."})
 public final class SmokeCommand extends InstanceCommand
 {
@@ -57,23 +59,33 @@ public final class SmokeCommand extends InstanceCommand
     public Integer call()
     {
         final CheckReporter checks = new CheckReporter(System.out, TIMEOUT_MS);
-        new SmokeScenario(checks, null == elsewhere ? here() :
-            new RemoteSmokeTarget(elsewhere.gateway, elsewhere.processes, elsewhere.keys)).run();
+        new SmokeScenario(checks, null == elsewhere ? here() : new RemoteSmokeTarget(
+            elsewhere.gateway, elsewhere.processes, RemoteSmokeTarget.keysIn(elsewhere.keys), this::stores)).run();
         return checks.summary() ? 0 : 1;
+    }
+
+    /** The default instance's stores are not those of another gateway. */
+    private StoreConnector stores()
+    {
+        if (!spec.commandLine().getParseResult().hasMatchedOption("--dir"))
+        {
+            throw new CommandFailure("no --dir names the stores");
+        }
+        return deployment().stores();
     }
 
     private SmokeTarget here()
     {
         final Instance instance = instance();
-        final List<ClusterProcess> cluster = ClusterProcess.in(instance.dir());
-        if (!cluster.isEmpty())
+        if (deployment() instanceof ClusterDeployment hosts)
         {
+            final List<ClusterProcess> cluster = hosts.processes();
             ClusterPoller.requireAnyAnswer(cluster);
             return new RemoteSmokeTarget(
-                ClusterProcess.gatewayOf(cluster).orElseThrow(),
+                hosts.gateway(),
                 cluster.stream().filter((process) -> Role.NODE == process.role() || Role.BRIDGE == process.role())
                     .map((process) -> process.uri().getAuthority()).toList(),
-                instance.apiKeysFile().getParent());
+                hosts::apiKey, hosts::stores);
         }
         final LocalExchange exchange = exchange(instance);
         if (!instance.exists() || exchange.runningNames().isEmpty())
