@@ -5,6 +5,7 @@ import io.lockstep.deploy.chaos.fault.FaultPlan;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.DebianRoot;
 import io.lockstep.deploy.chaos.topology.InstalledTopology;
+import io.lockstep.deploy.chaos.topology.OperatingCommandRunner;
 import io.lockstep.deploy.chaos.topology.RunbookRunner;
 import io.lockstep.deploy.chaos.topology.TestNetwork;
 import io.lockstep.deploy.checker.ClientWorkload;
@@ -136,16 +137,21 @@ final class InstalledPreset extends Preset
             final boolean isSlow = !installed.isLight() && 1 == round % ROUNDS_TO_A_SLOW_ONE;
             topology.network().setSlow(isSlow);
             progress.say("round " + (round + 1) + (isSlow ? ", with 2 ms of delay and 1 % loss between nodes" : ""));
-        }, () -> checkHosts(topology), new StoreChecker(topology, progress)::check, () -> checkRunbook(topology));
+        }, () -> checkHosts(topology), new StoreChecker(topology, progress)::check,
+            () -> checkRunbook(topology, instance));
     }
 
-    private boolean checkRunbook(final InstalledTopology topology)
+    private boolean checkRunbook(final InstalledTopology topology, final Instance instance)
     {
         if (null == options.only() ? options.isShort() : !plan.has(ChaosFault.FATAL_COMMAND))
         {
             return true;
         }
         topology.network().setSlow(false);
+        if (null == installed.release())
+        {
+            new OperatingCommandRunner(topology, instance, progress).run();
+        }
         new RunbookRunner(topology, progress).run();
         return new StoreChecker(topology, progress).check();
     }

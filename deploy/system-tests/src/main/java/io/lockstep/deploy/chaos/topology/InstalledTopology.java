@@ -312,6 +312,11 @@ public final class InstalledTopology extends Topology
         }
     }
 
+    Path exchangeDir()
+    {
+        return exchangeDir.dir();
+    }
+
     SystemdHost host(final String process)
     {
         return hosts.get(InstalledProcess.named(process).host());

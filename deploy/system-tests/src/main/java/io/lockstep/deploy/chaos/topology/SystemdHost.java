@@ -142,7 +142,7 @@ final class SystemdHost
         return commands.output(logName, inside(script));
     }
 
-    private List<String> inside(final String script)
+    List<String> inside(final String script)
     {
         return List.of("nsenter", "-t", Long.toString(init.pid()), "-m", "-u", "-i", "-n", "-p", "-r", "-w",
             "env", "-i", "PATH=/usr/sbin:/usr/bin", "HOME=/root", "LANG=C.UTF-8", "sh", "-ec", "cd; " + script);
