@@ -11,7 +11,6 @@ import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.sbe.IdFloor;
-import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.service.FatalEntryException;
 import io.lockstep.service.PreparingService;
@@ -24,6 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -180,7 +180,10 @@ public final class BackupPreparer implements Runnable
         }
         else
         {
-            BarSender.send(node::connect, new ProofSigner(), command.fingerprint());
+            try (CommandSession session = CommandSession.connect(node))
+            {
+                session.setCommandBar(command.fingerprint());
+            }
             progress.accept("barred until lockstep unbar: " + command.text());
         }
     }
@@ -225,7 +228,7 @@ public final class BackupPreparer implements Runnable
         final long idFloor = IdFloor.at(System.currentTimeMillis());
         progress.accept("the backup ends at event " + end.eventSeq());
         node.raiseSessionIds(idFloor);
-        try (ClosingSession session = new ClosingSession(node))
+        try (CommandSession session = CommandSession.connect(node))
         {
             if (!Feature.CLOSURE.isOn(node.status().featureLevel()))
             {
@@ -233,10 +236,13 @@ public final class BackupPreparer implements Runnable
                 progress.accept("feature level raised to " + Feature.CLOSURE.level() + ", which a closure needs; " +
                     "all processes and event consumers must be of release 0.6.0 or later");
             }
-            session.closeExchange(id, idFloor);
+            session.closeAsRestored(id, idFloor);
             if (Feature.SITE_EPOCHS.isOn(node.status().featureLevel()))
             {
-                session.beginEpoch(node.dataDir().resolve(RestoreToken.FILE));
+                final RestoreToken token = RestoreToken.random();
+                DurableFiles.writeSecret(
+                    node.dataDir().resolve(RestoreToken.FILE), token.text().getBytes(StandardCharsets.US_ASCII));
+                session.beginEpoch(token);
             }
             else
             {

@@ -1,11 +1,9 @@
 package io.lockstep.node;
 
-import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.net.MediaDrivers;
 import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.node.security.Principals;
-import io.lockstep.sbe.proof.ProofSigner;
 import io.lockstep.service.session.Role;
 import io.lockstep.settings.SettingsException;
 import picocli.CommandLine.Command;
@@ -52,19 +50,14 @@ public final class BarLifter implements Runnable
             throw new SettingsException("--principal: must have the role ADMIN in " + node.principalsFile() + ", not " +
                 principalId);
         }
-        final ProofSigner signer = new ProofSigner();
+        final String ingress = IntStream.range(0, node.members().size())
+            .mapToObj((id) -> id + "=" + node.members().get(id).ingressEndpoint()).collect(Collectors.joining(","));
         try (MediaDriver driver =
-            MediaDriver.launch(node.udp().configure(MediaDrivers.context(node.aeronDirectoryName() + "-unbar"))))
+            MediaDriver.launch(node.udp().configure(MediaDrivers.context(node.aeronDirectoryName() + "-unbar")));
+            CommandSession session = CommandSession.connect(
+                driver.aeronDirectoryName(), ingress, node.self().host(), key, TimeUnit.MINUTES.toNanos(1)))
         {
-            BarSender.send((listener) -> AeronCluster.connect(new AeronCluster.Context()
-                .aeronDirectoryName(driver.aeronDirectoryName())
-                .ingressChannel("aeron:udp?term-length=128k")
-                .ingressEndpoints(IntStream.range(0, node.members().size()).mapToObj(
-                    (id) -> id + "=" + node.members().get(id).ingressEndpoint()).collect(Collectors.joining(",")))
-                .egressChannel("aeron:udp?term-length=128k|endpoint=" + node.self().host() + ":0")
-                .credentialsSupplier(key.withProof(signer))
-                .egressListener(listener)
-                .messageTimeoutNs(TimeUnit.SECONDS.toNanos(30))), signer, 0);
+            session.setCommandBar(0);
         }
     }
 }

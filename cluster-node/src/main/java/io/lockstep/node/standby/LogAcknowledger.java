@@ -1,5 +1,6 @@
 package io.lockstep.node.standby;
 
+import io.lockstep.node.CommandSession;
 import io.lockstep.node.security.Principals;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.util.Threads;
@@ -56,7 +57,7 @@ final class LogAcknowledger implements AutoCloseable
             final NodeReport leader = progress.leader();
             if (null != leader && (leader.isFenced() || leader.canBeFenced() && folder.isFenceDue()))
             {
-                try (LeaderSession session = new LeaderSession(configuration, configuration.aeronDirectoryName(),
+                try (CommandSession session = LeaderConnector.connect(configuration, configuration.aeronDirectoryName(),
                     Principals.read(configuration.principalsFile()).nodeCredentials(), leader.nodeId()))
                 {
                     serve(session, leader.termId());
@@ -70,7 +71,7 @@ final class LogAcknowledger implements AutoCloseable
         }
     }
 
-    private void serve(final LeaderSession session, final long termId)
+    private void serve(final CommandSession session, final long termId)
     {
         final long connectedNs = System.nanoTime();
         boolean isFenceDue = folder.isFenceDue();
@@ -98,7 +99,7 @@ final class LogAcknowledger implements AutoCloseable
         }
     }
 
-    private void setFence(final LeaderSession session)
+    private void setFence(final CommandSession session)
     {
         final RejectCode code = session.setPayoutFence();
         if (RejectCode.NONE != code)

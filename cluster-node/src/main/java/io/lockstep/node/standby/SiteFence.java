@@ -3,6 +3,7 @@ package io.lockstep.node.standby;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.net.MediaDrivers;
 import io.lockstep.net.UdpSettings;
+import io.lockstep.node.CommandSession;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.util.Threads;
 import io.lockstep.util.UncheckedIo;
@@ -99,7 +100,7 @@ final class SiteFence implements AutoCloseable
         final UdpSettings udp = configuration.asMember(configuration.dataDir()).udp();
         try (MediaDriver driver =
             MediaDriver.launch(udp.configure(MediaDrivers.context(configuration.aeronDirectoryName() + "-fence")));
-            LeaderSession session = new LeaderSession(
+            CommandSession session = LeaderConnector.connect(
                 configuration, driver.aeronDirectoryName(), configuration.fenceCredentials(), leaderId))
         {
             return session.closeAsSuperseded();

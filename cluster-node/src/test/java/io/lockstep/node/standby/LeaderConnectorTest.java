@@ -3,6 +3,7 @@ package io.lockstep.node.standby;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.net.MediaDrivers;
+import io.lockstep.node.CommandSession;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
@@ -18,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 @Tag("system")
 @Timeout(120)
-class LeaderSessionTest
+class LeaderConnectorTest
 {
     /** The driver's clock slews, so it stays behind for hours. */
     @Test
@@ -30,8 +31,8 @@ class LeaderSessionTest
         {
             new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).setUp();
             final StandbyConfiguration configuration = StandbyConfiguration.of(TestStandby.properties(cluster));
-            try (LeaderSession session =
-                new LeaderSession(configuration, driver.aeronDirectoryName(), configuration.fenceCredentials(), 0))
+            try (CommandSession session = LeaderConnector.connect(
+                configuration, driver.aeronDirectoryName(), configuration.fenceCredentials(), 0))
             {
                 assertEquals(RejectCode.NONE, session.setPayoutFence());
             }
