@@ -20,7 +20,8 @@ public enum ChangedDefault
         "Past ids change too. A program that needs the event's number must subtract 10^14 and halve"),
     FIX_ORDER_ID("fix.replace.keeps.order.id", "gateway", V0_7, "false", "true",
         "a FIX replacement gets a new OrderID",
-        "An engine must expect one OrderID for a chain, from feature level 8 on"),
+        "An engine must expect one OrderID for a chain, from feature level 8 on. " +
+        "SBE and HTTP's lists of trades need the ids in ExecID"),
     FIX_SHARED_LOGON("fix.logon.shared", "gateway", V0_7, "true", "false",
         "one signed FIX Logon opens a session of each kind",
         "An engine must sign other values for each of its sessions"),
