@@ -258,7 +258,7 @@ public final class ExchangeClusteredService implements DeferringService
         {
             final long previousTermId = events.leadershipTermId();
             events.onNewLeadershipTerm(leadershipTermId);
-            termReports.onNewTerm(leadershipTermId, previousTermId, events.eventSeq());
+            termReports.onNewTerm(leadershipTermId, previousTermId, events.eventSeq(), events.chainHash());
             status.onTermStart(mark());
             closeNotifier.onNewTerm(timestamp);
             armTick(timestamp);

@@ -172,7 +172,9 @@ final class ClusterSession implements ClusterTransport, EgressListener
         else if (null != guard && isTemplate(TermReportDecoder.TEMPLATE_ID, buffer, offset, length))
         {
             termReport.wrapAndApplyHeader(buffer, offset, messageHeader);
-            guard.onTermReport(termReport.leadershipTermId(), termReport.previousTermId(), termReport.eventSeq());
+            guard.onTermReport(new LeaderGuard.TermStart(
+                termReport.leadershipTermId(), termReport.previousTermId(), termReport.eventSeq(),
+                termReport.chainHash()));
         }
         else
         {

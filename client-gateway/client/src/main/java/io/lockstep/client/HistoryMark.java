@@ -57,8 +57,8 @@ public final class HistoryMark implements AutoCloseable
     private MappedByteBuffer mapping;
     private int nextSlotOffset;
     private boolean isConfirmed;
-    /** The leadership term of the last event that this process has marked. It is not stored. */
-    private long eventTermId;
+    /** The leadership term of the last event that this process has marked, or -1. It is not stored. */
+    private long eventTermId = -1;
     private volatile int doubtCount;
 
     /** @param warnings is told if the file cannot be used. The mark then lasts only as long as this process. */
@@ -182,10 +182,9 @@ public final class HistoryMark implements AutoCloseable
         }
     }
 
-    /** Returns the last event that was read or named; {@code Long.MAX_VALUE} if one was read from a later term. */
-    synchronized long lastEventSeqUpTo(final long termId)
+    synchronized long eventTermId()
     {
-        return eventTermId > termId ? Long.MAX_VALUE : Math.max(fields[EVENT_SEQ], fields[REPLY_SEQ]);
+        return eventTermId;
     }
 
     private void advance(

@@ -44,6 +44,10 @@ public final class LeaderGuard
     private long termId = NO_TERM;
     /** The term of the leader before, if it was confirmed in this session. */
     private long confirmedTermId = NO_TERM;
+    /** The last event that was compared with that leader. */
+    private long confirmedEventSeq;
+    /** The last event of the mark that the last attempt or report has covered. */
+    private long checkedEventSeq;
     /** The report and the notice of a new leader arrive in either order. */
     private TermStart reported;
     private int attemptCount;
@@ -101,13 +105,14 @@ public final class LeaderGuard
     void onNextLeader(final int leaderMemberId, final long leadershipTermId, final long nowNs)
     {
         confirmedTermId = isHolding || isStale() ? NO_TERM : termId;
+        confirmedEventSeq = checkedEventSeq;
         begin(leaderMemberId, leadershipTermId, nowNs);
         releaseIfContinued();
     }
 
-    void onTermReport(final long leadershipTermId, final long previousTermId, final long eventSeq)
+    void onTermReport(final TermStart start)
     {
-        reported = new TermStart(leadershipTermId, previousTermId, eventSeq);
+        reported = start;
         releaseIfContinued();
     }
 
@@ -149,6 +154,7 @@ public final class LeaderGuard
         if (unconfirmed.isEmpty())
         {
             unconfirmed.add(mark.seen());
+            checkedEventSeq = unconfirmed.peek().eventSeq();
             unconfirmed.addAll(others.get());
         }
         final SeenHistory seen = unconfirmed.peek();
@@ -174,10 +180,20 @@ public final class LeaderGuard
 
     private void releaseIfContinued()
     {
-        if (null != reported && !isStale() && null == refusal && termId == reported.termId() &&
-            confirmedTermId == reported.previousTermId() &&
-            mark.lastEventSeqUpTo(confirmedTermId) <= reported.eventSeq())
+        if (null == reported || isStale() || null != refusal || termId != reported.termId() ||
+            confirmedTermId != reported.previousTermId())
         {
+            return;
+        }
+
+        final SeenHistory seen = mark.seen();
+        // The tail may read from any node, so an event of another term need not be one of the confirmed leader.
+        final boolean isOfConfirmedLeader =
+            seen.eventSeq() <= confirmedEventSeq || mark.eventTermId() == confirmedTermId;
+        if (isOfConfirmedLeader && seen.lastEventSeq() <= reported.eventSeq() &&
+            (seen.eventSeq() < reported.eventSeq() || seen.chainHash() == reported.chainHash()))
+        {
+            checkedEventSeq = seen.eventSeq();
             stop();
             mark.isConfirmed(true);
             release();
@@ -252,7 +268,8 @@ public final class LeaderGuard
         replayer = null;
     }
 
-    private record TermStart(long termId, long previousTermId, long eventSeq)
+    /** Where a leader's log stood when its term began. */
+    record TermStart(long termId, long previousTermId, long eventSeq, long chainHash)
     {
     }
 }

@@ -73,7 +73,7 @@ class LeaderGuardTest
         assertRefused("lacks event 21", replied(LAST_SEQ + 1, Long.MAX_VALUE));
     }
 
-    /** The leader of term 0 was confirmed. Events 1 to 12 were read, and a reply has named event 14. */
+    /** The leader of term 0, or of 1, was confirmed. Event 12 of term 0 was read, and a reply has named event 14. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         it has exactly what was seen            | 1 | 1 | 0  | 14 | NOTHING    | true
@@ -83,6 +83,9 @@ class LeaderGuardTest
         it continues a term that was not seen   | 2 | 2 | 1  | 19 | NOTHING    | false
         the report is that of another term      | 2 | 1 | 0  | 19 | NOTHING    | false
         an event of a later term was read       | 2 | 2 | 0  | 19 | LATER_TERM | false
+        an event of an earlier term was read    | 2 | 2 | 1  | 19 | OLD_TERM   | false
+        its last event has another hash         | 1 | 1 | 0  | 14 | OTHER_HASH | false
+        its last event has the same hash        | 1 | 1 | 0  | 14 | SAME_HASH  | true
         the event stream contradicts the mark   | 1 | 1 | 0  | 19 | DOUBT      | false
         a store claims more                     | 1 | 1 | 0  | 19 | CLAIM      | false
         the session was lost                    | 1 | 1 | 0  | 19 | NO_SESSION | false
@@ -102,7 +105,7 @@ class LeaderGuardTest
             try (HistoryMark seen = new HistoryMark(own.resolve("mark" + isReportFirst), System.out::println))
             {
                 final LeaderGuard guard = newGuard(seen);
-                guard.onLeader(1, 0, 0);
+                guard.onLeader(1, Meanwhile.OLD_TERM == meanwhile ? 1 : 0, 0);
                 guard.poll(connection, 0);
                 assertFalse(guard.isHolding());
                 markEvent(seen, SCRIPT, 12);
@@ -110,13 +113,16 @@ class LeaderGuardTest
                 switch (meanwhile)
                 {
                     case LATER_TERM -> markEvent(seen, SCRIPT.fork(12), 13);
+                    case OTHER_HASH, SAME_HASH -> markEvent(seen, SCRIPT, 14);
                     case DOUBT -> seen.doubt();
                     case CLAIM -> guard.alsoRequire(() -> List.of(read(FORK, LAST_SEQ)));
                     case NO_SESSION -> guard.stop();
                     default -> assertFalse(guard.isStale());
                 }
 
-                final Runnable report = () -> guard.onTermReport(reportedTermId, previousTermId, eventSeq);
+                final long hash = (Meanwhile.OTHER_HASH == meanwhile ? FORK : SCRIPT).chainHash((int)eventSeq - 1);
+                final Runnable report =
+                    () -> guard.onTermReport(new LeaderGuard.TermStart(reportedTermId, previousTermId, eventSeq, hash));
                 final Runnable notice = () -> guard.onNextLeader(0, termId, 0);
                 (isReportFirst ? List.of(report, notice) : List.of(notice, report)).forEach(Runnable::run);
 
@@ -129,6 +135,9 @@ class LeaderGuardTest
     {
         NOTHING,
         LATER_TERM,
+        OLD_TERM,
+        OTHER_HASH,
+        SAME_HASH,
         DOUBT,
         CLAIM,
         NO_SESSION

@@ -31,11 +31,13 @@ public final class TermReportPublisher
             .correlationId(TermReportEncoder.correlationIdNullValue());
     }
 
-    public void onNewTerm(final long leadershipTermId, final long previousTermId, final long eventSeq)
+    public void onNewTerm(
+        final long leadershipTermId, final long previousTermId, final long eventSeq, final long chainHash)
     {
         if (egress.isSending())
         {
-            encoder.leadershipTermId(leadershipTermId).previousTermId(previousTermId).eventSeq(eventSeq);
+            encoder.leadershipTermId(leadershipTermId).previousTermId(previousTermId).eventSeq(eventSeq)
+                .chainHash(chainHash);
             sessions.forEach(send);
         }
     }
